@@ -119,7 +119,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
         {
             end = await connection.Commands.ExecuteAsync(
                 command.Summary,
-                gate.Announce(RootShell.CommandLine(access, hasPassword, hasInput), hasInput),
+                gate.Announce(RootShell.CommandLine(access, hasPassword, hasInput, preamble.Length), hasInput),
                 stream =>
                 {
                     gate.Pass(stream);

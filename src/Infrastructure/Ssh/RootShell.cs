@@ -36,8 +36,9 @@ internal static class RootShell
 
     // - Without End, the connection was lost during the transfer. An incomplete script must never run.
     // - "read" reads a pipe byte by byte, so the script finds everything after End on its standard input.
+    // - IFS ends with a line feed, which a command line for tcsh cannot contain.
     private const string Reader =
-        "sh -c 'n=\"$(printf \"\\nx\")\"; n=\"${n%x}\"; "
+        "sh -c 'n=\"${IFS#??}\"; "
         + SkipToBegin
         + "s=; while IFS= read -r l && [ \"$l\" != "
         + End
@@ -49,8 +50,11 @@ internal static class RootShell
         + Started
         + "; eval \"$s\"'";
 
-    // The same for a script without input. "cat" reads it in large blocks, because byte by byte, long scripts cost the host more CPU time
-    // than most of them need. IFS ends with a line feed, which a command line for tcsh cannot contain.
+    // Up to this number of bytes, "read" is faster than starting "cat".
+    private const int ShortScript = 1024;
+
+    // The same for a long script without input. "cat" reads it in large blocks, because byte by byte, long scripts cost the host more CPU
+    // time than most of them need.
     private const string ReaderWithoutInput =
         "sh -c '"
         + SkipToBegin
@@ -92,9 +96,10 @@ internal static class RootShell
     /// <param name="access">How the user becomes root.</param>
     /// <param name="hasPassword">True if there is a password for sudo.</param>
     /// <param name="hasInput">True if input for the script may follow it.</param>
-    public static string CommandLine(RootAccess access, bool hasPassword, bool hasInput)
+    /// <param name="length">The length of the <see cref="Preamble"/>.</param>
+    public static string CommandLine(RootAccess access, bool hasPassword, bool hasInput, int length)
     {
-        var reader = hasInput ? Reader : ReaderWithoutInput;
+        var reader = hasInput || length <= ShortScript ? Reader : ReaderWithoutInput;
         return access switch
         {
             RootAccess.Login => reader,

@@ -55,7 +55,7 @@ public sealed class RootShellTests : IDisposable
         Assert.Equal((3, "ab\nsent\n"), result);
     }
 
-    private static string Line(bool hasInput) => RootShell.CommandLine(RootAccess.Login, hasPassword: false, hasInput);
+    private static string Line(bool hasInput) => RootShell.CommandLine(RootAccess.Login, hasPassword: false, hasInput, length: 100_000);
 
     private static byte[] Sent(string script) => RootShell.Preamble(RootAccess.Login, null, script);
 
