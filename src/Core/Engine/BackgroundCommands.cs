@@ -7,6 +7,10 @@ internal sealed class BackgroundCommands(AttemptScope scope)
 {
     private static readonly TimeSpan HousekeepingTimeout = TimeSpan.FromMinutes(1);
 
+    // Without a pause, a command that prints little but steadily would keep a core busy with reading it, on the host and in the panel.
+    private const int LittleOutput = 16 * 1024;
+    private static readonly TimeSpan FollowPause = TimeSpan.FromMilliseconds(25);
+
     /// <summary>
     /// Runs a planned background command and waits for its end. Follows the existing unit if this attempt has already started it.
     /// </summary>
@@ -185,6 +189,11 @@ internal sealed class BackgroundCommands(AttemptScope scope)
             if (scope.Run.Time.GetElapsedTime(startTime) > limit)
             {
                 throw new CommandFailedException(scope.Target.HostName, EngineMessages.UnitRunsTooLong(unit, limit), 1, follower.LastLines);
+            }
+
+            if (result.RawOutput.Length < LittleOutput)
+            {
+                await Task.Delay(FollowPause, scope.Run.Time, cancellationToken);
             }
         }
     }
