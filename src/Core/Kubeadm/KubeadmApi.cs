@@ -51,8 +51,8 @@ public static class KubeadmApi
                 """;
 
     // On a master, kubeadm must accept an etcd directory that is not empty. It can be a separate disk with lost+found, or contain the
-    // directory of another etcd. The steps check that it contains no member. A joining master already has kubelet's kubeconfig if the panel
-    // creates its certificates. SystemVerification reports cgroup v1.
+    // directory of another etcd. The steps check that it contains no member. A joining node already has kubelet's kubeconfig if the panel
+    // creates the certificates. SystemVerification reports cgroup v1.
     private static string IgnoredErrors(ClusterSpec spec, ClusterMember member, bool joins)
     {
         List<string> errors = [];
@@ -61,7 +61,7 @@ public static class KubeadmApi
             errors.Add("DirAvailable--var-lib-etcd");
         }
 
-        if (member.Role == NodeRole.ControlPlane && joins && !KnowsValidity(spec.Version))
+        if (joins && !KnowsValidity(spec.Version))
         {
             errors.Add(KubeletKubeconfigExists);
         }

@@ -79,11 +79,11 @@ public static class MasterCertificates
                 : [],
         ];
 
-    /// <summary>The kubeconfig of a master's kubelet.</summary>
+    /// <summary>The kubeconfig of a kubelet.</summary>
     /// <param name="spec">The cluster.</param>
-    /// <param name="master">The master.</param>
-    public static KubeconfigProfile KubeletKubeconfig(ClusterSpec spec, ClusterMember master) =>
-        new("kubelet.conf", $"system:node:{master.NodeName}", "system:nodes", Endpoint(spec));
+    /// <param name="member">A master or worker.</param>
+    public static KubeconfigProfile KubeletKubeconfig(ClusterSpec spec, ClusterMember member) =>
+        new("kubelet.conf", $"system:node:{member.NodeName}", "system:nodes", Endpoint(spec));
 
     /// <summary>
     /// The serving certificate of a kubelet. kubelet uses an existing one. Otherwise it signs one itself, which is valid for a year and

@@ -32,6 +32,7 @@ public static class AddNodesPlan
         [
             .. Together(
                 On(input, masters, new JoinControlPlane(), OneByOne),
+                ReleaseLeases(input, masters),
                 On(input, masters, new UseOwnApiServer(), Wide),
                 Label(input, masters, "labels-of-masters"),
                 On(input, masters, new ConfigureKubectl(), Wide),

@@ -26,6 +26,7 @@ public static class CreateClusterPlan
                     .Select(stage => stage with { WithPrevious = true }),
                 .. Together(
                     On(input, masters[1..], new JoinControlPlane(), OneByOne),
+                    ReleaseLeases(input, masters[1..]),
                     On(input, masters[1..], new UseOwnApiServer(), Wide),
                     On(input, workers, new InstallLoadBalancer(), Wide),
                     On(input, workers, new JoinWorker(), Wide),

@@ -96,6 +96,14 @@ internal static class PlanStages
     public static Stage? Label(PlanInput input, IReadOnlyList<ClusterMember> nodes, string? key = null) =>
         On(input, [.. nodes.Where(n => n.Labels is not null)], new SetNodeLabels(), Wide, key);
 
+    /// <summary>Lets new leaders start at once after the second master has joined. Null if the cluster already had two.</summary>
+    /// <param name="input">The cluster with its new members.</param>
+    /// <param name="joining">The masters that join, in order.</param>
+    public static Stage? ReleaseLeases(PlanInput input, IReadOnlyList<ClusterMember> joining) =>
+        input.Spec.ControlPlane.Count() - joining.Count == 1 && ReleaseExpiredLeases.IsNeeded(input.Spec.Version)
+            ? On(input, [.. joining.Take(1)], new ReleaseExpiredLeases(), OneByOne)
+            : null;
+
     /// <summary>Prevents etcd's restarts during alarms, if this version of Kubernetes causes them.</summary>
     public static IEnumerable<Stage> KeepEtcdRunning(PlanInput input, IReadOnlyList<ClusterMember> masters) =>
         Together(On(input, input.Spec.Version.Release.RestartsEtcdOnAlarm ? masters : [], new RelaxEtcdProbes(), OneByOne));

@@ -20,6 +20,7 @@ public static class AllSteps
             new RunKubeadmInit(),
             new InstallPodNetwork(),
             new JoinControlPlane(),
+            new ReleaseExpiredLeases(),
             new UseOwnApiServer(),
             new InstallLoadBalancer(),
             new JoinWorker(),

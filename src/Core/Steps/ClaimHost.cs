@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Steps;
@@ -109,9 +108,9 @@ public sealed class ClaimHost : IStep
         }
 
         // The keys are ready when the host has received the package.
-        if (context.Target.Role == NodeRole.ControlPlane && context.IsJoining(context.Target))
+        if (context.IsJoining(context.Target))
         {
-            MasterFiles.PrepareKeys(context.Spec);
+            MasterFiles.PrepareKeys(context.Spec, context.Target.Role);
         }
     }
 }

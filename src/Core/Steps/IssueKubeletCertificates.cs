@@ -14,24 +14,8 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
 {
-    private const string Right = "right",
-        Serving = "kubelet",
-        Client = "kubelet-client";
+    private const string Right = "right";
     private const string ServingFile = "/var/lib/kubelet/pki/kubelet.crt";
-
-    /// <summary>The file with kubelet's client certificate and its key.</summary>
-    internal const string ClientFile = "/var/lib/kubelet/pki/kubelet-client-current.pem";
-
-    /// <summary>Reads the cluster's CA, for <see cref="SignAsync"/>.</summary>
-    internal static PlannedCommand Authority =>
-        PlannedCommand.Read(
-            "authority",
-            CertificateStepMessages.ReadAuthorityForKubelet,
-            "tar -C /etc/kubernetes/pki -cf - ca.crt ca.key"
-        ) with
-        {
-            OnControlPlane = true,
-        };
 
     /// <inheritdoc/>
     public string Key => "kubelet-certificate";
@@ -61,7 +45,7 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
                 esac
                 """
             ),
-            Authority,
+            KubeletFiles.Authority,
             PlannedCommand.Read("current", CertificateStepMessages.ReadKubeletValidity, CertificateScript.Text),
             PlannedCommand.Change(
                 "write",
@@ -83,16 +67,16 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
         // A plan of an earlier version has no arguments. One of these keys means that it replaces valid certificates.
         var replace = context.Arguments<CertificateRenewal>()?.Names.Contains(RenewableCertificate.Kubelet)
             ?? context.Commands.Any(c => c.Key is "replace" or "anew");
-        if (served && !replace && !IsShort(ServingFile) && !IsShort(ClientFile))
+        if (served && !replace && !IsShort(ServingFile) && !IsShort(KubeletFiles.ClientFile))
         {
             await context.SayAsync(CertificateStepMessages.KubeletCertificateIsValid, cancellationToken);
             return;
         }
 
-        var withClient = replace || IsShort(ClientFile);
+        var extent = replace || IsShort(KubeletFiles.ClientFile) ? KubeletFiles.Extent.Client : KubeletFiles.Extent.Serving;
         var master =
             context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync(cancellationToken);
-        var signed = await SignAsync(context, master, withClient, cancellationToken);
+        var signed = await KubeletFiles.SignAsync(context, master, extent, cancellationToken);
         // In a plan of an earlier version, the key can be "replace".
         var write = context.Commands.Single(c => c.Kind == CommandKind.Change);
         await context.ChangeAsync(write.Key, cancellationToken, input: signed);
@@ -104,25 +88,6 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
             ),
             async token => await context.ReadAsync("served", token) is var result && result == Right ? null : result,
             cancellationToken
-        );
-    }
-
-    /// <summary>New certificates for the target's kubelet, as an archive.</summary>
-    /// <param name="context">The step's context, with the command <see cref="Authority"/>.</param>
-    /// <param name="master">The master whose CA signs them.</param>
-    /// <param name="withClient">True for the client certificate as well.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
-    internal static async Task<byte[]> SignAsync(
-        StepContext context,
-        ClusterMember master,
-        bool withClient,
-        CancellationToken cancellationToken
-    )
-    {
-        var authority = await context.FetchAsync("authority", cancellationToken, master);
-        await ClusterCa.CheckAsync(context, master, authority.RawOutput, cancellationToken);
-        return HostAnswer.Read(master.HostName, CertificateStepMessages.Authority, () =>
-            Sign(authority, context.Spec, context.Target, withClient, context.Time.GetUtcNow())
         );
     }
 
@@ -142,18 +107,5 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
             cancellationToken
         );
         return served;
-    }
-
-    private static byte[] Sign(CommandResult authority, ClusterSpec spec, ClusterMember node, bool withClient, DateTimeOffset now)
-    {
-        using var ca = CertificateAuthority.Open(FileArchive.Read(authority.RawOutput).Pair("ca"));
-        var files = new FileArchive();
-        files.Add(Serving, ca.Issue(MasterCertificates.Kubelet(node), now, spec.CertificateYears));
-        if (withClient)
-        {
-            files.Add(Client, ca.Issue(MasterCertificates.KubeletClient(node), now, spec.CertificateYears));
-        }
-
-        return files.ToTar();
     }
 }

@@ -155,10 +155,15 @@ public sealed class JoinControlPlane : IStep
         var sans = MasterFiles.AreMadeByThePanel(context.Spec.Version)
             ? MasterFiles.ReadSans(master, (await context.FetchAsync(MasterFiles.SansKey, cancellationToken, master)).Output)
             : [];
-        // In a plan of an earlier version, kubeadm refuses to join if kubelet already has a kubeconfig.
-        var withKubelet = context.Commands.Any(c => c.Script.Contains(KubeadmApi.KubeletKubeconfigExists, StringComparison.Ordinal));
         var files = HostAnswer.Read(master.HostName, "/etc/kubernetes/pki", () =>
-            MasterFiles.ForJoining(context.Spec, context.Target, pki.RawOutput, sans, withKubelet, context.Time.GetUtcNow())
+            MasterFiles.ForJoining(
+                context.Spec,
+                context.Target,
+                pki.RawOutput,
+                sans,
+                KubeletFiles.ForJoin(context),
+                context.Time.GetUtcNow()
+            )
         );
         await context.ChangeAsync(MasterFiles.WriteKey, cancellationToken, input: files);
         await context.RunInBackgroundAsync("join", cancellationToken, await JoinCommands.MaterialAsync(context, master, cancellationToken));

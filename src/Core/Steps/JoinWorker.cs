@@ -35,16 +35,8 @@ public sealed class JoinWorker : IStep
             ),
             .. JoinCommands.OnControlPlane(input.Spec),
             .. JoinCommands.Undo(input.Spec, target),
-            IssueKubeletCertificates.Authority,
-            PlannedCommand.Change(
-                CertificateKey,
-                NodeStepMessages.WriteServingCertificate,
-                """
-                mkdir -p /var/lib/kubelet/pki
-                umask 077
-                tar -C /var/lib/kubelet/pki -xpf - --no-same-owner
-                """
-            ) with
+            KubeletFiles.Authority,
+            PlannedCommand.Change(CertificateKey, NodeStepMessages.WriteKubeletFiles, ShellScript.Text("write-worker-files")) with
             {
                 Input = CertificateStepMessages.KubeletCertificatesAsArchive,
             },
@@ -91,8 +83,8 @@ public sealed class JoinWorker : IStep
         // In a plan of an earlier version, kubelet gets its certificate after the join, and restarts.
         if (context.Commands.Any(c => c.Key == CertificateKey))
         {
-            var certificate = await IssueKubeletCertificates.SignAsync(context, master, withClient: false, cancellationToken);
-            await context.ChangeAsync(CertificateKey, cancellationToken, input: certificate);
+            var files = await KubeletFiles.SignAsync(context, master, KubeletFiles.ForJoin(context), cancellationToken);
+            await context.ChangeAsync(CertificateKey, cancellationToken, input: files);
         }
 
         await context.RunInBackgroundAsync("join", cancellationToken, material);

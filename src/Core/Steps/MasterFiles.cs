@@ -18,26 +18,26 @@ internal static class MasterFiles
 
     public const string SansKey = "sans";
 
-    private const string Folder = "pki/",
-        Kubelet = "kubelet",
-        KubeletClient = "kubelet-client";
+    private const string Folder = "pki/";
 
     // 50 additional names of the user, and the addresses of all previous masters.
     private const int MaximumSans = 200;
 
-    // The first of three masters needs 16, the others 12 each, and a worker one.
-    private const int KeysInAdvance = 14;
+    // The first of three masters needs 16, and the others 12 each.
+    private const int KeysOfMaster = 14;
+    private const int KeysOfWorker = 2;
 
     /// <summary>True if the panel creates them.</summary>
     public static bool AreMadeByThePanel(KubernetesVersion version) => !KubeadmApi.KnowsValidity(version);
 
-    /// <summary>Begins to create the keys of a new master, if the panel creates them.</summary>
+    /// <summary>Begins to create the keys of a new node, if the panel creates them.</summary>
     /// <param name="spec">The cluster.</param>
-    public static void PrepareKeys(ClusterSpec spec)
+    /// <param name="role">The node's role.</param>
+    public static void PrepareKeys(ClusterSpec spec, NodeRole role)
     {
         if (AreMadeByThePanel(spec.Version))
         {
-            RsaKeys.Prepare(KeysInAdvance);
+            RsaKeys.Prepare(role == NodeRole.ControlPlane ? KeysOfMaster : KeysOfWorker);
         }
     }
 
@@ -92,43 +92,36 @@ internal static class MasterFiles
         }
 
         (files[Folder + "sa.key"], files[Folder + "sa.pub"]) = CertificateAuthority.CreateServiceAccountKey();
-        return Sign(files, spec, master, [], MasterCertificates.KubeconfigsOfFirst(spec, master), now);
+        return Sign(files, spec, master, [], MasterCertificates.KubeconfigsOfFirst(spec, master), KubeletFiles.Extent.Serving, now);
     }
 
     /// <summary>
     /// The files of a joining master: CAs and service account keys of another master, and everything that the CAs sign. If kubeadm creates
-    /// the latter, only kubelet's serving certificate.
+    /// the latter, only kubelet's files.
     /// </summary>
     /// <param name="spec">The cluster.</param>
     /// <param name="master">The joining master.</param>
     /// <param name="pki">An archive of the other master's <c>/etc/kubernetes/pki</c>.</param>
     /// <param name="sans">The result of <see cref="ReadSans"/>.</param>
-    /// <param name="withKubelet">True for kubelet's kubeconfig and client certificate as well, if the panel creates them.</param>
+    /// <param name="kubelet">Which files kubelet gets.</param>
     /// <param name="now">The current time.</param>
     public static byte[] ForJoining(
         ClusterSpec spec,
         ClusterMember master,
         ReadOnlyMemory<byte> pki,
         IReadOnlyList<string> sans,
-        bool withKubelet,
+        KubeletFiles.Extent kubelet,
         DateTimeOffset now
     )
     {
         var files = Copied(pki);
-        using var cluster = CertificateAuthority.Open(files.Pair(Folder + MasterCertificates.ClusterAuthority));
         if (AreMadeByThePanel(spec.Version))
         {
-            if (withKubelet)
-            {
-                var kubelet = MasterCertificates.KubeletKubeconfig(spec, master);
-                files.Add(KubeletClient, cluster.Issue(MasterCertificates.KubeletClient(master), now, spec.CertificateYears));
-                files[kubelet.File] = KubeconfigText.Of(kubelet, cluster.Certificate, IssueKubeletCertificates.ClientFile);
-            }
-
-            return Sign(files, spec, master, sans, MasterCertificates.Kubeconfigs(spec, master), now);
+            return Sign(files, spec, master, sans, MasterCertificates.Kubeconfigs(spec, master), kubelet, now);
         }
 
-        files.Add(Kubelet, cluster.Issue(MasterCertificates.Kubelet(master), now, spec.CertificateYears));
+        using var cluster = CertificateAuthority.Open(files.Pair(Folder + MasterCertificates.ClusterAuthority));
+        KubeletFiles.Add(files, cluster, spec, master, kubelet, now);
         return files.ToTar();
     }
 
@@ -212,6 +205,7 @@ internal static class MasterFiles
         ClusterMember master,
         IEnumerable<string> sans,
         IEnumerable<KubeconfigProfile> kubeconfigs,
+        KubeletFiles.Extent kubelet,
         DateTimeOffset now
     )
     {
@@ -237,7 +231,7 @@ internal static class MasterFiles
                 files[profile.File] = KubeconfigText.Of(profile, cluster.Certificate, client);
             }
 
-            files.Add(Kubelet, cluster.Issue(MasterCertificates.Kubelet(master), now, spec.CertificateYears));
+            KubeletFiles.Add(files, cluster, spec, master, kubelet, now);
             return files.ToTar();
         }
         finally

@@ -59,8 +59,8 @@ internal static class NodeStepMessages
     public const string WriteKeys =
         "Write the CA and service account keys to an empty /etc/kubernetes/pki, and kubelet's serving certificate, which the panel signed, "
         + "to its own folder, readable only by root";
-    public const string WriteServingCertificate =
-        "Write kubelet's serving certificate, which the panel signed, so that kubelet need not restart for it later";
+    public const string WriteKubeletFiles =
+        "Write kubelet's certificates, which the panel signed, so that kubelet need not wait or restart for them";
     public const string RunJoinOfMaster = "Run kubeadm join as a master";
     public const string RunJoinOfWorker = "Run kubeadm join as a worker, through the VIP";
     public const string TokenAndCaHash = "a join token and the CA's hash";
@@ -118,6 +118,12 @@ internal static class NodeStepMessages
 
     public const string ReadNodeState = "Read the node's Ready condition and when its Lease was renewed";
     public const string CheckOwnPodNetwork = "Check whether your pod network is installed";
+    public const string CheckLeasesOfLeaders = "Check whether the controller manager and the scheduler still renew their Leases";
+    public const string ReleaseExpiredLeases =
+        "Release their Leases if they expired while etcd had no quorum, so that new leaders start at once";
+    public const string LeasesOfLeaders = "the Leases of the controller manager and the scheduler to be renewed or to expire";
+    public const string LeaderHasExited = "the leader exited while etcd had no quorum";
+
     public const string CheckOwnEtcd = "Check whether this master's etcd responds";
     public const string RestartKubeletForEtcd =
         "Restart kubelet (only if it rejected etcd's static pod because it had not read the disk size yet)";

@@ -192,7 +192,7 @@ public sealed partial class MasterFilesTests : IDisposable
             Samples.Spec().Members[1],
             PkiOf(first),
             ["10.9.9.9", "old.example.org"],
-            withKubelet: true,
+            KubeletFiles.Extent.Kubeconfig,
             Now
         );
 
@@ -214,7 +214,14 @@ public sealed partial class MasterFilesTests : IDisposable
     public void ForJoining_KubeadmSupportsTheValidity_OnlyKubeletsCertificateIsNew()
     {
         var files = FileArchive.Read(
-            MasterFiles.ForJoining(Samples.Spec(Samples.NewVersion), Samples.Spec().Members[1], PkiOf(First()), [], false, Now)
+            MasterFiles.ForJoining(
+                Samples.Spec(Samples.NewVersion),
+                Samples.Spec().Members[1],
+                PkiOf(First()),
+                [],
+                KubeletFiles.Extent.Serving,
+                Now
+            )
         );
 
         Assert.Equal(

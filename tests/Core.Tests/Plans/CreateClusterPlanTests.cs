@@ -66,11 +66,22 @@ public sealed class CreateClusterPlanTests
     [Fact]
     public void Build_NewMasters_ConnectToTheirOwnApiWhileTheNextOneJoins()
     {
-        var stages = CreateClusterPlan.Build(Samples.Input()).Stages.SkipWhile(s => s.Step != "join-control-plane").Take(2).ToList();
+        var stages = CreateClusterPlan.Build(Samples.Input()).Stages.SkipWhile(s => s.Step != "join-control-plane").Take(3).ToList();
 
-        Assert.Equal("own-api-server", stages[1].Step);
-        Assert.Equal(stages[0].Hosts.Select(h => h.Member), stages[1].Hosts.Select(h => h.Member));
-        Assert.True(stages[1].WithPrevious && stages[1].Width > 1);
+        Assert.Equal("own-api-server", stages[2].Step);
+        Assert.Equal(stages[0].Hosts.Select(h => h.Member), stages[2].Hosts.Select(h => h.Member));
+        Assert.True(stages[1].WithPrevious && stages[2].WithPrevious && stages[2].Width > 1);
+    }
+
+    [Theory]
+    [InlineData(Samples.OldVersion, 3, "h2")]
+    [InlineData(Samples.OldVersion, 1, "")]
+    [InlineData(Samples.NewVersion, 3, "")]
+    public void Build_SecondMasterInterruptsTheQuorum_ReleasesExpiredLeases(string version, int masters, string hosts)
+    {
+        var stages = CreateClusterPlan.Build(Samples.Input(version, masters)).Stages.Where(s => s.Step == "expired-leases");
+
+        Assert.Equal(hosts, string.Join(' ', stages.SelectMany(s => s.Hosts).Select(h => h.Member.HostName)));
     }
 
     [Fact]

@@ -1,3 +1,4 @@
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
@@ -9,12 +10,7 @@ public sealed class JoinWorkerTests
 {
     private const string Token = "abcdef.0123456789abcdef";
 
-    private readonly StepBench _bench = new StepBench("join-worker", "h4")
-        .On("h1", "api-ready", "")
-        .On("h1", "ca", TestCa.Pem)
-        .On("h1", "token", Token + "\n")
-        .On("h1", "cluster-info", "kind: Config\n")
-        .On("h1", "authority", TestPki.Result("ca.crt", "ca.key"));
+    private readonly StepBench _bench = Bench(Samples.OldVersion);
 
     [Fact]
     public void RunAsync_Absent_Joins()
@@ -22,10 +18,45 @@ public sealed class JoinWorkerTests
         _bench.On("h4", "state", "absent", "joined").Run();
 
         Assert.Equal(["h1 token", "h1 sign-cluster-info", "h4 serving-certificate", "h4 join"], _bench.Changes);
-        Assert.Equal(["kubelet.crt", "kubelet.key"], FileArchive.Read(Encoding.ASCII.GetBytes(_bench.Inputs["serving-certificate"])).Names);
         Assert.Equal($"abcdef\n{JoinMaterial.Signature(Token, "kind: Config\n"u8)}\n", _bench.Inputs["sign-cluster-info"]);
         Assert.Equal($"{Token}\n{JoinMaterial.CaHash(TestCa.Pem)}\n", _bench.Inputs["join"]);
         Assert.DoesNotContain(_bench.Store.LogTexts, t => t.Contains(Token, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void RunAsync_PanelCreatesTheCertificates_KubeletNeedsNoBootstrap()
+    {
+        _bench.On("h4", "state", "absent", "joined").Run();
+
+        var files = Written(_bench);
+        using var client = X509Certificate2.CreateFromPem(files["kubelet-client.crt"]);
+        Assert.Equal(
+            ["kubelet-client.crt", "kubelet-client.key", "kubelet.conf", "kubelet.crt", "kubelet.key"],
+            files.Names.Order(StringComparer.Ordinal)
+        );
+        Assert.Equal("CN=system:node:h4, O=system:nodes", client.Subject);
+        Assert.Contains(Samples.Spec().ControlPlaneEndpoint, files["kubelet.conf"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void RunAsync_KubeadmCreatesTheCertificates_WritesOnlyTheServingCertificate()
+    {
+        var bench = Bench(Samples.NewVersion).On("h4", "state", "absent", "joined");
+
+        bench.Run();
+
+        Assert.Equal(["kubelet.crt", "kubelet.key"], Written(bench).Names);
+    }
+
+    [Fact]
+    public void RunAsync_KubeadmOfAnEarlierPlanRefusesAKubeconfigOfKubelet_WritesNone()
+    {
+        _bench
+            .StoredEarlier(c => c with { Script = c.Script.Replace(KubeadmApi.KubeletKubeconfigExists, "", StringComparison.Ordinal) })
+            .On("h4", "state", "absent", "joined")
+            .Run();
+
+        Assert.Equal(["kubelet.crt", "kubelet.key"], Written(_bench).Names);
     }
 
     [Fact]
@@ -133,4 +164,14 @@ public sealed class JoinWorkerTests
         Assert.StartsWith("/etc/kubernetes/pki/ca.crt is not the cluster's CA.", e.LastLines[0], StringComparison.Ordinal);
         Assert.Empty(_bench.Changes);
     }
+
+    private static StepBench Bench(string version) =>
+        new StepBench("join-worker", "h4", version)
+            .On("h1", "api-ready", "")
+            .On("h1", "ca", TestCa.Pem)
+            .On("h1", "token", Token + "\n")
+            .On("h1", "cluster-info", "kind: Config\n")
+            .On("h1", "authority", TestPki.Result("ca.crt", "ca.key"));
+
+    private static FileArchive Written(StepBench bench) => FileArchive.Read(Encoding.ASCII.GetBytes(bench.Inputs["serving-certificate"]));
 }

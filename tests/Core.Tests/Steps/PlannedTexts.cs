@@ -35,7 +35,7 @@ internal static class PlannedTexts
                     h.Member.HostName is "h1" or "h4"
                     || stage.Key is "snapshot-etcd" or "remove-etcd-member" or "delete-node"
                     || stage.Key == "join-control-plane"
-                    || (h.Member.HostName == "h2" && stage.Key == "own-api-server")
+                    || (h.Member.HostName == "h2" && stage.Key is "own-api-server" or "expired-leases")
                     || (h.Member.HostName == "h5" && stage.Key is "kernel-settings" or "firewall" or "load-balancer")
                 )
             )

@@ -21,6 +21,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("pod-network", "h1", Change, 1),
         ("join-control-plane", "h2", "kubeadm join --config", 2),
         ("join-control-plane", "h3", "kubeadm join --config", 4),
+        ("expired-leases", "h2", Look, 1),
         ("own-api-server", "h2", Change, 1),
         ("load-balancer", "h4", Change, 1),
         ("join-worker", "h4", "kubeadm join --config", 1),
