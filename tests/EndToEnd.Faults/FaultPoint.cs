@@ -11,7 +11,7 @@ public sealed record FaultPoint(string Stage, string Host, FaultMoment When, Fau
     public string Command { get; init; } = "";
 
     /// <summary>
-    /// True if masters do the stage's work for the host, such as a drain. <see cref="Command"/> then contains the name of its node, and
+    /// True if masters do the stage's work for the host, such as a drain. <see cref="Command"/> must then occur in no other work, and
     /// <see cref="FaultMoment.Before"/> is the moment before that command.
     /// </summary>
     public bool OnMaster { get; init; }

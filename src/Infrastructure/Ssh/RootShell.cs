@@ -36,9 +36,9 @@ internal static class RootShell
 
     // - Without End, the connection was lost during the transfer. An incomplete script must never run.
     // - "read" reads a pipe byte by byte, so the script finds everything after End on its standard input.
-    // - IFS ends with a line feed, which a command line for tcsh cannot contain.
+    // - IFS ends with a line feed, which a command line for tcsh cannot contain. Old shells take another IFS from the environment.
     private const string Reader =
-        "sh -c 'n=\"${IFS#??}\"; "
+        "sh -c '[ \"${#IFS}\" = 3 ] || exit 125; n=\"${IFS#??}\"; "
         + SkipToBegin
         + "s=; while IFS= read -r l && [ \"$l\" != "
         + End

@@ -21,7 +21,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("pod-network", "h1", Change, 1),
         ("join-control-plane", "h2", "kubeadm join --config", 2),
         ("join-control-plane", "h3", "kubeadm join --config", 4),
-        ("expired-leases", "h2", Look, 1),
+        ("expired-leases", "h2", PatchLease, 1),
         ("own-api-server", "h2", Change, 1),
         ("load-balancer", "h4", Change, 1),
         ("join-worker", "h4", "kubeadm join --config", 1),
@@ -71,6 +71,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     // The path of the fence's file is in every changing command.
     private const string Change = "/var/lib/clusterpanel/lease.new";
     private const string Look = "";
+    private const string PatchLease = "patch lease";
 
     /// <summary>The fault at that moment of every stage.</summary>
     public static IReadOnlyList<CrashPoint> Everywhere(CrashFault fault, FaultMoment when) =>
@@ -99,7 +100,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             {
                 Command = command,
                 // Only kubectl's commands for a node end with its name.
-                OnMaster = command.EndsWith($" {host}", StringComparison.Ordinal),
+                OnMaster = command.EndsWith($" {host}", StringComparison.Ordinal) || command == PatchLease,
                 After = TimeSpan.FromSeconds(after),
             },
             fault

@@ -45,6 +45,16 @@ public sealed class RootShellTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    public void CommandLine_ShellHasAnotherIfs_RunsNothing(bool hasInput)
+    {
+        var line = Line(hasInput).Replace("sh -c '", "sh -c 'IFS=:; ", StringComparison.Ordinal);
+
+        Assert.Equal((RootShell.Incomplete, ""), Run("sh", $"cat {_file} | {line}", Sent("echo one\necho two")));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
     public void Announcing_CommandEndsEarly_ReadsTheRest(bool hasInput)
     {
         // More than a pipe holds.
