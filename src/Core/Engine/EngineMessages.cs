@@ -155,6 +155,7 @@ internal static class EngineMessages
     public static string DisksFull(IReadOnlyList<string> paths) => $"The disk at {string.Join(", ", paths)} is full.";
 
     public const string DiskWasFull = "A disk was full a moment ago.";
+    public const string SystemdWentAway = "The host or its systemd may be restarting.";
 
     public static string RetryPlanned(string why, TimeSpan pause, BackOff backOff) =>
         string.Create(CultureInfo.InvariantCulture, $"{why} Retrying in {pause.TotalSeconds:0} s, until {backOff.Deadline:HH:mm:ss} UTC.");

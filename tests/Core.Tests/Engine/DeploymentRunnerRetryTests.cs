@@ -152,6 +152,21 @@ public sealed class DeploymentRunnerRetryTests
         Assert.Contains(_bench.Store.LogTexts, t => t.Contains("A disk was full a moment ago. Retrying", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("Reload daemon failed: Connection reset by peer\n", DeploymentStatus.Succeeded)]
+    [InlineData("Failed to restart kubelet.service: Transport endpoint is not connected\n", DeploymentStatus.Succeeded)]
+    [InlineData("Failed to restart kubelet.service: Unit kubelet.service not found.\n", DeploymentStatus.Failed)]
+    [InlineData("curl: (56) Recv failure: Connection reset by peer\n", DeploymentStatus.Failed)]
+    public void RunAsync_CommandFailsOnce_IsRetriedOnlyIfSystemdWentAway(string error, DeploymentStatus outcome)
+    {
+        var fails = 1;
+        _bench.Sessions.Respond = (_, _, _) => Task.FromResult(fails-- > 0 ? FakeSessions.Result(1, "", error) : FakeSessions.Ok(""));
+
+        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+
+        Assert.Equal(outcome, _bench.Store.Outcome);
+    }
+
     [Fact]
     public void RunAsync_AnotherMasterIsUnavailable_IsRetried()
     {
