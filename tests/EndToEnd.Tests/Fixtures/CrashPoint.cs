@@ -22,7 +22,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("join-control-plane", "h2", "kubeadm join --config", 2),
         ("join-control-plane", "h3", "kubeadm join --config", 4),
         ("expired-leases", "h2", PatchLease, 1),
-        ("own-api-server", "h2", Change, 1),
+        // Not h2, which has nothing to do here after a restart in the previous stage.
+        ("own-api-server", "h3", Change, 1),
         ("load-balancer", "h4", Change, 1),
         ("join-worker", "h4", "kubeadm join --config", 1),
         ("kubectl", "h2", Change, 1),
