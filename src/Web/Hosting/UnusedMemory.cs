@@ -13,8 +13,8 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
     // Watching a few clusters and showing pages allocates less in a minute. Uploads and long logs allocate more.
     private const long Quiet = 512 * MiB;
 
-    // Less than a fifth of an idle panel's memory is not worth a pause.
-    private const long Worthwhile = 24 * MiB;
+    // What the garbage collector lets an idle panel allocate before it runs.
+    private const long Worthwhile = 64 * MiB;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private long _allocated;
