@@ -60,8 +60,10 @@ public sealed partial class ArchitectureTests
     // They look like sentences, but hosts print or run them.
     private static readonly string[] HostTexts =
     [
-        // An error of programs, which the panel recognizes.
+        // Errors of programs, which the panel recognizes.
         "No space left on device",
+        "Reload daemon failed",
+        "Connection reset by peer",
         // A name in the list of a host's firewalls.
         "firewalld at boot",
         // The end of an awk program, whose parts must stay on one line.
