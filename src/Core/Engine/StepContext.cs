@@ -135,10 +135,10 @@ public sealed class StepContext
     /// Repeats a planned command that changes nothing until it succeeds. The last line of its output is the reason for waiting.
     /// </summary>
     /// <exception cref="CommandFailedException">The time limit was exceeded.</exception>
-    public Task UntilAsync(Wait wait, string key, CancellationToken cancellationToken) =>
+    public Task UntilAsync(Wait wait, string key, CancellationToken cancellationToken, ClusterMember? on = null) =>
         UntilAsync(
             wait,
-            async token => await TryReadAsync(key, token) is { Succeeded: false } result ? result.LastLine : null,
+            async token => await TryReadAsync(key, token, on) is { Succeeded: false } result ? result.LastLine : null,
             cancellationToken
         );
 

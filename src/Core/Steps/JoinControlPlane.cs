@@ -230,11 +230,7 @@ public sealed class JoinControlPlane : IStep
     private static async Task RestoreAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         await context.ChangeAsync("begin-anew", cancellationToken, master);
-        await context.UntilAsync(
-            RestoreEtcd.ForTheApi,
-            async token => await context.TryReadAsync(ApiReady.Key, token, master) is { Succeeded: false } result ? result.LastLine : null,
-            cancellationToken
-        );
+        await context.UntilAsync(RestoreEtcd.ForTheApi, ApiReady.Key, cancellationToken, master);
     }
 
     private static async Task<bool> HasIncompleteRestoreAsync(

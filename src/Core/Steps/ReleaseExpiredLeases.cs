@@ -44,8 +44,9 @@ public sealed class ReleaseExpiredLeases : IStep
         var first = await context.HealthyControlPlaneAsync(cancellationToken);
         await context.UntilAsync(
             new Wait(NodeStepMessages.LeasesOfLeaders, TimeSpan.FromMinutes(10), NodeStepMessages.LeaderHasExited),
-            async token => await context.TryReadAsync("expiring", token, first) is { Succeeded: false } result ? result.LastLine : null,
-            cancellationToken
+            "expiring",
+            cancellationToken,
+            first
         );
         await context.ChangeAsync("release", cancellationToken, first);
     }
