@@ -100,7 +100,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             new FaultPoint(stage, host, when, action)
             {
                 Command = command,
-                // Only kubectl's commands for a node end with its name.
+                // Masters run kubectl for the host: commands that end with its node's name, and the patch of the Leases.
                 OnMaster = command.EndsWith($" {host}", StringComparison.Ordinal) || command == PatchLease,
                 After = TimeSpan.FromSeconds(after),
             },
