@@ -49,7 +49,8 @@ public sealed class RootShellTests : IDisposable
     {
         var line = Line(hasInput).Replace("sh -c '", "sh -c 'IFS=:; ", StringComparison.Ordinal);
 
-        Assert.Equal((RootShell.Incomplete, ""), Run("sh", $"cat {_file} | {line}", Sent("echo one\necho two")));
+        // No pipe: the reader ends before it reads, and cat would sometimes report that.
+        Assert.Equal((RootShell.Incomplete, ""), Run("sh", $"{line} < {_file}", Sent("echo one\necho two")));
     }
 
     [Theory]
