@@ -1,9 +1,9 @@
 . environment.sh
 . etcd-function.sh
-if etcd member list -w json; then
-  echo
-  echo health
-  etcd endpoint health --cluster -w json 2>/dev/null || :
+. members-health-function.sh
+if members=$(etcd member list -w json); then
+  printf '%s\n\nhealth\n' "$members"
+  members_health "$members"
 else
   # From etcd 3.5 on, the member list requires a quorum (etcd-io/etcd#15243). A member still reports the list that it knows to its
   # peers, but only over HTTP 1.1: it accepts HTTP 2 and then closes the connection.

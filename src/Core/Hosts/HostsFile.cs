@@ -74,7 +74,8 @@ public static class HostsFile
 
     /// <summary>
     /// A script that changes the address of a name in the hosts files of pods with <c>hostNetwork</c>. kubelet copies the host's file only
-    /// when such a pod starts. The script writes in place, because the containers mount the file itself.
+    /// when such a pod starts. The script writes in place, because the containers mount the file itself. It prints a line for
+    /// each file that it has changed.
     /// </summary>
     /// <param name="address">The new address.</param>
     /// <param name="name">The name.</param>
@@ -83,7 +84,9 @@ public static class HostsFile
             for f in /var/lib/kubelet/pods/*/etc-hosts; do
               if grep -q '[[:space:]]{{name}}$' "$f" 2>/dev/null; then
                 lines=$(sed 's/^[0-9][^[:space:]]*\([[:space:]]\{1,\}{{name}}\)$/{{address}}\1/' "$f")
+                [ "$lines" != "$(cat "$f")" ] || continue
                 printf '%s\n' "$lines" > "$f"
+                echo "changed $f"
               fi
             done
             """;

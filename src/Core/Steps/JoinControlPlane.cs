@@ -96,7 +96,10 @@ public sealed class JoinControlPlane : IStep
             PlannedCommand.Change(
                 "final-line",
                 NodeStepMessages.ResolveToOwnAddress(input.Spec.ApiServerName),
-                HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))
+                $$"""
+                {{HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))}}
+                {{HostsFile.InPods(target.Address, input.Spec.ApiServerName)}}
+                """
             ),
         ];
 

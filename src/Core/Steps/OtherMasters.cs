@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -16,18 +17,22 @@ internal static class OtherMasters
     public static Wait ToEnd(TimeSpan limit) => new(HostStepMessages.ConnectionsToClose, limit, HostStepMessages.ConnectionsStayOpen);
 
     /// <summary>
-    /// A script that closes these connections, so that their programs look up the name again. kubelet could be restarted instead, but needs
-    /// half a minute and more to replace pods that it finds then.
+    /// A script that gives pods the master's own address and closes these connections, so that their programs look up the name again.
+    /// kubelet could be restarted instead, but needs half a minute and more to replace pods that it finds then.
     /// </summary>
     public static string Close(ClusterSpec spec, ClusterMember target)
     {
         var others = spec.ControlPlane.Where(m => m.HostId != target.HostId).Select(m => $"dst {m.Address}:{spec.ApiServerPort}");
         return $$"""
-            # Programs connect again within two seconds, and can use the old address for five.
-            for _ in 1 2 3 4; do
-              ss -K -Htn state established '( {{string.Join(" or ", others)}} )' > /dev/null 2>&1 || :
-              sleep 2
-            done
+            changed=$(
+            {{HostsFile.InPods(target.Address, spec.ApiServerName)}}
+            )
+            # Programs can use the old address for five seconds after their hosts file has changed, and connect again within two.
+            age=$(($(date +%s) - $(stat -L -c %Y /etc/hosts)))
+            if [ "$changed" ] || [ "$age" -lt 0 ]; then age=0; fi
+            [ "$age" -ge 6 ] || sleep $((6 - age))
+            ss -K -Htn state established '( {{string.Join(" or ", others)}} )' > /dev/null 2>&1 || :
+            sleep 2
             """;
     }
 

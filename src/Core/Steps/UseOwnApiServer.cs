@@ -26,7 +26,6 @@ public sealed class UseOwnApiServer : IStep
                 NodeStepMessages.ResolveToOwnApiServer(input.Spec.ApiServerName),
                 $$"""
                 {{HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))}}
-                {{HostsFile.InPods(target.Address, input.Spec.ApiServerName)}}
                 {{OtherMasters.Close(input.Spec, target)}}
                 """
             ),

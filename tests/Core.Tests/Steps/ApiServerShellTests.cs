@@ -167,8 +167,28 @@ public sealed class ApiServerShellTests : IDisposable
             await reader.ReadToEndAsync(TestContext.Current.CancellationToken)
         );
         Assert.Equal("127.0.0.1\tlocalhost\n100.64.0.9\tweb-0\n", _box.Folder.Read("var/lib/kubelet/pods/two/etc-hosts"));
-        const string Close = "-K -Htn state established ( dst 10.0.0.11:6443 or dst 10.0.0.13:6443 )\n";
-        Assert.Equal(string.Concat(Enumerable.Repeat(Close, 4)), _box.Folder.Read("closed"));
+        Assert.Equal("-K -Htn state established ( dst 10.0.0.11:6443 or dst 10.0.0.13:6443 )\n", _box.Folder.Read("closed"));
+    }
+
+    [Theory]
+    [InlineData(60, false, "close\n2\n")]
+    [InlineData(2, false, "4\nclose\n2\n")]
+    [InlineData(-3600, false, "6\nclose\n2\n")]
+    [InlineData(60, true, "6\nclose\n2\n")]
+    public async Task PointHere_SecondsAfterTheJoin_ClosesOnlyWhenProgramsHaveForgottenTheOldAddress(int age, bool hasLatePod, string order)
+    {
+        const string Line = "10.0.0.11 apiserver.cluster.local\n";
+        _box.Folder.Write("var/lib/kubelet/pods/one/etc-hosts", Line);
+        Assert.Equal(0, (await _box.RunPlannedAsync("join-control-plane", "h2", "final-line")).ExitCode);
+        _box.Folder.Write("var/lib/kubelet/pods/two/etc-hosts", hasLatePod ? Line : "");
+        File.SetLastWriteTimeUtc(_box.Folder["etc/hosts"], DateTime.UnixEpoch.AddSeconds(100_000 - age));
+        _box.Folder.Program("date", "echo 100000\n");
+        _box.Folder.Program("sleep", $"echo \"$1\" >> {_box.Folder["order"]}\n");
+        _box.Folder.Program("ss", $"echo close >> {_box.Folder["order"]}\n");
+
+        Assert.Equal(0, (await _box.RunPlannedAsync("own-api-server", "h2", "point-here")).ExitCode);
+
+        Assert.Equal(order, _box.Folder.Read("order"));
     }
 
     [Fact]
