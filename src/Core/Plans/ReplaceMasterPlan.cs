@@ -23,17 +23,23 @@ public static class ReplaceMasterPlan
     {
         var added = input.Spec.ControlPlane.Single(m => without.Spec.Members.All(o => o.HostId != m.HostId));
         var preparation = Prepare(input, [added]);
-        var removal = RemoveNodesPlan.Stages(without, [old], drain);
+        var removal = RemoveNodesPlan.Stages(without, [old], drain).ToList();
+        var stages =
+            staysUntilReady ? preparation.Concat(removal)
+            : without.Spec.IsNotCleaned(old.HostId) ? WhileOff(old, removal, preparation)
+            : removal.Concat(preparation.Select(stage => stage with { WithPrevious = true }));
         return new Plan(
             PlanMessages.ReplaceMaster(old, added, input.Spec),
-            [
-                .. staysUntilReady
-                    ? preparation.Concat(removal)
-                    // Both at once. A host that replaces itself goes through them one after the other.
-                    : removal.Concat(preparation.Select(stage => stage with { WithPrevious = true })),
-                .. AddNodesPlan.Join(input, without.Spec.Members),
-            ],
+            [.. stages, .. AddNodesPlan.Join(input, without.Spec.Members)],
             input.Spec
         );
+    }
+
+    // Workers lose nothing if they unlist a master that is off, so they need not wait for the check of the quorum. Then both masters begin
+    // at once. A host that replaces itself goes through its stages one after the other.
+    private static IEnumerable<Stage> WhileOff(ClusterMember old, List<Stage> removal, IEnumerable<Stage> preparation)
+    {
+        var own = removal.FindAll(stage => stage.Hosts.All(h => h.Member.HostId == old.HostId));
+        return [.. removal.Except(own), .. Together([.. own, .. preparation])];
     }
 }

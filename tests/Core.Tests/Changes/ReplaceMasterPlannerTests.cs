@@ -19,7 +19,7 @@ public sealed class ReplaceMasterPlannerTests
 
         Assert.Equal("Replace master h2 of cluster blue with h6", plan.Title);
         Assert.Equal(
-            ["snapshot-etcd", "leave-load-balancer-lists", "remove-etcd-member", "delete-node", "claim-host"],
+            ["leave-load-balancer-lists", "snapshot-etcd", "remove-etcd-member", "delete-node", "claim-host"],
             plan.Stages.Select(s => s.Key).Take(5)
         );
         Assert.Equal(
@@ -72,7 +72,8 @@ public sealed class ReplaceMasterPlannerTests
 
         var stages = (await PlanAsync(isOff)).Stages;
 
-        Assert.Equal("snapshot-etcd", stages[0].Key);
+        Assert.Equal(isOff ? "leave-load-balancer-lists" : "snapshot-etcd", stages[0].Key);
+        Assert.Equal(isOff, stages.Single(s => s.Key == "remove-etcd-member").WithPrevious);
         var group = stages.SkipWhile(s => s.Key != "remove-etcd-member").Skip(1).TakeWhile(s => s.WithPrevious).Select(s => s.Key).ToList();
         Assert.Equal("delete-node", group[0]);
         Assert.Contains("claim-host", group);

@@ -78,6 +78,22 @@ public sealed class ReplaceMasterPlanTests
         Assert.All(_bench.Store.Attempts, a => Assert.Equal((StepStatus.Succeeded, 1), (a.Status, a.Number)));
     }
 
+    [Fact]
+    public void Run_QuorumForbidsTheRemovalOfALostMaster_NeitherRemovesNorJoins()
+    {
+        _bench.StagesOf(Replacement(staysUntilReady: false), (context, stop) =>
+            _bench.Events[^1] == "snapshot-etcd h2 begins"
+                ? throw new CommandFailedException("h2", "Work", 1, ["no quorum"])
+                : RunnerBench.Pause(context, stop)
+        );
+
+        _bench.Run();
+
+        Assert.Equal(DeploymentStatus.Failed, _bench.Store.Outcome);
+        Assert.Equal(["snapshot-etcd h2 begins"], _bench.Events.Where(e => e.EndsWith(" h2 begins", StringComparison.Ordinal)));
+        Assert.DoesNotContain("join-control-plane h5 begins", _bench.Events);
+    }
+
     private void HappenedInOrder(params string[] events) => Assert.Equal(events, _bench.Events.Intersect(events));
 
     private static Plan Replacement(bool staysUntilReady)
