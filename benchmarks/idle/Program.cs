@@ -36,13 +36,14 @@ await using var server = await StartAsync("server", 100, true);
 await Task.Delay(TimeSpan.FromMinutes(10));
 var before = panels.Select(p => p.Panel.ProcessorTime).ToList();
 await Task.Delay(minutes);
-Console.WriteLine("{0,-32} {1,12} {2,10} {3,7}", "panel", "memory, MiB", "peak, MiB", "CPU, %");
+Console.WriteLine("{0,-32} {1,12} {2,18} {3,10} {4,7}", "panel", "memory, MiB", "without files, MiB", "peak, MiB", "CPU, %");
 foreach (var ((what, panel), used) in panels.Zip(before))
 {
     Console.WriteLine(
-        "{0,-32} {1,12} {2,10} {3,7:0.0}",
+        "{0,-32} {1,12} {2,18} {3,10} {4,7:0.0}",
         what,
         panel.MemoryMiB,
+        panel.OwnMemoryMiB,
         panel.PeakMemoryMiB,
         (panel.ProcessorTime - used) / minutes * 100
     );
@@ -61,8 +62,9 @@ async Task<PanelProcess> StartAsync(string name, int clusters, bool hasDefaults)
         await SeedAsync(backend, clusters);
     }
 
-    // The panel inherits it. It takes precedence over the panel's own choice.
+    // The panel inherits them. They take precedence over the panel's own choice.
     Environment.SetEnvironmentVariable("DOTNET_gcServer", hasDefaults ? "1" : null);
+    Environment.SetEnvironmentVariable("DOTNET_GCGen0MaxBudget", hasDefaults ? "0" : null);
     var panel = new PanelProcess(data, null);
     await panel.StartAsync();
     return panel;

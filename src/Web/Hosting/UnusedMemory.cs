@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using Microsoft.Extensions.Hosting;
 
 namespace ClusterPanel.Web.Hosting;
@@ -13,8 +14,8 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
     // Watching a few clusters and showing pages allocates less in a minute. Uploads and long logs allocate more.
     private const long Quiet = 512 * MiB;
 
-    // What the garbage collector lets an idle panel allocate before it runs.
-    private const long Worthwhile = 64 * MiB;
+    // Twice what the garbage collector lets the panel allocate before it runs (System.GC.Gen0MaxBudget in Web.csproj).
+    private const long Worthwhile = 16 * MiB;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private long _allocated;
@@ -36,6 +37,7 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
+        var canTrim = NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out _);
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
@@ -44,6 +46,16 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
                 GC.Collect(GC.MaxGeneration, GCCollectionMode.Aggressive, blocking: true, compacting: true);
                 Collected(GC.GetTotalMemory(forceFullCollection: false));
             }
+
+            if (canTrim)
+            {
+                _ = TrimNativeHeap(0);
+            }
         }
     }
+
+    // glibc keeps what the compiler, SQLite and OpenSSL have freed.
+    [DllImport("libc", EntryPoint = "malloc_trim")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int TrimNativeHeap(nuint keep);
 }

@@ -67,6 +67,9 @@ internal sealed class PanelProcess : IAsyncDisposable
     /// <summary>Its current memory in MiB.</summary>
     public long MemoryMiB => StatusMiB("VmRSS:");
 
+    /// <summary>The part of <see cref="MemoryMiB"/> that is not pages of files, which the kernel can drop.</summary>
+    public long OwnMemoryMiB => MemoryMiB - StatusMiB("RssFile:");
+
     /// <summary>The CPU time that it has used.</summary>
     public TimeSpan ProcessorTime => _process!.TotalProcessorTime;
 

@@ -16,7 +16,7 @@ public sealed class UnusedMemoryTests
         Assert.True(memory.IsDue(2100 * MiB, 400 * MiB));
 
         memory.Collected(80 * MiB);
-        Assert.False(memory.IsDue(2200 * MiB, 100 * MiB), "There is little to return.");
+        Assert.False(memory.IsDue(2200 * MiB, 90 * MiB), "There is little to return.");
         Assert.True(memory.IsDue(2300 * MiB, 200 * MiB));
     }
 
@@ -27,8 +27,8 @@ public sealed class UnusedMemoryTests
             File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "ClusterPanel.Web.runtimeconfig.json"))
         );
 
-        Assert.False(
-            settings.RootElement.GetProperty("runtimeOptions").GetProperty("configProperties").GetProperty("System.GC.Server").GetBoolean()
-        );
+        var properties = settings.RootElement.GetProperty("runtimeOptions").GetProperty("configProperties");
+        Assert.False(properties.GetProperty("System.GC.Server").GetBoolean());
+        Assert.Equal(8 * MiB, properties.GetProperty("System.GC.Gen0MaxBudget").GetInt64());
     }
 }
