@@ -6,8 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 [assembly: System.Runtime.Versioning.SupportedOSPlatform("linux")]
 
-// Arguments: folder with the keys and for the panel's data, ports of the SSH servers.
-const int Lines = 1_000_000;
+// Arguments: folder with the keys and for the panel's data, number of lines, ports of the SSH servers.
 const int Seconds = 30;
 const int Tries = 20;
 const string Password = "a long enough password";
@@ -62,8 +61,8 @@ const string Delays = """
     """;
 
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-var folder = args[0];
-var ports = args[1..].Select(p => int.Parse(p, CultureInfo.InvariantCulture)).ToList();
+var (folder, total) = (args[0], int.Parse(args[1], CultureInfo.InvariantCulture));
+var ports = args[2..].Select(p => int.Parse(p, CultureInfo.InvariantCulture)).ToList();
 
 await using var panel = new PanelProcess(Path.Combine(folder, "panel"), null);
 await panel.StartAsync();
@@ -74,12 +73,12 @@ await using var hosts = await LoopbackHosts.AddAsync(folder, ports);
 await EndAsync(await PrintAsync("warm-up", 1, "seq 1000"));
 var used = panel.ProcessorTime;
 var burst = await EndAsync(
-    await PrintAsync("burst", ports.Count, $"seq -f 'line %.0f of a burst that nobody reads' {Lines / ports.Count}")
+    await PrintAsync("burst", ports.Count, $"seq -f 'line %.0f of a burst that nobody reads' {total / ports.Count}")
 );
 used = panel.ProcessorTime - used;
 var took = burst.EndedAt!.Value - await CheckAsync(burst.Id);
 Console.WriteLine(
-    $"{Lines:N0} lines from {ports.Count} hosts: {Lines / took.TotalSeconds:N0} lines/s, none lost or doubled. "
+    $"{total:N0} lines from {ports.Count} hosts: {total / took.TotalSeconds:N0} lines/s, none lost or doubled. "
         + $"The panel needed {used.TotalSeconds:0} s of CPU time and {panel.PeakMemoryMiB} MiB"
 );
 if (Browser.Missing is { } missing)
@@ -97,7 +96,7 @@ await MeasureAsync("first screen", async _ =>
 });
 
 // No line contains the text of the search before it.
-await MeasureAsync("search for one line of each host", i => browser.Page.EvaluateAsync<double>(Search, $"line {i + 1}000 of"));
+await MeasureAsync("search for one line of each host", i => browser.Page.EvaluateAsync<double>(Search, $"line {i + 1}00 of"));
 await MeasureAsync("search for what many lines contain", i => browser.Page.EvaluateAsync<double>(Search, $"line {(i % 9) + 1}"));
 
 var stream = await PrintAsync(
@@ -139,7 +138,7 @@ async Task<DateTimeOffset> CheckAsync(Guid id)
         }
     }
 
-    return printed.Values.Sum() == Lines ? first!.Value : throw new InvalidOperationException($"The log has {printed.Values.Sum()} lines.");
+    return printed.Values.Sum() == total ? first!.Value : throw new InvalidOperationException($"The log has {printed.Values.Sum()} lines.");
 }
 
 static void Require(bool isRight, LogLine line)
