@@ -60,6 +60,7 @@ internal static partial class PuttyKeyText
     }
 
     // Version 3 has the settings of Argon2 if the key is encrypted. A comment ends with its line, if the file still has lines.
+    // With backtracking, a text that repeats the beginning would take seconds.
     [GeneratedRegex(
         @"PuTTY-User-Key-File-(?<version>\d+):\s*(?<type>[\w.@-]+)\s+"
             + @"Encryption:\s*(?<encryption>[\w-]+)\s+"
@@ -68,7 +69,7 @@ internal static partial class PuttyKeyText
             + @"(?:Key-Derivation:\s*(?<derivation>\w+)\s+Argon2-Memory:\s*(?<memory>\d+)\s+Argon2-Passes:\s*(?<passes>\d+)\s+"
             + @"Argon2-Parallelism:\s*(?<parallelism>\d+)\s+Argon2-Salt:\s*(?<salt>[0-9A-Fa-f]+)\s+)?"
             + @"Private-Lines:\s*\d+\s+(?<private>[A-Za-z0-9+/=\s]+?)Private-MAC:\s*(?<mac>[0-9A-Fa-f]+)",
-        RegexOptions.CultureInvariant
+        RegexOptions.CultureInvariant | RegexOptions.NonBacktracking
     )]
     private static partial Regex KeyFile();
 }
