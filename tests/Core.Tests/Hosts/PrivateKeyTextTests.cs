@@ -138,15 +138,11 @@ public sealed class PrivateKeyTextTests
             }
         )
         {
-            // Other tests can hold up one attempt. A pattern that backtracks too much is slow each time.
-            Assert.True(IsFast(part) || IsFast(part), $"{part} took five seconds and more, twice");
-        }
-
-        static bool IsFast(string part)
-        {
             var watch = System.Diagnostics.Stopwatch.StartNew();
+
             Assert.NotNull(PrivateKeyText.Read(string.Concat(Enumerable.Repeat(part, 32 * 1024 / part.Length))).Problem);
-            return watch.Elapsed < TimeSpan.FromSeconds(5);
+
+            Assert.True(watch.Elapsed < TimeSpan.FromSeconds(5), $"{part} took {watch.Elapsed}");
         }
     }
 
