@@ -59,19 +59,14 @@ public sealed class LogTail(
         Version++;
     }
 
-    /// <summary>Adds the lines before the first one. Only without a filter.</summary>
+    /// <summary>Adds the lines before the first one.</summary>
     public async Task LoadOlderAsync(CancellationToken cancellationToken)
     {
-        if (!HasOlder || IsFiltered)
+        if (HasOlder)
         {
-            return;
+            await PullBeforeAsync(_ring.First, cancellationToken);
+            Version++;
         }
-
-        var from = Math.Max(0, _ring.First - 1 - Page);
-        var lines = await deployments.ReadLogAsync(deploymentId, new LogQuery(from, (int)(_ring.First - 1 - from)), cancellationToken);
-        _ring.Prepend(lines);
-        HasOlder = _ring.First > 1;
-        Version++;
     }
 
     private async Task PullNewestAsync(long end, CancellationToken cancellationToken)
@@ -87,15 +82,15 @@ public sealed class LogTail(
             return;
         }
 
-        // In a long log, millions can match. Reads only as many as are shown.
-        var before = end + 1;
-        do
-        {
-            lines = await ReadAsync(new LogQuery(0, Page) { Before = before }, cancellationToken);
-            _ring.Prepend(lines);
-            HasOlder = lines.Count == Page;
-            before = _ring.First;
-        } while (HasOlder && _ring.Count < LogRing.Capacity);
+        // In a long log, millions can match. Reads the newest, and older ones on request.
+        await PullBeforeAsync(end + 1, cancellationToken);
+    }
+
+    private async Task PullBeforeAsync(long before, CancellationToken cancellationToken)
+    {
+        var lines = await ReadAsync(new LogQuery(0, Page) { Before = before }, cancellationToken);
+        _ring.Prepend(lines);
+        HasOlder = lines.Count == Page && _ring.First > 1;
     }
 
     private async Task PullFilteredAsync(long end, CancellationToken cancellationToken)

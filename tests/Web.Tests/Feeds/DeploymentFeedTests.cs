@@ -77,9 +77,27 @@ public sealed class DeploymentFeedTests : WebTestContext
 
         await tail.PullAsync(Token);
 
-        Assert.Equal(Enumerable.Range(35_001, LogRing.Capacity).Select(i => (long)i), tail.Lines.Select(l => l.Sequence));
+        Assert.Equal(Enumerable.Range(43_001, 2000).Select(i => (long)i), tail.Lines.Select(l => l.Sequence));
         Assert.True(tail.HasOlder);
-        Assert.InRange(Deployments.Queries.Where(q => q.Host is not null).Sum(q => q.Take), LogRing.Capacity, 15_000);
+        Assert.Equal(4000, Deployments.Queries.Where(q => q.Host is not null).Sum(q => q.Take));
+    }
+
+    [Fact]
+    public async Task LoadOlder_WithASearch_AddsAllMatchingLinesAndNoOthers()
+    {
+        var deployment = await WrittenAsync(15_000);
+        using var watch = Feed.Watch(deployment.Id);
+        await UntilAsync(() => Assert.Equal(15_000, watch.LastSequence));
+        var tail = new LogTail(Services.GetRequiredService<DeploymentService>(), deployment.Id, watch, null, null, "7");
+        await tail.PullAsync(Token);
+        Assert.True(tail.HasOlder);
+
+        while (tail.HasOlder)
+        {
+            await tail.LoadOlderAsync(Token);
+        }
+
+        Assert.Equal(Enumerable.Range(1, 15_000).Select(i => $"line {i}").Where(t => t.Contains('7')), tail.Lines.Select(l => l.Text));
     }
 
     [Fact]
