@@ -56,11 +56,16 @@ internal sealed class DatabaseStart(
             );
         }
 
-        foreach (var migration in known.Except(applied))
+        var pending = known.Except(applied).ToList();
+        foreach (var migration in pending)
         {
             Log.Migrating(logger, migration);
         }
 
-        await db.Database.MigrateAsync(cancellationToken);
+        // Even with nothing to do, EF Core would build two more models and compare them, which delays the start.
+        if (pending.Count > 0)
+        {
+            await db.Database.MigrateAsync(cancellationToken);
+        }
     }
 }
