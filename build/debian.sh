@@ -1,16 +1,16 @@
 # shellcheck shell=bash
-# Packages of Debian 12 for any architecture, whatever the distribution of this machine is. Sourced by container-image and balancer.
+# Packages of Debian for any architecture, whatever the distribution of this machine is. Sourced by container-image and balancer.
 # Needs debian-archive-keyring, and lab/lib/apt.sh, which finds the mirror.
 
-# extract_debian ARCH WORK ROOT NAME…: extracts packages with the latest security updates to ROOT. WORK is a new directory for its files.
+# extract_debian SUITE ARCH WORK ROOT NAME…: extracts packages with their security updates to ROOT. WORK is a new directory for its files.
 extract_debian() {
-  local architecture=$1 work=$2 root=$3 mirror source package
-  shift 3
+  local suite=$1 architecture=$2 work=$3 root=$4 mirror source package
+  shift 4
   mkdir -p "$work"/{lists,cache/archives}/partial "$work/packages" "$root"
   touch "$work/status"
   mirror=$(debian_mirror) || { echo "no Debian mirror in apt's sources; set CLUSTERPANEL_LAB_MIRROR" >&2; exit 1; }
   # Mirrors have the security updates beside the releases.
-  for source in "${mirror%/} bookworm" "${mirror%/}-security bookworm-security"; do
+  for source in "${mirror%/} $suite" "${mirror%/}-security $suite-security"; do
     echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $source main"
   done > "$work/sources.list"
   debian() {

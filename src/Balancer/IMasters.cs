@@ -14,4 +14,7 @@ internal interface IMasters
 
     /// <summary>True if the master responds late or rejects requests because it has too many, or did so a moment ago.</summary>
     bool IsBusy(string master);
+
+    /// <summary>True if the master's response is missing for much longer than it usually takes.</summary>
+    bool IsOverdue(string master);
 }

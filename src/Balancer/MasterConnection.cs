@@ -10,11 +10,13 @@ namespace ClusterPanel.Balancer;
 internal sealed unsafe class MasterConnection
 {
     private const int TooManyRequests = 429;
+    private const int ServerError = 500;
 
     // So many responses in time show that a master is no longer busy. With fewer, it would often be added and removed again.
     private const int Enough = 10;
 
     private readonly nint _tls;
+    private readonly ResponseTimes _times;
     private readonly string _address;
     private readonly int _port;
     private readonly TimeLimits _limits;
@@ -31,7 +33,7 @@ internal sealed unsafe class MasterConnection
     private long _deadline;
     private bool _isLate;
     private int _missing;
-    private (int Code, bool IsBusy) _known;
+    private (int Code, bool IsBusy, bool IsOverdue) _known;
 
     /// <param name="tls">What all connections share.</param>
     /// <param name="address">The master's address, for which its certificate must be valid.</param>
@@ -40,6 +42,7 @@ internal sealed unsafe class MasterConnection
     public MasterConnection(nint tls, string address, int port, TimeLimits limits)
     {
         (_tls, _address, _port, _limits) = (tls, address, port, limits);
+        _times = new(limits);
         _request = Encoding.ASCII.GetBytes(
             string.Create(
                 CultureInfo.InvariantCulture,
@@ -54,14 +57,17 @@ internal sealed unsafe class MasterConnection
     /// <summary>True if the master responds late or has too many requests, or did so a moment ago.</summary>
     public bool IsBusy => Code > 0 && (_isLate || _missing > 0);
 
+    /// <summary>True if the response is missing for much longer than it usually takes.</summary>
+    public bool IsOverdue { get; private set; }
+
     /// <summary>True if a decision should wait for the response. A new master has all its time.</summary>
-    public bool IsExpected => _isAsked && (Code < 0 || (Code > 0 && !_isLate));
+    public bool IsExpected => _isAsked && (Code < 0 || (Code > 0 && !IsOverdue));
 
     /// <summary>When <see cref="Expire"/> must be called, by <see cref="Environment.TickCount64"/>.</summary>
     public long Deadline => _isAsked ? _deadline : long.MaxValue;
 
     /// <summary>True if something has happened since <see cref="Remember"/> was called that can change the selection.</summary>
-    public bool HasNews => _hasHungUp || _known != (Code, IsBusy);
+    public bool HasNews => _hasHungUp || _known != (Code, IsBusy, IsOverdue);
 
     /// <summary>The socket, or -1.</summary>
     public int Socket { get; private set; } = -1;
@@ -83,7 +89,9 @@ internal sealed unsafe class MasterConnection
         }
 
         (_isAsked, _isLate, _hasHungUp, _length) = (true, false, false, 0);
-        (_asked, _deadline) = (now, now + _limits.Response);
+
+        // A handshake takes longer, and a master that has just responded with an error gets no new connections anyway.
+        (_asked, _deadline) = (now, now + (_isOpen && Code < ServerError ? _times.Limit : _limits.Response));
         if (_isOpen)
         {
             Send();
@@ -115,6 +123,13 @@ internal sealed unsafe class MasterConnection
             return;
         }
 
+        IsOverdue = true;
+        if (now < _asked + _limits.Response)
+        {
+            _deadline = _asked + _limits.Response;
+            return;
+        }
+
         // A host that is off or cut off acknowledges nothing. On others, only time tells whether the API server is busy or frozen.
         var end = _asked + _limits.Silence;
         if (now < end && Libc.HasAcknowledged(Socket))
@@ -128,7 +143,7 @@ internal sealed unsafe class MasterConnection
     }
 
     /// <summary>Begins to look for news.</summary>
-    public void Remember() => _known = (Code, IsBusy);
+    public void Remember() => _known = (Code, IsBusy, IsOverdue);
 
     /// <summary>Closes the connection.</summary>
     public void Close()
@@ -138,7 +153,7 @@ internal sealed unsafe class MasterConnection
             return;
         }
 
-        OpenSsl.Free(_connection);
+        MbedTls.Free(_connection);
         _ = Libc.Close(Socket);
         (Socket, _connection, _isOpen, _responses) = (-1, 0, false, 0);
     }
@@ -147,25 +162,24 @@ internal sealed unsafe class MasterConnection
     {
         _renewal = Environment.TickCount64 + _limits.Connection;
         Socket = Libc.Connect(_address, _port);
-        _connection = OpenSsl.CreateConnection(_tls, Socket, _address);
+        _connection = MbedTls.CreateConnection(_tls, Socket, _address);
         Connect();
     }
 
     private void Connect()
     {
-        OpenSsl.ClearErrors();
-        var result = OpenSsl.Connect(_connection);
-        if (result == 1)
+        var result = MbedTls.Connect(_connection);
+        if (result == 0)
         {
             _isOpen = true;
             Send();
             return;
         }
 
-        Wanted = OpenSsl.GetNeed(_connection, result) switch
+        Wanted = result switch
         {
-            OpenSsl.WantsToRead => Libc.Readable,
-            OpenSsl.WantsToWrite => Libc.Writable,
+            MbedTls.WantsToRead => Libc.Readable,
+            MbedTls.WantsToWrite => Libc.Writable,
             _ => (short)0,
         };
         if (Wanted == 0)
@@ -177,11 +191,10 @@ internal sealed unsafe class MasterConnection
     private void Send()
     {
         Wanted = Libc.Readable;
-        OpenSsl.ClearErrors();
         int sent;
         fixed (byte* request = _request)
         {
-            sent = OpenSsl.Write(_connection, request, _request.Length);
+            sent = MbedTls.Write(_connection, request, (nuint)_request.Length);
         }
 
         if (sent != _request.Length)
@@ -194,16 +207,15 @@ internal sealed unsafe class MasterConnection
     {
         while (true)
         {
-            OpenSsl.ClearErrors();
             int count;
             fixed (byte* received = _received)
             {
-                count = OpenSsl.Read(_connection, received + _length, _received.Length - _length);
+                count = MbedTls.Read(_connection, received + _length, (nuint)(_received.Length - _length));
             }
 
             if (count <= 0)
             {
-                if (OpenSsl.GetNeed(_connection, count) != OpenSsl.WantsToRead)
+                if (count != MbedTls.WantsToRead)
                 {
                     End();
                 }
@@ -221,6 +233,11 @@ internal sealed unsafe class MasterConnection
 
             if (HttpAnswer.TryRead(_received.AsSpan(0, _length), _length == _received.Length, out var code, out var canContinue))
             {
+                if (_responses > 0 && !_isLate && code < ServerError)
+                {
+                    _times.Add(Environment.TickCount64 - _asked);
+                }
+
                 Finish(code);
                 _responses++;
                 if (!canContinue)
@@ -260,6 +277,6 @@ internal sealed unsafe class MasterConnection
             code == 0 ? 0
             : _isLate || code == TooManyRequests ? Enough
             : Math.Max(0, _missing - 1);
-        (Code, _isAsked, _isLate) = (code, false, false);
+        (Code, _isAsked, _isLate, IsOverdue) = (code, false, false, false);
     }
 }

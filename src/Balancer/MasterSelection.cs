@@ -5,7 +5,7 @@ namespace ClusterPanel.Balancer;
 
 /// <summary>
 /// Selects the masters that serve the virtual IP. It decides, logs and writes its state like the script <c>apilb</c>, which does the same
-/// on hosts where this program does not run.
+/// on hosts where this program does not run. In addition, it pauses new connections to a master as soon as it is in doubt.
 /// </summary>
 internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFolder folder, TimeProvider time, Action<string> log)
 {
@@ -15,6 +15,7 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
     private readonly HashSet<string> _warned = [];
     private readonly Dictionary<string, (string State, long At)> _since = [];
     private List<string> _active = [];
+    private List<string> _paused = [];
     private List<string> _leaving = [];
     private List<string> _busy = [];
     private bool _isSet;
@@ -60,6 +61,7 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
         var doubtful = _active.Union(_busy).Where(m => !Lives(m) && masters.Code(m) != 0).ToList();
         if (doubtful.Count > 0)
         {
+            Pause(doubtful);
             masters.AskAgain(doubtful);
         }
 
@@ -68,15 +70,17 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
         var busy = settings.Masters.Where(m => !ready.Contains(m) && (_isKept ? _busy.Contains(m) : Lives(m))).ToList();
         var failed = _active.Union(_busy).Where(m => settings.Masters.Contains(m) && !ready.Contains(m) && !busy.Contains(m)).ToList();
         var staying = Staying(ready, failed);
+        var paused = InDoubt(ready, []);
         if (_isSet && !kernel.IsAsSet)
         {
             log($"the rules for {settings.Vip} were gone; setting them again");
             (_isSet, _isMissing) = (false, true);
         }
 
-        if (!_isSet || failed.Count > 0 || !ready.SequenceEqual(_active) || !staying.SequenceEqual(_leaving))
+        var isSame = ready.SequenceEqual(_active) && staying.SequenceEqual(_leaving) && paused.SequenceEqual(_paused);
+        if (!_isSet || failed.Count > 0 || !isSame)
         {
-            _isSet = kernel.Set(ready, [.. staying, .. busy], failed);
+            _isSet = kernel.Set(ready.FindAll(m => !paused.Contains(m)), [.. staying, .. busy, .. paused], failed);
             if (_isSet)
             {
                 if (_isMissing || !ready.SequenceEqual(_active))
@@ -84,7 +88,7 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
                     log($"{Endpoint(settings)} is served by: {string.Join(' ', ready)} ({settings.Mode})");
                 }
 
-                (_active, _leaving) = (ready, staying);
+                (_active, _leaving, _paused) = (ready, staying, paused);
             }
 
             // Before the first success, the rules are missing as well.
@@ -98,6 +102,27 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
     // 401 and 403 come from a server that rejects anonymous requests. Older ones reject them with 429 while they have too many others
     // (kubernetes/kubernetes#100678).
     private bool Lives(string master) => masters.Code(master) is 200 or 401 or 403 or 429;
+
+    // Those of the masters that get no new connections for the moment. That costs clients nothing and is mostly over within a second, so
+    // neither the journal nor the state shows it. If all are in doubt, the fault may be this host's.
+    private List<string> InDoubt(List<string> serving, List<string> doubtful)
+    {
+        var paused = serving.FindAll(m => doubtful.Contains(m) || masters.IsOverdue(m));
+        return serving.Exists(m => !paused.Contains(m) && Lives(m)) ? paused : [];
+    }
+
+    private void Pause(List<string> doubtful)
+    {
+        var serving = _active.FindAll(m => !_leaving.Contains(m));
+        var paused = InDoubt(serving, doubtful);
+
+        // Setting the rules now would hide that somebody has changed them.
+        if (_isSet && paused.Count > 0 && !paused.SequenceEqual(_paused) && kernel.IsAsSet)
+        {
+            _isSet = kernel.Set(serving.FindAll(m => !paused.Contains(m)), [.. _leaving.Union(_busy), .. paused], []);
+            _paused = paused;
+        }
+    }
 
     private void Leave(string master)
     {

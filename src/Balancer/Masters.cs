@@ -1,14 +1,13 @@
 namespace ClusterPanel.Balancer;
 
 /// <summary>Asks masters over TLS connections that stay open, all from one thread.</summary>
-/// <param name="caPath">The cluster's CA certificate.</param>
+/// <param name="tls">What all connections share, from <see cref="MbedTls.CreateContext"/>.</param>
 /// <param name="port">The port of the API servers.</param>
 /// <param name="limits">How long they may take.</param>
-internal sealed unsafe class Masters(string caPath, int port, TimeLimits limits) : IMasters
+internal sealed unsafe class Masters(nint tls, int port, TimeLimits limits) : IMasters
 {
     private const int Moment = 200;
 
-    private readonly nint _tls = OpenSsl.CreateContext(caPath);
     private readonly Dictionary<string, MasterConnection> _all = [];
 
     public void Ask(List<string> masters)
@@ -21,10 +20,10 @@ internal sealed unsafe class Masters(string caPath, int port, TimeLimits limits)
 
         foreach (var master in masters.Where(m => !_all.ContainsKey(m)))
         {
-            _all[master] = new(_tls, master, port, limits);
+            _all[master] = new(tls, master, port, limits);
         }
 
-        // What was known half a second ago is enough for a decision, so that a slow master does not delay what happens to the others.
+        // What the last round has found is enough for a decision, so that a slow master does not delay what happens to the others.
         AskNow(masters, masters.Exists(m => _all[m].Code < 0) ? long.MaxValue : Environment.TickCount64 + limits.Round);
     }
 
@@ -42,6 +41,8 @@ internal sealed unsafe class Masters(string caPath, int port, TimeLimits limits)
     public int Code(string master) => Math.Max(0, _all[master].Code);
 
     public bool IsBusy(string master) => _all[master].IsBusy;
+
+    public bool IsOverdue(string master) => _all[master].IsOverdue;
 
     /// <summary>Waits until this time, or until something has happened to a master that can change the selection.</summary>
     public void Rest(long until)

@@ -6,5 +6,5 @@ namespace ClusterPanel.Balancer;
 /// </summary>
 internal static class ProgramVersion
 {
-    public const string Text = "1";
+    public const string Text = "2";
 }

@@ -30,7 +30,7 @@ public static class ApiLoadBalancer
     /// What the program prints for <c>--version</c> (<c>src/Balancer/ProgramVersion.cs</c>). A worker with another one gets the program
     /// again with the next repair or change of masters.
     /// </summary>
-    public const string ProgramVersion = "1";
+    public const string ProgramVersion = "2";
 
     /// <summary>Path of the configuration on workers. The script reads it before every round of probes.</summary>
     public const string ConfigurationPath = "/etc/clusterpanel/apilb.conf";

@@ -43,16 +43,73 @@ public sealed class MasterSelectionTests : IDisposable
     }
 
     [Fact]
-    public void Round_MasterIsNotReadyOnce_Stays()
+    public void Round_MasterIsNotReadyOnce_PausesAndKeepsItsConnections()
     {
         Round();
 
         _masters.Codes[Second] = [500, 200];
         Round();
 
-        Assert.Single(_kernel.Calls);
+        Assert.Equal([$"{First} {Third}/{Second}/", $"{First} {Second} {Third}//"], _kernel.Calls.Skip(1));
         Assert.Equal([Second], _masters.AskedAgain);
         Assert.Empty(_log);
+    }
+
+    [Fact]
+    public void Round_MasterIsNotReadyTwice_PausesBeforeItsConnectionsAreClosed()
+    {
+        Round();
+
+        _masters.Codes[Second] = [500];
+        Round();
+        Round();
+
+        Assert.Equal([$"{First} {Third}/{Second}/", $"{First} {Third}//{Second}"], _kernel.Calls.Skip(1));
+    }
+
+    [Fact]
+    public void Round_ResponseIsOverdue_PausesTheMasterWithoutAWord()
+    {
+        Round();
+        var state = _folder.Read("state");
+
+        _masters.Overdue.Add(Second);
+        Round();
+        Round();
+        Assert.Equal(state, _folder.Read("state"));
+        _masters.Overdue.Remove(Second);
+        Round();
+
+        Assert.Equal([$"{First} {Third}/{Second}/", $"{First} {Second} {Third}//"], _kernel.Calls.Skip(1));
+        Assert.Empty(_log);
+    }
+
+    [Fact]
+    public void Round_PausedMasterDies_ItsConnectionsAreClosed()
+    {
+        _masters.Overdue.Add(Second);
+        Round();
+
+        _masters.Overdue.Remove(Second);
+        _masters.Codes[Second] = [0];
+        Round();
+
+        Assert.Equal([$"{First} {Third}/{Second}/", $"{First} {Third}//{Second}"], _kernel.Calls);
+    }
+
+    [Fact]
+    public void Round_AllMastersAreInDoubt_PausesNone()
+    {
+        Round();
+
+        _masters.Overdue.UnionWith([First, Third]);
+        _masters.Codes[Second] = [500, 200];
+        Round();
+        _masters.Overdue.Add(Second);
+        Round();
+
+        // Between the two, only the second one has responded in time.
+        Assert.Equal([$"{Second}/{First} {Third}/", $"{First} {Second} {Third}//"], _kernel.Calls.Skip(1));
     }
 
     [Fact]
@@ -322,59 +379,4 @@ public sealed class MasterSelectionTests : IDisposable
     }
 
     private void Round() => _selection.Round(_settings);
-
-    /// <summary>Masters that respond with these codes: each once, then always the last. The others respond with 200.</summary>
-    private sealed class FakeMasters : IMasters
-    {
-        private readonly Dictionary<string, int> _last = [];
-
-        public Dictionary<string, List<int>> Codes { get; } = [];
-
-        public HashSet<string> Busy { get; } = [];
-
-        public List<string> AskedAgain { get; } = [];
-
-        public void Ask(List<string> masters)
-        {
-            foreach (var master in masters)
-            {
-                var codes = Codes.GetValueOrDefault(master) ?? [200];
-                _last[master] = codes[0];
-                if (codes.Count > 1)
-                {
-                    codes.RemoveAt(0);
-                }
-            }
-        }
-
-        public void AskAgain(List<string> masters)
-        {
-            AskedAgain.AddRange(masters);
-            Ask(masters);
-        }
-
-        public int Code(string master) => _last[master];
-
-        public bool IsBusy(string master) => Busy.Contains(master);
-    }
-
-    private sealed class FakeKernel : IKernel
-    {
-        public List<string> Calls { get; } = [];
-
-        public Dictionary<string, int> Open { get; } = [];
-
-        public bool CanSet { get; set; } = true;
-
-        public bool IsAsSet { get; set; } = true;
-
-        public bool Set(List<string> ready, List<string> leaving, List<string> failed)
-        {
-            Calls.Add($"{string.Join(' ', ready)}/{string.Join(' ', leaving)}/{string.Join(' ', failed)}");
-            IsAsSet = true;
-            return CanSet;
-        }
-
-        public int Connections(string master) => Open.GetValueOrDefault(master);
-    }
 }

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -36,24 +37,38 @@ internal sealed class TlsMaster : IAsyncDisposable
     /// <summary>What it waits for before it responds.</summary>
     public Task Pause { get; set; } = Task.CompletedTask;
 
-    /// <summary>A new certificate authority.</summary>
-    public static X509Certificate2 Authority()
+    /// <summary>The versions of TLS that it accepts. By default, those of this machine.</summary>
+    public SslProtocols Versions { get; init; }
+
+    /// <summary>A new certificate authority. With an issuer, it is an intermediate one.</summary>
+    public static X509Certificate2 Authority(X509Certificate2? issuer = null)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        var request = new CertificateRequest("CN=kubernetes", key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(issuer is null ? "CN=kubernetes" : "CN=intermediate", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
-        return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        if (issuer is null)
+        {
+            return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        }
+
+        using var certificate = request.Create(issuer, issuer.NotBefore, issuer.NotAfter, [1]);
+        return certificate.CopyWithPrivateKey(key);
     }
 
-    /// <summary>A server's certificate for an address.</summary>
-    public static X509Certificate2 Certificate(X509Certificate2 authority, string address)
+    /// <summary>A server's certificate for an address, which is valid for so many more minutes.</summary>
+    public static X509Certificate2 Certificate(X509Certificate2 authority, string address, int minutes = 60)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=kube-apiserver", key, HashAlgorithmName.SHA256);
         var names = new SubjectAlternativeNameBuilder();
         names.AddIpAddress(IPAddress.Parse(address));
         request.CertificateExtensions.Add(names.Build());
-        using var certificate = request.Create(authority, DateTimeOffset.UtcNow.AddHours(-1), DateTimeOffset.UtcNow.AddHours(1), [1, 2, 3]);
+        using var certificate = request.Create(
+            authority,
+            DateTimeOffset.UtcNow.AddHours(-1),
+            DateTimeOffset.UtcNow.AddMinutes(minutes),
+            [1, 2, 3]
+        );
         return certificate.CopyWithPrivateKey(key);
     }
 
@@ -88,7 +103,8 @@ internal sealed class TlsMaster : IAsyncDisposable
         try
         {
             await using var tls = new SslStream(client.GetStream());
-            await tls.AuthenticateAsServerAsync(new SslServerAuthenticationOptions { ServerCertificate = _certificate }, _stop.Token);
+            var options = new SslServerAuthenticationOptions { ServerCertificate = _certificate, EnabledSslProtocols = Versions };
+            await tls.AuthenticateAsServerAsync(options, _stop.Token);
             var close = _keepsOpen ? "" : "Connection: close\r\n";
             while (await tls.ReadAtLeastAsync(new byte[1024], 1, throwOnEndOfStream: false, _stop.Token) > 0)
             {
@@ -100,7 +116,7 @@ internal sealed class TlsMaster : IAsyncDisposable
                 }
             }
         }
-        catch (Exception e) when (e is IOException or System.Security.Authentication.AuthenticationException)
+        catch (Exception e) when (e is IOException or AuthenticationException)
         {
             // The client rejected the certificate.
         }
