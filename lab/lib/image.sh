@@ -75,6 +75,8 @@ Before=ssh.service
 ConditionPathExists=!/etc/ssh/ssh_host_ed25519_key
 [Service]
 Type=oneshot
+# With the default of 3072 bits, this key would take a second of every first boot.
+ExecStart=-/usr/bin/ssh-keygen -q -t rsa -b 2048 -N "" -f /etc/ssh/ssh_host_rsa_key
 ExecStart=/usr/bin/ssh-keygen -A
 [Install]
 WantedBy=multi-user.target
