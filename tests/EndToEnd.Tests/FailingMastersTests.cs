@@ -49,7 +49,11 @@ public sealed class FailingMastersTests
         var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.StandIn!));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
         var worker = (await scenario.Backend.Clusters.FindAsync(created.ClusterId, None))!.Spec.Workers.Single(w => w.HostName == "g1");
-        var rules = await guest.RunAsync("ipvsadm -Sn");
+
+        // A master that responds slowly has the weight 0 for a moment.
+        var rules = $"-A -t {Vip}:6443 -s rr\n" + string.Concat(hosts.Take(3).Select(h => Server(h.Address)));
+        var hasAllRules = $"[ \"$(ipvsadm -Sn | sort)\" = '{Sorted(rules)}' ]";
+        await UntilAsync(guest, hasAllRules);
         var clients = await VipClients.StartAsync(
             scenario.Lab,
             "h1",
@@ -75,7 +79,7 @@ public sealed class FailingMastersTests
 
         clients.Mark("rules flushed");
         await guest.RunAsync("ipvsadm -C");
-        await UntilAsync(guest, $"[ \"$(ipvsadm -Sn | sort)\" = '{Sorted(rules)}' ]");
+        await UntilAsync(guest, hasAllRules);
         clients.Mark("the route removed");
         await guest.RunAsync($"ip route del {Vip}/32");
         await UntilAsync(guest, $"ip route show {Vip} | grep -q 'dev eth0'");
@@ -89,14 +93,10 @@ public sealed class FailingMastersTests
         var peers = await scenario.Lab.RunAsync("h1", "ss -Htn state established sport = :6443");
         await guest.RebootAsync();
         await UntilAsync(guest, $"curl -sf --max-time 5 --cacert /etc/clusterpanel/ca.crt https://{Vip}:6443/readyz");
+        await UntilAsync(guest, hasAllRules);
 
         Assert.Equal(LoadBalancerKind.Ipvs, worker.LoadBalancer);
-        Assert.Equal(
-            $"-A -t {Vip}:6443 -s rr\n" + string.Concat(hosts.Take(3).Select(h => $"-a -t {Vip}:6443 -r {h.Address}:6443 -m -w 1\n")),
-            rules
-        );
         Assert.DoesNotContain(hosts[2].Address, without, StringComparison.Ordinal);
-        Assert.Equal(Sorted(rules), Sorted(await guest.RunAsync("ipvsadm -Sn")));
         Assert.DoesNotContain("10.77.0.5", peers, StringComparison.Ordinal);
         Assert.Equal("", await guest.RunAsync($"ip -o -4 address show | grep -F {Vip} || :"));
         Assert.All(phases, p => Assert.True(p.Requests > p.Failed, VipClients.Table(phases)));
@@ -243,6 +243,8 @@ public sealed class FailingMastersTests
 
     private static Task UntilAsync(LabGuest guest, string script) =>
         Poll.UntilAsync(() => guest.TryAsync(script), $"on {guest.Name}: {script}", 2 * Minute);
+
+    private static string Server(string address) => $"-a -t {Vip}:6443 -r {address}:6443 -m -w 1\n";
 
     private static string Sorted(string lines) =>
         string.Join('\n', lines.Split('\n', StringSplitOptions.RemoveEmptyEntries).Order(StringComparer.Ordinal));
