@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.LoadBalancing;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
 
@@ -266,7 +267,7 @@ public sealed class HostStepShellTests : IDisposable
     }
 
     [Theory]
-    [InlineData("echo 1", true)]
+    [InlineData($"echo {ApiLoadBalancer.ProgramVersion}", true)]
     [InlineData("echo 'cannot execute binary file' >&2; exit 126", false)]
     public async Task LoadBalancerProgram_OnEachHost_IsStartedOnlyWhereItRuns(string program, bool runs)
     {
@@ -275,6 +276,11 @@ public sealed class HostStepShellTests : IDisposable
         _box.Folder.Program("gzip", "cat\n");
         _box.Folder.Program("uname", "echo x86_64\n");
         Directory.CreateDirectory(_box.Folder["usr/local/lib/clusterpanel"]);
+        Assert.Equal("x86_64\n", (await _box.RunPlannedAsync("load-balancer", "h4", "program")).Output);
+
+        // The first version.
+        _box.Folder.Write(Program, "#!/bin/sh\necho 1\n");
+        File.SetUnixFileMode(_box.Folder[Program], UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         Assert.Equal("x86_64\n", (await _box.RunPlannedAsync("load-balancer", "h4", "program")).Output);
 
         var result = await _box.RunPlannedAsync("load-balancer", "h4", "start-program", $"#!/bin/sh\n{program}\n");
