@@ -62,10 +62,10 @@ internal sealed class LogLineStore(IDbContextFactory<AppDbContext> factory, Shar
     public async Task<IReadOnlyList<LogLine>> ReadAsync(Guid deploymentId, LogQuery query, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        var lines = db.LogLines.Where(l => l.DeploymentId == deploymentId && l.Sequence > query.After);
+        var lines = string.IsNullOrEmpty(query.Search) ? db.LogLines : db.Dialect.Containing(db.LogLines, deploymentId, query);
+        lines = lines.Where(l => l.DeploymentId == deploymentId && l.Sequence > query.After);
         lines = query.Host is null ? lines : lines.Where(l => l.Host == query.Host);
         lines = query.Stage is null ? lines : lines.Where(l => l.Stage == query.Stage);
-        lines = string.IsNullOrEmpty(query.Search) ? lines : db.Dialect.Containing(lines, query.Search);
         lines = query.Before is { } before
             ? lines.Where(l => l.Sequence < before).OrderByDescending(l => l.Sequence)
             : lines.OrderBy(l => l.Sequence);

@@ -59,9 +59,9 @@ internal sealed class PostgresDialect()
         await command.ExecuteNonQueryAsync(cancellationToken);
     }
 
-    public override IQueryable<LogLineRow> Containing(IQueryable<LogLineRow> lines, string search)
+    public override IQueryable<LogLineRow> Containing(DbSet<LogLineRow> lines, Guid deploymentId, LogQuery query)
     {
-        var pattern = LikePattern(search);
+        var pattern = LikePattern(query.Search!);
         return lines.Where(l => EF.Functions.ILike(l.Text, pattern, @"\"));
     }
 }

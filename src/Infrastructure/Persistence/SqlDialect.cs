@@ -1,6 +1,7 @@
 using System.Data.Common;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Infrastructure.Persistence.Rows;
+using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
 
@@ -84,8 +85,8 @@ internal abstract class SqlDialect(string now, string forUpdate, string skipLock
         CancellationToken cancellationToken
     );
 
-    /// <summary>Lines whose text contains <paramref name="search"/>, ignoring case.</summary>
-    public abstract IQueryable<LogLineRow> Containing(IQueryable<LogLineRow> lines, string search);
+    /// <summary>Lines whose text contains the query's search text, ignoring case: at least those that the query selects.</summary>
+    public abstract IQueryable<LogLineRow> Containing(DbSet<LogLineRow> lines, Guid deploymentId, LogQuery query);
 
     protected static string LikePattern(string search) =>
         "%"

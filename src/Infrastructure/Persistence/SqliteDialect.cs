@@ -15,6 +15,16 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
         INSERT INTO "LogLines" ("DeploymentId", "Sequence", "Time", "Stage", "Host", "Stream", "Text") VALUES ($d, $n, $t, $s, $h, $st, $x)
         """;
 
+    // The lines of a deployment are inserted in their order, so they are in that order in the table, between those of deployments that ran
+    // at the same time. Reading that part of the table takes half as long as looking up each line from the index.
+    private const string Search = """
+        SELECT * FROM "LogLines" NOT INDEXED
+        WHERE rowid >= (SELECT rowid FROM "LogLines" WHERE "DeploymentId" = {0} AND "Sequence" > {1} ORDER BY "Sequence" LIMIT 1)
+          AND rowid <= (SELECT rowid FROM "LogLines" WHERE "DeploymentId" = {0} AND "Sequence" < {2} ORDER BY "Sequence" DESC LIMIT 1)
+          AND "Text" LIKE {3} ESCAPE '\' AND "DeploymentId" = {0} AND "Host" = coalesce({4}, "Host") AND "Stage" = coalesce({5}, "Stage")
+        ORDER BY rowid
+        """;
+
     public override Task<IAsyncDisposable> OpenForStartAsync(AppDbContext db, TimeProvider time, CancellationToken cancellationToken) =>
         SqliteStartLock.AcquireAsync(db.Database.GetDbConnection().DataSource, time, cancellationToken);
 
@@ -62,9 +72,15 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
     }
 
     // SQLite's LIKE ignores the case of ASCII letters only.
-    public override IQueryable<LogLineRow> Containing(IQueryable<LogLineRow> lines, string search)
-    {
-        var pattern = LikePattern(search);
-        return lines.Where(l => EF.Functions.Like(l.Text, pattern, @"\"));
-    }
+    public override IQueryable<LogLineRow> Containing(DbSet<LogLineRow> lines, Guid deploymentId, LogQuery query) =>
+        lines.FromSqlRaw(
+            query.Before is null ? Search + " LIMIT {6}" : Search + " DESC LIMIT {6}",
+            deploymentId,
+            query.After,
+            query.Before ?? long.MaxValue,
+            LikePattern(query.Search!),
+            query.Host ?? (object)DBNull.Value,
+            query.Stage ?? (object)DBNull.Value,
+            query.Take
+        );
 }

@@ -26,6 +26,9 @@ public sealed class LogTail(
     /// <summary>True if only some lines are requested.</summary>
     public bool IsFiltered => host is not null || stage is not null || search is not null;
 
+    /// <summary>True until the first lines that match the filter have been read.</summary>
+    public bool IsSearching { get; private set; }
+
     /// <summary>True if there are lines before the first one.</summary>
     public bool HasOlder { get; private set; }
 
@@ -69,26 +72,28 @@ public sealed class LogTail(
         }
     }
 
+    // In a long log, millions can match. Reads the newest, and older ones on request.
     private async Task PullNewestAsync(long end, CancellationToken cancellationToken)
     {
         // Another call may begin meanwhile. It adds the lines after these.
-        _after = end;
-
-        // Usually few lines match. SQLite finds them forwards in half the time.
-        var lines = await ReadAsync(new LogQuery(0, Page), cancellationToken);
-        if (lines.Count < Page)
+        (_after, IsSearching) = (end, true);
+        try
         {
-            _ring.Prepend(lines);
-            return;
+            await PullBeforeAsync(end + 1, cancellationToken);
         }
-
-        // In a long log, millions can match. Reads the newest, and older ones on request.
-        await PullBeforeAsync(end + 1, cancellationToken);
+        finally
+        {
+            IsSearching = false;
+        }
     }
 
     private async Task PullBeforeAsync(long before, CancellationToken cancellationToken)
     {
-        var lines = await ReadAsync(new LogQuery(0, Page) { Before = before }, cancellationToken);
+        // A filter may have to look at all lines, so two cores take one half each. SQLite would do its work on the caller's thread.
+        var (all, middle) = (new LogQuery(0, Page) { Before = before }, before / 2);
+        LogQuery[] queries = IsFiltered ? [all with { Before = middle + 1 }, all with { After = middle }] : [all];
+        var parts = await Task.WhenAll(queries.Select(q => Task.Run(() => ReadAsync(q, cancellationToken), cancellationToken)));
+        List<LogLine> lines = [.. parts.SelectMany(part => part).TakeLast(Page)];
         _ring.Prepend(lines);
         HasOlder = lines.Count == Page && _ring.First > 1;
     }

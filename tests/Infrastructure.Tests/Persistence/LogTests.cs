@@ -192,6 +192,48 @@ public abstract class LogTests(IDatabases databases) : DatabaseTests(databases)
         Assert.Equal([found], (await ReadAsync(lease, new LogQuery(0, 10) { Search = search })).Select(l => l.Text));
     }
 
+    [Fact]
+    public async Task Read_SearchWhileAnotherDeploymentRan_FindsWhatAnyQuerySelects()
+    {
+        var random = new Random(30);
+        Lease[] leases = [await ClaimAsync(), await ClaimAsync()];
+        for (var number = 1; number <= 40; number++)
+        {
+            foreach (var lease in leases)
+            {
+                await Panel.Log.AppendAsync(
+                    lease,
+                    number,
+                    [Sample.Line(Any("ab", "b", "c")!, Any("h1", "h2")!, Any("s1", "s2")!)],
+                    [],
+                    Stop
+                );
+            }
+        }
+
+        var all = await ReadAsync(leases[0], new LogQuery(0, 100));
+        for (var i = 0; i < 200; i++)
+        {
+            var query = new LogQuery(random.Next(2) * random.Next(43), random.Next(1, 9))
+            {
+                Before = random.Next(2) == 0 ? null : random.Next(43),
+                Host = Any("h1", null),
+                Stage = Any("s2", null),
+                Search = Any("a", "b", "d"),
+            };
+            var matching = all.Where(l => l.Sequence > query.After && !(l.Sequence >= query.Before))
+                .Where(l => l.Host == (query.Host ?? l.Host) && l.Stage == (query.Stage ?? l.Stage))
+                .Where(l => l.Text.Contains(query.Search!, StringComparison.Ordinal));
+
+            Assert.Equal(
+                query.Before is null ? matching.Take(query.Take) : matching.TakeLast(query.Take),
+                await ReadAsync(leases[0], query)
+            );
+        }
+
+        string? Any(params string?[] texts) => texts[random.Next(texts.Length)];
+    }
+
     private async Task<Lease> ClaimAsync()
     {
         await Panel.AddClusterAsync();

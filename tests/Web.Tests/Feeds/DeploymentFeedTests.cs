@@ -100,6 +100,23 @@ public sealed class DeploymentFeedTests : WebTestContext
         Assert.Equal(Enumerable.Range(1, 15_000).Select(i => $"line {i}").Where(t => t.Contains('7')), tail.Lines.Select(l => l.Text));
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(7)]
+    public async Task Pull_FilterMatchesAllLines_HasEachOnceAndNoLongerSearches(int lines)
+    {
+        var deployment = await WrittenAsync(lines);
+        using var watch = Feed.Watch(deployment.Id);
+        await UntilAsync(() => Assert.Equal(lines, watch.LastSequence));
+        var tail = new LogTail(Services.GetRequiredService<DeploymentService>(), deployment.Id, watch, null, null, "line");
+
+        await tail.PullAsync(Token);
+
+        Assert.Equal(Enumerable.Range(1, lines).Select(i => (long)i), tail.Lines.Select(l => l.Sequence));
+        Assert.False(tail.IsSearching);
+    }
+
     [Fact]
     public async Task Pull_FilterAndNewLines_AddsThemOnce()
     {

@@ -109,7 +109,10 @@ public sealed partial class DeploymentPage : IDisposable
             {
                 await watch.WaitAsync(cancellationToken);
                 await InvokeAsync(() => UpdateAsync(watch, cancellationToken));
-                await Task.Delay(RenderInterval, Time, cancellationToken);
+                if (_snapshot is not null)
+                {
+                    await Task.Delay(RenderInterval, Time, cancellationToken);
+                }
             }
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
