@@ -68,7 +68,7 @@ sub jws {               # the signature that cluster-info carries for a token
 sub serving_certificate {       # self-signed, in memory in the real programs
     my ($who) = @_;
     my $base = RUN . "/serving/$who";
-    if (!-e "$base.crt") { make_dir($base =~ s{/[^/]*$}{}r, 0700); run_ok('openssl', 'req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-keyout', "$base.key", '-out', "$base.crt", '-days', 365, '-subj', '/CN=localhost@' . time, '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1') }
+    if (!-e "$base.crt") { make_dir($base =~ s{/[^/]*$}{}r, 0700); run_ok('openssl', 'req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes', '-keyout', "$base.key", '-out', "$base.crt", '-days', 365, '-subj', '/CN=localhost@' . time, '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1') }
     return { cert => "$base.crt", key => "$base.key" };
 }
 
