@@ -6,8 +6,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 /// <summary>
-/// .NET starts here in a process with DOTNET_STARTUP_HOOKS. The hook waits until the panel's host is built, and wraps the services that can
-/// cause faults.
+/// .NET starts here in a process with DOTNET_STARTUP_HOOKS. The hook speeds up the creation of keys, waits until the panel's host is built,
+/// and wraps the services that can cause faults.
 /// </summary>
 #pragma warning disable CA1050 // the runtime requires exactly this name, without a namespace
 internal static class StartupHook
@@ -15,6 +15,11 @@ internal static class StartupHook
 {
     public static void Initialize()
     {
+        if (RelatedRsaKeys.AreWanted)
+        {
+            RelatedRsaKeys.Use();
+        }
+
         if (Environment.GetEnvironmentVariable(FaultPlan.Variable) is { Length: > 0 } folder)
         {
             DiagnosticListener.AllListeners.Subscribe(new Listeners(new FaultPlan(folder)));

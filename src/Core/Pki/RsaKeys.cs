@@ -18,8 +18,11 @@ internal static class RsaKeys
     private static readonly ConcurrentQueue<RSA> InAdvance = new();
     private static int _missing;
 
+    /// <summary>Creates a key. Tests, which need thousands, replace it.</summary>
+    public static Func<RSA> Source { get; set; } = Create;
+
     /// <summary>A key that was created in advance, or a new one. The caller disposes it.</summary>
-    public static RSA Take() => InAdvance.TryDequeue(out var key) ? key : Create();
+    public static RSA Take() => InAdvance.TryDequeue(out var key) ? key : Source();
 
     /// <summary>Creates keys in the background, one after the other.</summary>
     /// <param name="count">The number of keys that will be needed in addition.</param>
@@ -31,22 +34,23 @@ internal static class RsaKeys
         }
     }
 
+    /// <summary>A new key of kubeadm's size.</summary>
+    public static RSA Create()
+    {
+        var key = RSA.Create(Bits);
+        // .NET creates the key at its first use.
+        _ = key.ExportParameters(includePrivateParameters: false);
+        return key;
+    }
+
     private static void CreateMissing()
     {
         do
         {
             if (InAdvance.Count < MostInAdvance)
             {
-                InAdvance.Enqueue(Create());
+                InAdvance.Enqueue(Source());
             }
         } while (Interlocked.Decrement(ref _missing) > 0);
-    }
-
-    private static RSA Create()
-    {
-        var key = RSA.Create(Bits);
-        // .NET creates the key at its first use.
-        _ = key.ExportParameters(includePrivateParameters: false);
-        return key;
     }
 }

@@ -1,9 +1,29 @@
+using System.Numerics;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
 using ClusterPanel.Core.Pki;
+using ClusterPanel.EndToEnd.Faults;
 
 namespace ClusterPanel.Core.Tests.Pki;
 
 public sealed class RsaKeysTests
 {
+    // For all tests of this project.
+    [ModuleInitializer]
+    internal static void SaveTime() => RelatedRsaKeys.Use();
+
+    [Fact]
+    public void Create_Twice_GivesUnrelatedKeysOfKubeadmsSize()
+    {
+        using var first = RsaKeys.Create();
+        using var second = RsaKeys.Create();
+
+        Assert.Equal((2048, 2048), (first.KeySize, second.KeySize));
+        Assert.Equal(BigInteger.One, BigInteger.GreatestCommonDivisor(Modulus(first), Modulus(second)));
+
+        static BigInteger Modulus(RSA key) => new(key.ExportParameters(false).Modulus, isUnsigned: true, isBigEndian: true);
+    }
+
     [Fact]
     public void Take_SomeAreCreatedInAdvance_IsAnotherKeyOfKubeadmsSizeEachTime()
     {

@@ -103,7 +103,7 @@ internal sealed class PanelProcess : IAsyncDisposable
             start.Environment["Panel__MasterKeyFile"] = Path.Combine(_dataDirectory, "master.key");
         }
 
-        if (FaultFolder is not null)
+        if (FaultFolder is not null || RelatedRsaKeys.AreWanted)
         {
             start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(FaultPlan).Assembly.Location;
             start.Environment[FaultPlan.Variable] = FaultFolder;
