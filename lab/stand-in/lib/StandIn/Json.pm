@@ -5,22 +5,23 @@ use strict;
 use warnings;
 no warnings 'experimental::builtin';
 use Exporter 'import';
-use JSON::XS ();
 our @EXPORT = qw(to_json from_json pretty_json true false);
 
 sub true  { return builtin::true }
 sub false { return builtin::false }
 
-my $XS = JSON::XS->new->latin1->allow_nonref->boolean_values(false, true);
+# The hosts of an older lab have only the slow module that comes with Perl.
+my $CLASS = eval { require JSON::XS } ? 'JSON::XS' : do { require JSON::PP; 'JSON::PP' };
+my $JSON = $CLASS->new->latin1->allow_nonref->boolean_values(false, true);
 
 # JSON::XS would write a number as a string once it has been part of a text, so it gets only the strings.
-sub _string { return $XS->encode("$_[0]") }
+sub _string { return $JSON->encode("$_[0]") }
 
 sub to_json {
     my ($v) = @_;
     return 'null' unless defined $v;
     my $kind = ref $v;
-    if ($kind eq 'HASH')  { return '{' . join(',', map { $XS->encode($_) . ':' . to_json($v->{$_}) } sort keys %$v) . '}' }
+    if ($kind eq 'HASH')  { return '{' . join(',', map { $JSON->encode($_) . ':' . to_json($v->{$_}) } sort keys %$v) . '}' }
     if ($kind eq 'ARRAY') { return '[' . join(',', map { to_json($_) } @$v) . ']' }
     if ($kind eq 'StandIn::Raw') { return $$v }
     if (builtin::is_bool($v)) { return $v ? 'true' : 'false' }
@@ -47,9 +48,9 @@ sub from_json {
     my ($text) = @_;
     die "empty JSON text\n" unless defined $text && $text =~ /\S/;
     $text =~ s/\\\\|((?:\\u(?!00[0-7])[0-9a-fA-F]{4})+)/defined $1 ? _bytes($1) : $&/ge if index($text, '\\u') >= 0;
-    return $XS->decode($text);
+    return $JSON->decode($text);
 }
 
-sub _bytes { my $text = $XS->decode(qq("$_[0]")); utf8::encode($text); return $text }      # of escaped characters beyond ASCII
+sub _bytes { my $text = $JSON->decode(qq("$_[0]")); utf8::encode($text); return $text }      # of escaped characters beyond ASCII
 
 1;
