@@ -10,6 +10,9 @@ namespace ClusterPanel.EndToEnd.Faults;
 /// </summary>
 public static class RelatedRsaKeys
 {
+    /// <summary>The variable with which ./test asks for them. Benchmarks do not.</summary>
+    public const string Variable = "CLUSTERPANEL_TEST_RELATED_KEYS";
+
     private const int PublicExponent = 65537;
     private const int Bytes = 256;
 
@@ -17,8 +20,7 @@ public static class RelatedRsaKeys
     private static readonly List<BigInteger> Primes = [];
     private static readonly Queue<(BigInteger P, BigInteger Q)> Unused = new();
 
-    /// <summary>True if ./test asks for them. Benchmarks, and the daily test with a real Kubernetes, have the panel's own keys.</summary>
-    public static bool AreWanted => Environment.GetEnvironmentVariable("CLUSTERPANEL_TEST_RELATED_KEYS") == "yes";
+    public static bool AreWanted => Environment.GetEnvironmentVariable(Variable) == "yes";
 
     /// <summary>Makes them the keys of all certificates that this process issues.</summary>
     public static void Use() => RsaKeys.Source = Next;

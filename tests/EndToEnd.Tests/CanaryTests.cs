@@ -17,7 +17,7 @@ public sealed class CanaryTests
     public async Task Secrets_OfEveryKind_AreOnlyWhereTheyBelong()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        await using var scenario = await Scenario.BeginAsync(3);
+        await using var scenario = await Scenario.BeginAsync(3, ownKeys: true);
         var (key, passphrase) = await KeyOnAsync(scenario, "h3");
         var canaries = scenario.Canaries;
         canaries.Add("the key's passphrase", passphrase);

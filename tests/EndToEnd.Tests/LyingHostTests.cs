@@ -57,7 +57,7 @@ public sealed class LyingHostTests
         // HostAnswerFuzzTests, LoginShellTests and SnapshotArchiveTests test each kind of output every day, without hosts.
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        await using var scenario = await Scenario.BeginAsync(3);
+        await using var scenario = await Scenario.BeginAsync(3, ownKeys: true);
         using var api = await scenario.ApiAsync();
         var login = await scenario.Backend.Credentials.AddAsync(
             "ops",

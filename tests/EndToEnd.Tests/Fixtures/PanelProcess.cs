@@ -55,6 +55,9 @@ internal sealed class PanelProcess : IAsyncDisposable
     /// <summary>The points at which it is disturbed, or null. Set it before the start.</summary>
     public string? FaultFolder { get; set; }
 
+    /// <summary>True if it never uses <see cref="RelatedRsaKeys"/>.</summary>
+    public bool HasOwnKeys { get; init; }
+
     /// <summary>True if there is an account. The panel then prints no setup code when it starts.</summary>
     public bool HasUsers { get; set; }
 
@@ -103,7 +106,12 @@ internal sealed class PanelProcess : IAsyncDisposable
             start.Environment["Panel__MasterKeyFile"] = Path.Combine(_dataDirectory, "master.key");
         }
 
-        if (FaultFolder is not null || RelatedRsaKeys.AreWanted)
+        if (HasOwnKeys)
+        {
+            start.Environment.Remove(RelatedRsaKeys.Variable);
+        }
+
+        if (FaultFolder is not null || (RelatedRsaKeys.AreWanted && !HasOwnKeys))
         {
             start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(FaultPlan).Assembly.Location;
             start.Environment[FaultPlan.Variable] = FaultFolder;

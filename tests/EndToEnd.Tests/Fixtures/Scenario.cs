@@ -64,11 +64,13 @@ internal sealed class Scenario : IAsyncDisposable
     /// <param name="connectionString">The panel's PostgreSQL database. Null for SQLite.</param>
     /// <param name="faults">Where the panel can fail. Null for a panel without faults.</param>
     /// <param name="release">The hosts' release of Debian. Null for the lab's own.</param>
+    /// <param name="ownKeys">True for RSA keys as users get them. A search for a key would find related ones, too.</param>
     public static async Task<Scenario> BeginAsync(
         int hosts,
         string? connectionString = null,
         IReadOnlyList<FaultPoint>? faults = null,
-        string? release = null
+        string? release = null,
+        bool ownKeys = false
     )
     {
         Assert.SkipWhen(LabHosts.Missing is not null, LabHosts.Missing ?? "");
@@ -86,7 +88,7 @@ internal sealed class Scenario : IAsyncDisposable
             File.SetUnixFileMode(key, UnixFileMode.UserRead | UnixFileMode.UserWrite);
         }
 
-        var panel = new PanelProcess(data, connectionString);
+        var panel = new PanelProcess(data, connectionString) { HasOwnKeys = ownKeys };
         if (faults is not null)
         {
             panel.FaultFolder = Directory.CreateDirectory(Path.Combine(data, "faults")).FullName;
