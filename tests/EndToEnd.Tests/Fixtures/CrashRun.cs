@@ -135,6 +135,12 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
             case CrashFault.TerminatePanel:
                 var ending = scenario.Panel.TerminateAsync();
                 _plan.Release(point.Place);
+                while (await Task.WhenAny(ending, Task.Delay(CheckInterval, None)) != ending)
+                {
+                    // A stage of another host can reach its point at the same time, where the hook would keep the panel from ending.
+                    _waiting.FindAll(p => _plan.ReachedAt(p.Place) is not null).ForEach(p => _plan.Release(p.Place));
+                }
+
                 var took = await ending;
                 Assert.True(took <= TerminationLimit, $"SIGTERM in {point.Place.Name}: the panel took {took.TotalSeconds:0.0} s to end.");
                 break;
