@@ -25,6 +25,8 @@ internal sealed class Browser : IAsyncDisposable
         }
         """;
 
+    private static readonly string Starter = Path.Combine(Repository.Root, "tests", "EndToEnd.Tests", "Fixtures", "chromium");
+
     private static readonly string[] Arguments =
     [
         "--no-sandbox",
@@ -71,7 +73,7 @@ internal sealed class Browser : IAsyncDisposable
     public static async Task<Browser> OpenAsync(string address)
     {
         var playwright = await Playwright.CreateAsync();
-        var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Program, Args = Arguments });
+        var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Starter, Args = Arguments });
         var page = await browser.NewPageAsync(
             new()
             {
