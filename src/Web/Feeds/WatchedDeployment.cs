@@ -125,9 +125,9 @@ internal sealed partial class WatchedDeployment(Guid id, IDeploymentStore store,
     {
         if (!_endFound)
         {
-            // The ring would drop all lines before these.
+            // If the log does not fit into the ring anyway, viewers wait for one page only, and load older lines on request.
             var last = await log.ReadLastSequenceAsync(id, cancellationToken);
-            Interlocked.Exchange(ref _after, Math.Max(0, last - LogRing.Capacity));
+            Interlocked.Exchange(ref _after, last > LogRing.Capacity ? last - Page : 0);
             _endFound = true;
         }
 

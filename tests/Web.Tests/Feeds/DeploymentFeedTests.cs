@@ -36,17 +36,20 @@ public sealed class DeploymentFeedTests : WebTestContext
         await UntilAsync(() => Assert.Equal(6, watch.LastSequence));
     }
 
-    [Fact]
-    public async Task Watch_LongLog_ReadsOnlyTheEnd()
+    [Theory]
+    [InlineData(10_000, 0)]
+    [InlineData(10_001, 8001)]
+    [InlineData(45_000, 43_000)]
+    public async Task Watch_LongLog_ReadsAllIfItFitsAndElseTheLastPage(int count, int after)
     {
-        var deployment = await WrittenAsync(45_000);
+        var deployment = await WrittenAsync(count);
         using var watch = Feed.Watch(deployment.Id);
-        await UntilAsync(() => Assert.Equal(45_000, watch.LastSequence));
+        await UntilAsync(() => Assert.Equal(count, watch.LastSequence));
 
         var lines = watch.LinesAfter(0);
 
-        Assert.Equal((LogRing.Capacity, 35_001, 45_000), (lines.Count, lines[0].Sequence, lines[^1].Sequence));
-        Assert.DoesNotContain(Deployments.Queries, q => q.After < 35_000);
+        Assert.Equal((count - after, after + 1, count), (lines.Count, lines[0].Sequence, lines[^1].Sequence));
+        Assert.DoesNotContain(Deployments.Queries, q => q.After < after);
     }
 
     [Fact]
