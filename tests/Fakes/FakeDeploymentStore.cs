@@ -47,6 +47,9 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
     /// <summary>Every query of the log, for tests of what is read.</summary>
     public List<LogQuery> Queries { get; } = [];
 
+    /// <summary>Searches in the log wait for it.</summary>
+    public Task SearchesStart { get; set; } = Task.CompletedTask;
+
     public bool Released { get; private set; }
 
     public DeploymentStatus? Outcome { get; private set; }
@@ -274,8 +277,9 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         }
     }
 
-    public Task<IReadOnlyList<LogLine>> ReadAsync(Guid deploymentId, LogQuery query, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<LogLine>> ReadAsync(Guid deploymentId, LogQuery query, CancellationToken cancellationToken)
     {
+        await (query.Search is null ? Task.CompletedTask : SearchesStart);
         lock (_gate)
         {
             Queries.Add(query);
@@ -288,7 +292,7 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
                     && (query.Stage is null || l.Stage == query.Stage)
                     && (query.Search is null || l.Text.Contains(query.Search, StringComparison.OrdinalIgnoreCase))
                 );
-            return Task.FromResult<IReadOnlyList<LogLine>>([.. query.Before is null ? lines.Take(query.Take) : lines.TakeLast(query.Take)]);
+            return [.. query.Before is null ? lines.Take(query.Take) : lines.TakeLast(query.Take)];
         }
     }
 

@@ -80,6 +80,37 @@ public sealed class LogPanelTests : DeploymentPageContext
         await UntilAsync(() => Assert.Equal(["pull image", "remove image"], Texts(page)));
     }
 
+    [Fact]
+    public async Task Search_TakesAWhile_SaysSoUntilItKnowsThatNothingMatches()
+    {
+        var (_, deployment, plan) = await AddDeploymentAsync();
+        Write(deployment, plan, "one");
+        var page = await OpenAsync(deployment.Id);
+        await UntilAsync(() => Assert.Equal(["one"], Texts(page)));
+        var start = new TaskCompletionSource();
+        Deployments.SearchesStart = start.Task;
+
+        page.Find("input[type=search]").Change("two");
+        await UntilAsync(() => Assert.Equal("Searching…", page.Find(".log-empty").TextContent));
+        start.SetResult();
+
+        await UntilAsync(() => Assert.Equal("No lines match.", page.Find(".log-empty").TextContent));
+    }
+
+    [Fact]
+    public async Task LoadOlder_WhileFollowing_StopsAndScrollsToTheEndOfTheOlderLines()
+    {
+        var (_, deployment, plan) = await AddDeploymentAsync();
+        Write(deployment, plan, [.. Enumerable.Range(1, 15_000).Select(i => $"line {i}")]);
+        var page = await OpenAsync(deployment.Id);
+        await UntilAsync(() => Assert.Equal("line 15000", Texts(page).LastOrDefault()));
+
+        await page.Find(".log-older button").ClickAsync();
+
+        await UntilAsync(() => Assert.Equal(2000 * 20, JSInterop.VerifyInvoke("reveal").Arguments[1]));
+        Assert.False(page.Find(".check input").HasAttribute("checked"));
+    }
+
     private void Write(Deployment deployment, Plan plan, params string[] texts) =>
         Deployments.Write(deployment.Id, plan.Stages[0].Key, "master1", LineSource.Output, texts);
 

@@ -12,6 +12,7 @@ public sealed partial class LogView : IAsyncDisposable
     private IJSObjectReference? _module;
     private DotNetObjectReference<LogView>? _self;
     private bool? _followed;
+    private long? _revealed;
     private long _seen;
     private int _unseen;
 
@@ -45,6 +46,9 @@ public sealed partial class LogView : IAsyncDisposable
     /// <summary>Called by the script when the user scrolls away from the end or back to it.</summary>
     [JSInvokable]
     public Task OnFollowAsync(bool follow) => FollowChanged.InvokeAsync(follow);
+
+    /// <summary>Scrolls the line with that number to the middle of the view, after the next render.</summary>
+    public void Reveal(long sequence) => _revealed = sequence;
 
     public async ValueTask DisposeAsync()
     {
@@ -86,6 +90,12 @@ public sealed partial class LogView : IAsyncDisposable
             {
                 _followed = Follow;
                 await _module.InvokeVoidAsync("follow", _scroller, Follow);
+            }
+
+            if (_module is not null && _revealed is { } sequence)
+            {
+                _revealed = null;
+                await _module.InvokeVoidAsync("reveal", _scroller, Lines.Count(l => l.Sequence < sequence) * LineHeight);
             }
         }
         catch (JSDisconnectedException)

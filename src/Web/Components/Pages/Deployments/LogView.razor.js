@@ -40,6 +40,10 @@ export function follow(scroller, on) {
   }
 }
 
+export function reveal(scroller, top) {
+  scroller.scrollTop = top - scroller.clientHeight / 2;
+}
+
 export function stop(scroller) {
   const state = scroller && states.get(scroller);
   if (state) {
