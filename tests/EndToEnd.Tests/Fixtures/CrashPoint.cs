@@ -95,6 +95,12 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             .Where(s => s.Stage == stage)
             .OrderByDescending(s => s.Host == host)
             .FirstOrDefault((stage, host, Change, 1));
+        if ((stage, fault) is ("own-api-server", CrashFault.NetworkDown))
+        {
+            // The outage in the previous stage can end all connections to other masters, which leaves nothing to change.
+            command = Look;
+        }
+
         var action = fault == CrashFault.KillPanel ? FaultAction.Kill : FaultAction.Wait;
         return new(
             new FaultPoint(stage, host, when, action)
