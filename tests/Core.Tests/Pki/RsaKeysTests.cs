@@ -8,15 +8,21 @@ namespace ClusterPanel.Core.Tests.Pki;
 
 public sealed class RsaKeysTests
 {
+    private static Func<RSA>? _panelsSource;
+
     // For all tests of this project.
     [ModuleInitializer]
-    internal static void SaveTime() => RelatedRsaKeys.Use();
+    internal static void SaveTime()
+    {
+        _panelsSource = RsaKeys.Source;
+        RelatedRsaKeys.Use();
+    }
 
     [Fact]
-    public void Create_Twice_GivesUnrelatedKeysOfKubeadmsSize()
+    public void Source_NotReplaced_GivesUnrelatedKeysOfKubeadmsSize()
     {
-        using var first = RsaKeys.Create();
-        using var second = RsaKeys.Create();
+        using var first = _panelsSource!();
+        using var second = _panelsSource();
 
         Assert.Equal((2048, 2048), (first.KeySize, second.KeySize));
         Assert.Equal(BigInteger.One, BigInteger.GreatestCommonDivisor(Modulus(first), Modulus(second)));

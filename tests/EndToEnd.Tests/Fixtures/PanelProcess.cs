@@ -106,13 +106,10 @@ internal sealed class PanelProcess : IAsyncDisposable
             start.Environment["Panel__MasterKeyFile"] = Path.Combine(_dataDirectory, "master.key");
         }
 
-        if (HasOwnKeys)
+        var hasRelatedKeys = RelatedRsaKeys.AreWanted && !HasOwnKeys;
+        if (FaultFolder is not null || hasRelatedKeys)
         {
-            start.Environment.Remove(RelatedRsaKeys.Variable);
-        }
-
-        if (FaultFolder is not null || (RelatedRsaKeys.AreWanted && !HasOwnKeys))
-        {
+            start.Environment[RelatedRsaKeys.Variable] = hasRelatedKeys ? "yes" : "no";
             start.Environment["DOTNET_STARTUP_HOOKS"] = typeof(FaultPlan).Assembly.Location;
             start.Environment[FaultPlan.Variable] = FaultFolder;
         }
