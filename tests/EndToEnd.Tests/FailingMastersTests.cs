@@ -54,6 +54,7 @@ public sealed class FailingMastersTests
         var rules = $"-A -t {Vip}:6443 -s rr\n" + string.Concat(hosts.Take(3).Select(h => Server(h.Address)));
         var hasAllRules = $"[ \"$(ipvsadm -Sn | sort)\" = '{Sorted(rules)}' ]";
         await UntilAsync(guest, hasAllRules);
+        await UntilAsync(guest, BalancerProgram.Exists ? BalancerProgram.Runs : BalancerProgram.HasAMaster);
         var clients = await VipClients.StartAsync(
             scenario.Lab,
             "h1",
