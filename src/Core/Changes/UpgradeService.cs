@@ -84,8 +84,13 @@ public sealed class UpgradeService(
         var results = await sessions.ReadAllAsync(
             hosts,
             input.Spec.Members,
-            (member, session) =>
-                CheckAsync(session, commands, read => HostGates.CheckAsync(input, member, read, time.GetUtcNow(), cancellationToken)),
+            (member, session) => CheckAsync(session, [.. commands, StaticPodGate.Command(input.Spec, member)], async read =>
+                {
+                    var findings = await HostGates.CheckAsync(input, member, read, time.GetUtcNow(), cancellationToken);
+                    return member.Role == NodeRole.ControlPlane
+                        ? [.. findings, await StaticPodGate.CheckAsync(member, read, cancellationToken)]
+                        : findings;
+                }),
             cancellationToken
         );
         return

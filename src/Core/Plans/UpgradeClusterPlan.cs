@@ -67,11 +67,11 @@ public static class UpgradeClusterPlan
             ),
             .. Together(On(input, all, new SendPackage(), Transfers), On(input, all, new ImportImages(), Wide)),
             // From here on, the deployment does not pause until all masters have the new version.
-            .. AfterPause(
-                Together(
-                    On(input, masters, new SnapshotBeforeUpgrade(), OneByOne),
-                    On(input, [masters[0]], new ConfigureUpgrade(), OneByOne)
-                )
+            // The static pods are checked last, because somebody can edit them or kubeadm's configuration during a pause.
+            .. AfterPause(Together(On(input, masters, new CheckStaticPodsForUpgrade(), Wide))),
+            .. Together(
+                On(input, masters, new SnapshotBeforeUpgrade(), OneByOne),
+                On(input, [masters[0]], new ConfigureUpgrade(), OneByOne)
             ),
             .. masters.SelectMany((_, index) => UpgradeMaster(input, masters, index, drain)),
             .. masters.Count == 1 ? [] : Together(Lists(input, workers, ListsWithAll, PlanMessages.ListAllMasters)),

@@ -47,6 +47,7 @@ public static class AllSteps
             new RestoreEtcd(),
             new CheckClusterForUpgrade(),
             new CheckHostForUpgrade(),
+            new CheckStaticPodsForUpgrade(),
             new SnapshotBeforeUpgrade(),
             new ConfigureUpgrade(),
             new MoveDnsPods(),

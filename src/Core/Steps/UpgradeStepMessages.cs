@@ -89,7 +89,7 @@ internal static class UpgradeStepMessages
 
     public static string UpgradeComplete(KubernetesVersion version, int nodes) => $"All {nodes} nodes and the control plane run {version}.";
 
-    public static string GatesOpen(int count) => $"All {count} gates passed.";
+    public static string GatesOpen(int count) => count == 1 ? "The gate passed." : $"All {count} gates passed.";
 
     public const string GateClosed = "The upgrade cannot start";
 }

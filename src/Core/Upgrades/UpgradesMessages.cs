@@ -19,6 +19,7 @@ internal static class UpgradesMessages
     public const string WhyConfiguration =
         "kubeadm reads the cluster's configuration, and later versions of it no longer know old formats.";
     public const string WhySettings = "A component does not start with a flag or feature gate that its version no longer has.";
+    public const string WhyStaticPods = "kubeadm writes the manifests of the masters again, from the ConfigMap kubeadm-config alone.";
     public const string WhyObjects =
         "The objects stay, but their manifests can no longer be applied, and programs that use the old API version fail.";
     public const string WhyPods = "Each node is drained before its upgrade. What cannot move delays the drain, or makes it fail.";
@@ -114,6 +115,25 @@ internal static class UpgradesMessages
 
     public const string MigrateConfiguration =
         "Run kubeadm config migrate with the cluster's current version of kubeadm, and write the result to the ConfigMap kubeadm-config.";
+
+    public const string ReadManifests = "Read the manifests of the static pods, and those that kubeadm would write";
+    public const string Manifests = "The list of manifests";
+    public const string ManifestItem = "a flag or volume";
+    public const string NoEdits = "none";
+    public const string NotCompared = "unknown";
+
+    public static string EditsLost(int count) => string.Create(CultureInfo.InvariantCulture, $"{count} would be lost");
+
+    public static string Volume(string component, string source, string path) => $"{component} volume {source} at {path}";
+
+    public const string KeepEdits =
+        "To keep these, copy them from /etc/kubernetes/manifests to the component's extraArgs and extraVolumes: "
+        + "kubectl -n kube-system edit configmap kubeadm-config.";
+
+    public const string KeepEncryption = "Without its encryption configuration, the API server cannot read Secrets. " + KeepEdits;
+
+    public const string CompareAgain =
+        "The panel cannot find out which flags and volumes the upgrade would lose. Fix this error and check again.";
 
     public const string NoneRemoved = "none";
 

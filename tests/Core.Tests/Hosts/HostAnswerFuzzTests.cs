@@ -244,6 +244,16 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void ManifestsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
+        Mutations.Check(
+            [
+                Upgrades.StaticPodGateTests.Pod("host", "--a=1 --b", "/audit") + Upgrades.StaticPodGateTests.Pod("kubeadm", "--a=2"),
+                "# failed\nno kubeadm\n",
+            ],
+            answer => HostAnswer.Read("h1", "The list of manifests", answer, StaticPodGate.Of)
+        );
+
+    [Fact]
     public void KubeletFlagsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
         Mutations.Check(
             [

@@ -19,6 +19,7 @@ public sealed class UpgradeClusterPlanTests
                 "upgrade-check-host",
                 "send-package",
                 "import-images",
+                "upgrade-check-static-pods",
                 "upgrade-snapshot",
                 "configure-upgrade",
                 .. OfMaster("h1"),
@@ -139,7 +140,7 @@ public sealed class UpgradeClusterPlanTests
     [Fact]
     public void Build_SeveralVersions_PausesOnlyWhileAllMastersHaveTheSame() =>
         Assert.Equal(
-            ["upgrade-check-cluster", "upgrade-snapshot", "2-upgrade-check-cluster", "2-upgrade-snapshot"],
+            ["upgrade-check-cluster", "upgrade-check-static-pods", "2-upgrade-check-cluster", "2-upgrade-check-static-pods"],
             Build(Samples.Spec(), "v1.21.2", "v1.22.17").Stages.Where(s => s.MayPause).Select(s => s.Key)
         );
 

@@ -1,0 +1,125 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Runtime;
+
+namespace ClusterPanel.Core.Upgrades;
+
+/// <summary>
+/// Finds the flags and volumes of a master's static pods that an upgrade loses: those that the master's own kubeadm does not write from
+/// the cluster's configuration. Findings contain no values of flags, which can be secret.
+/// </summary>
+internal static class StaticPodGate
+{
+    private const string Key = "manifests";
+    private const string Encryption = "encryption-provider-config";
+    private const int MaximumItemLength = 1024;
+    private const int ShownItems = 100;
+
+    // They depend on the members at the time of the join, and etcd only reads them at its first start.
+    private static readonly string[] OfFirstStart = ["initial-cluster", "initial-cluster-state"];
+
+    /// <summary>The command that reads a master.</summary>
+    public static PlannedCommand Command(ClusterSpec spec, ClusterMember master) =>
+        PlannedCommand.Read(
+            Key,
+            UpgradesMessages.ReadManifests,
+            ShellScript.Text(
+                "render-manifests",
+                ("KUBECTL", KubeadmText.Kubectl),
+                ("NODE", master.NodeName),
+                ("ADDRESS", master.Address),
+                ("PORT", spec.ApiServerPort),
+                ("SOCKET", ContainerRuntimes.Of(spec).Socket(spec.Version))
+            )
+        );
+
+    /// <summary>Reads a master and checks the gate.</summary>
+    /// <exception cref="HostException">The master does not respond, or its output is invalid.</exception>
+    public static async Task<GateFinding> CheckAsync(ClusterMember master, GateReader read, CancellationToken cancellationToken) =>
+        await read(Key, cancellationToken) is var result && result.Succeeded
+            ? HostAnswer.Read(master.HostName, UpgradesMessages.Manifests, result.Output, Of)
+            : throw new CommandFailedException(
+                master.HostName,
+                UpgradesMessages.ReadManifests,
+                result.ExitCode,
+                (result with { Output = "" }).FailureLines
+            );
+
+    /// <summary>The gate, from the output of <see cref="Command"/>. If it is invalid, exceptions have several types.</summary>
+    internal static GateFinding Of(string output)
+    {
+        var sections = ("\n" + output).Split("\n# ").Select(s => s.Split('\n', 2)).ToLookup(s => s[0], s => s.ElementAtOrDefault(1) ?? "");
+        if (sections["failed"].FirstOrDefault() is { } reason)
+        {
+            return NotCompared(string.Concat(reason.Split('\n')[0].Replace('\t', ' ').Take(MaximumItemLength)));
+        }
+
+        List<(string Item, bool Decrypts)> lost = [];
+        foreach (var component in new[] { "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd" })
+        {
+            try
+            {
+                var written = sections[$"kubeadm {component}"].Select(m => StaticPod.Parse(component, m)).ToList();
+                lost.AddRange(sections[$"host {component}"].SelectMany(m => Lost(component, StaticPod.Parse(component, m), written)));
+            }
+            catch (FormatException e)
+            {
+                // kubelet accepts aliases, and keys that occur twice.
+                return NotCompared($"{component}.yaml: {e.Message}");
+            }
+        }
+
+        var blocks = lost.Exists(l => l.Decrypts);
+        return lost.Count == 0
+            ? new(Gates.StaticPods, UpgradesMessages.NoEdits)
+            : new(Gates.StaticPods, UpgradesMessages.EditsLost(lost.Distinct().Count()))
+            {
+                Blocks = blocks,
+                Fix = blocks ? UpgradesMessages.KeepEncryption : UpgradesMessages.KeepEdits,
+                Items = [.. lost.Distinct().OrderByDescending(l => l.Decrypts).Take(ShownItems).Select(l => Item(l.Item))],
+            };
+
+        GateFinding NotCompared(string why) =>
+            new(Gates.StaticPods, UpgradesMessages.NotCompared)
+            {
+                Blocks = sections["host kube-apiserver"].Any(m => m.Replace('_', '-').Contains(Encryption, StringComparison.Ordinal)),
+                Fix = UpgradesMessages.CompareAgain,
+                Items = [Item(why)],
+            };
+    }
+
+    private static IEnumerable<(string Item, bool Decrypts)> Lost(string component, StaticPod pod, List<StaticPod> written)
+    {
+        var kept = written.SelectMany(p => p.Flags).Select(f => (Stable(f.Name), f.Value)).ToHashSet();
+        var keys = pod.Flags.LastOrDefault(f => Stable(f.Name) == Encryption).Value;
+        return pod
+            .Flags.Where(f => !OfFirstStart.Contains(f.Name) && !kept.Contains((Stable(f.Name), f.Value)))
+            .Select(f => ($"{component} --{f.Name}", Stable(f.Name) == Encryption))
+            .Concat(
+                pod.Volumes.Except(written.SelectMany(p => p.Volumes))
+                    .Select(v =>
+                        (
+                            UpgradesMessages.Volume(component, v.Source, v.Path),
+                            Holds(v.Path, keys) && !written.Exists(p => OnHost(p, keys) == OnHost(pod, keys))
+                        )
+                    )
+            );
+    }
+
+    // Another volume can give the container the same file.
+    private static string? OnHost(StaticPod pod, string file) =>
+        pod
+            .Volumes.Where(v => Holds(v.Path, file))
+            .OrderBy(v => v.Path.Length)
+            .Select(v => v.Source + file[v.Path.Length..])
+            .LastOrDefault();
+
+    private static bool Holds(string path, string? file) => file is not null && $"{file}/".StartsWith($"{path}/", StringComparison.Ordinal);
+
+    // Flags lose this prefix, and the configuration gets the new name before the manifests do.
+    private static string Stable(string flag) => flag.Replace("experimental-", "", StringComparison.Ordinal);
+
+    private static string Item(string text) => HostAnswer.Text(UpgradesMessages.ManifestItem, text, MaximumItemLength);
+}
