@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Networking;
 
 namespace ClusterPanel.Core.Pki;
@@ -56,9 +57,12 @@ public static class MasterCertificates
     /// <param name="master">The master that uses them.</param>
     public static IReadOnlyList<KubeconfigProfile> Kubeconfigs(ClusterSpec spec, ClusterMember master)
     {
-        // Since 1.19, the controller manager and the scheduler use the master's own API server, so that they work while other masters are
-        // unreachable.
-        var ownApiServer = string.Create(CultureInfo.InvariantCulture, $"https://{master.Address}:{spec.ApiServerPort}");
+        // kubeadm refuses files with another address than it would write, which is the master's own since 1.19.1
+        // (https://github.com/kubernetes/kubernetes/pull/94398). On a master, the endpoint leads to the same API server.
+        var ownApiServer =
+            spec.Version >= new KubernetesVersion(1, 19, 1)
+                ? string.Create(CultureInfo.InvariantCulture, $"https://{master.Address}:{spec.ApiServerPort}")
+                : Endpoint(spec);
         return
         [
             new("admin.conf", "kubernetes-admin", Admins(spec), Endpoint(spec)),

@@ -98,6 +98,17 @@ public sealed partial class MasterFilesTests : IDisposable
     }
 
     [Theory]
+    [InlineData(17, 5, "https://apiserver.cluster.local:6443")]
+    [InlineData(19, 0, "https://apiserver.cluster.local:6443")]
+    [InlineData(19, 1, "https://10.0.0.11:6443")]
+    public void Kubeconfigs_OfControllerManagerAndScheduler_NameTheServerThatKubeadmExpects(int minor, int patch, string server)
+    {
+        var spec = Samples.Spec() with { Version = new(1, minor, patch) };
+
+        Assert.Equal([server, server], MasterCertificates.Kubeconfigs(spec, spec.Members[0]).Skip(1).Select(k => k.Server));
+    }
+
+    [Theory]
     [InlineData("admin.conf", "O = system:masters, CN = kubernetes-admin", "https://apiserver.cluster.local:6443")]
     [InlineData("controller-manager.conf", "CN = system:kube-controller-manager", "https://10.0.0.11:6443")]
     [InlineData("scheduler.conf", "CN = system:kube-scheduler", "https://10.0.0.11:6443")]
