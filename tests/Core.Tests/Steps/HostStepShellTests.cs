@@ -133,6 +133,17 @@ public sealed class HostStepShellTests : IDisposable
     }
 
     [Fact]
+    public async Task SendPackage_ProgramsAreNotExecutable_MakesThemExecutable()
+    {
+        await MakePackageAsync("bin/kubeadm", "bin/kubelet", "bin/kubectl", "images/images.tar");
+
+        await _box.RunPlannedAsync("send-package", "h1", "unpack");
+
+        var kubeadm = _box.Folder["var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubeadm"];
+        Assert.Equal(0, (await Tool.RunAsync("test", "-x", kubeadm)).ExitCode);
+    }
+
+    [Fact]
     public async Task SendPackage_FileIsMissing_FailsAndNamesIt()
     {
         await MakePackageAsync("bin/kubeadm", "bin/kubectl", "images/images.tar");
