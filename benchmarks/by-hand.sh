@@ -1,11 +1,18 @@
 # shellcheck shell=bash
 # What the baselines share: the lab hosts, of which the first three are masters, and how they run commands and measure them.
 # shellcheck disable=SC2034,SC2154  # used and set by the files that source this one
-ON_MASTER='export KUBECONFIG=/etc/kubernetes/admin.conf ETCDCTL_API=3;'
+# shellcheck disable=SC2016  # hosts expand it
+ON_MASTER='export KUBECONFIG=/etc/kubernetes/admin.conf ETCDCTL_API=3
+  command -v etcdctl > /dev/null || etcdctl() { crictl exec "$(crictl ps -q --name etcd)" etcdctl "$@"; };'
 PACKAGE=${1:?pass the path of a package}
-VERSION=$(tar -xzOf "$PACKAGE" --occurrence=1 kube/Metadata | sed -n 's/.*"k8sVersion": *"\([^"]*\)".*/\1/p')
 LOGS=$(mktemp -d)
 trap 'rm -rf "$LOGS"' EXIT
+
+# What the expert knows by heart.
+tar -C "$LOGS" -xzf "$PACKAGE" --occurrence=1 kube/bin/kubeadm
+VERSION=$("$LOGS/kube/bin/kubeadm" version -o short)
+PAUSE=$("$LOGS/kube/bin/kubeadm" config images list --kubernetes-version "$VERSION" 2> /dev/null | grep /pause:)
+KUBEADM_API=$("$LOGS/kube/bin/kubeadm" config print join-defaults 2> /dev/null | sed -n 's/^apiVersion: //p')
 
 declare -A ADDRESS
 NODES=()
@@ -59,11 +66,14 @@ point_api_at() { ssh_to "$1" "sed -i '/ $API\$/d' /etc/hosts; echo '${ADDRESS[$2
 prepare() {
   ssh_to "$1" 'tar -C /root -xzf -' < "$PACKAGE"
   for host in "${NODES[@]}"; do echo "${ADDRESS[$host]} $host"; done | ssh_to "$1" 'cat >> /etc/hosts'
-  ssh_to "$1" 'SYSTEMD_CGROUP=false bash /root/kube/shell/init.sh'
+  # Packages after 1.23 have neither Sealos' script nor kubelet's units.
+  tar -C ../../lab/stand-in/files --transform 's,^init,shell/&,;s,.*pre-start,bin/&,;s,.*[.]\(service\|conf\),conf/&,' -cf - \
+    init.sh kubelet-pre-start.sh kubelet.service 10-kubeadm.conf |
+    ssh_to "$1" "tar -C /root/kube --skip-old-files -xf - && PAUSE=$PAUSE SYSTEMD_CGROUP=false bash /root/kube/shell/init.sh"
 }
 join_file() {
   cat <<YAML
-apiVersion: kubeadm.k8s.io/v1beta2
+apiVersion: $KUBEADM_API
 kind: JoinConfiguration
 nodeRegistration: {criSocket: /run/containerd/containerd.sock}
 discovery: {bootstrapToken: {apiServerEndpoint: "$API:6443", token: $token, caCertHashes: ["sha256:$ca"]}}

@@ -42,6 +42,14 @@ debian_mirror() {
   echo "$mirror"
 }
 
+# Succeeds if micromamba is installed. Its installer puts it into the user's home, which sudo removes from PATH.
+use_micromamba() {
+  local own
+  ! command -v micromamba > /dev/null || return 0
+  own=$(getent passwd "${SUDO_UID:-$UID}" | cut -d : -f 6)/.local/bin
+  [ -x "$own/micromamba" ] && PATH=$PATH:$own
+}
+
 # Succeeds if PATH has an SDK that satisfies global.json. Puts it first, because an older one may precede that of the distribution.
 use_sdk() {
   local program

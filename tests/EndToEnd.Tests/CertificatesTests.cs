@@ -25,8 +25,8 @@ public sealed class CertificatesTests
     public async Task Certificates_CreatedRenewedAndJoinedLater_AreValidFor98Years(bool real)
     {
         // If there is a real package, the daily test with a real cluster renews certificates in a browser.
-        Assert.SkipWhen(real && Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
-        Assert.SkipWhen((real || Scenario.Real is not null) && Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        Assert.SkipWhen(RealPackage.Covers is not null, RealPackage.Covers ?? "");
 
         // The daily test has one master. With a real package there are three, and a master and a worker that join later.
         string[] masters = real ? ["h1", "h2", "h3"] : ["h1"];
@@ -45,7 +45,7 @@ public sealed class CertificatesTests
         var limit = TimeSpan.FromMinutes(real ? 15 : 12);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var created = await scenario.StartAsync(
-            await scenario.RequestAsync([.. hosts.Take(masters.Length + 1)], masters.Length, real ? Scenario.Real! : Scenario.StandIn!)
+            await scenario.RequestAsync([.. hosts.Take(masters.Length + 1)], masters.Length, await RealPackage.OrStandInAsync(real))
         );
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var id = created.ClusterId;

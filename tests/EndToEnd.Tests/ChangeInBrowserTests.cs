@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using Microsoft.Playwright;
@@ -40,8 +39,8 @@ public sealed class ChangeInBrowserTests
         await Assertions.Expect(page.GetByText("0 of 2 unreachable")).ToBeVisibleAsync();
         await page.GetByText("changes to undo").First.ClickAsync();
         await browser.ShootAsync("reset");
-        await ConfirmAsync(browser, "Reset cluster");
-        await FinishedAsync(page);
+        await browser.ConfirmAsync("first", "Reset cluster");
+        await browser.FinishedAsync();
         await browser.ShootAsync("reset-finished");
 
         Assert.False(await scenario.Lab.TryAsync("h1", "ls -d /var/lib/clusterpanel /etc/kubernetes /usr/bin/kubeadm 2>/dev/null"));
@@ -51,7 +50,7 @@ public sealed class ChangeInBrowserTests
     [Fact]
     public async Task Cluster_AddReplaceAndRemoveNodesInTheBrowser_Works()
     {
-        // LifeOfAClusterTests and, with the API, ApiDocumentTests make the same changes every day.
+        // RealClusterTests and, with the API, ApiDocumentTests make such changes every day.
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await BeginAsync(6);
         await using var browser = await scenario.BrowseAsync();
@@ -70,7 +69,7 @@ public sealed class ChangeInBrowserTests
         await Assertions.Expect(browser.Button("Add nodes")).ToBeEnabledAsync();
         await browser.ShootAsync("add-nodes");
         await browser.Button("Add nodes").ClickAsync();
-        await FinishedAsync(page);
+        await browser.FinishedAsync();
 
         await scenario.Lab.DoAsync("kill", "h2");
         await page.GotoAsync($"/clusters/{deployment.ClusterId}/nodes/{hosts[1].Id}/replace");
@@ -79,8 +78,8 @@ public sealed class ChangeInBrowserTests
         await browser.AcceptWarningsAsync();
         await Assertions.Expect(page.GetByLabel("Type first to confirm")).ToBeVisibleAsync();
         await browser.ShootAsync("replace-master");
-        await ConfirmAsync(browser, "Replace master");
-        await FinishedAsync(page);
+        await browser.ConfirmAsync("first", "Replace master");
+        await browser.FinishedAsync();
         await browser.ShootAsync("replace-finished");
 
         await page.GotoAsync($"/clusters/{deployment.ClusterId}");
@@ -103,11 +102,11 @@ public sealed class ChangeInBrowserTests
         await Assertions.Expect(browser.Button("Repair node")).ToBeEnabledAsync();
         await browser.ShootAsync("repair-node");
         await browser.Button("Repair node").ClickAsync();
-        await FinishedAsync(page);
+        await browser.FinishedAsync();
         await page.GotoAsync($"/clusters/{deployment.ClusterId}");
         await browser.Link("Clean h2").ClickAsync();
         await browser.Button("Clean host").ClickAsync();
-        await FinishedAsync(page);
+        await browser.FinishedAsync();
 
         await page.GotoAsync($"/clusters/{deployment.ClusterId}");
         await Assertions.Expect(page.GetByText("Removed, not cleaned")).ToHaveCountAsync(0);
@@ -118,8 +117,8 @@ public sealed class ChangeInBrowserTests
         await Assertions.Expect(page.GetByText("Two masters tolerate no loss")).ToBeVisibleAsync();
         await Assertions.Expect(browser.Button("Remove nodes")).ToBeEnabledAsync();
         await browser.ShootAsync("remove-nodes");
-        await ConfirmAsync(browser, "Remove nodes");
-        await FinishedAsync(page);
+        await browser.ConfirmAsync("first", "Remove nodes");
+        await browser.FinishedAsync();
         await page.GotoAsync($"/clusters/{deployment.ClusterId}");
         await Assertions.Expect(page.GetByText("3 of 3 ready")).ToBeVisibleAsync();
         browser.AssertClean();
@@ -130,14 +129,4 @@ public sealed class ChangeInBrowserTests
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         return await Scenario.BeginAsync(hosts);
     }
-
-    private static async Task ConfirmAsync(Browser browser, string action)
-    {
-        await browser.Page.GetByLabel("Type first to confirm").FillAsync("first");
-        await browser.Button(action).ClickAsync();
-        await Assertions.Expect(browser.Page).ToHaveURLAsync(new Regex("/deployments/"));
-    }
-
-    private static Task FinishedAsync(IPage page) =>
-        Assertions.Expect(page.GetByText("Finished and verified")).ToBeVisibleAsync(new() { Timeout = Long });
 }

@@ -64,7 +64,7 @@ public sealed class CrashMatrixTests
     [Fact]
     public async Task Create_PanelKilledWithARealKubernetes_FinishesByItself()
     {
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await RunAsync(
             [
@@ -73,7 +73,7 @@ public sealed class CrashMatrixTests
                 CrashPoint.At("join-control-plane", "h3", CrashFault.KillPanel, FaultMoment.During),
                 CrashPoint.At("join-worker", "h4", CrashFault.KillPanel, FaultMoment.During),
             ],
-            Scenario.Real
+            await RealPackage.AnyAsync()
         );
     }
 

@@ -163,7 +163,7 @@ public sealed class CreateClusterTests
     [InlineData(true)]
     public async Task Create_SecondMasterIsLostAfterItsMemberWasAnnounced_QuorumIsRestored(bool real)
     {
-        Assert.SkipWhen(real && Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -179,7 +179,10 @@ public sealed class CreateClusterTests
             systemd-run -q sh -c 'until [ -s {Manifests}/kube-scheduler.yaml ]; do sleep 0.1; done; cat /dev/zero > {Manifests}/fill || :'
             """
         );
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, real ? Scenario.Real! : Scenario.StandIn!));
+        // Later versions add the member as a learner, which cannot cost the quorum.
+        var deployment = await scenario.StartAsync(
+            await scenario.RequestAsync(hosts, 3, real ? await RealPackage.AnyAsync("1.23") : Scenario.StandIn!)
+        );
         await scenario.UntilHostAsync("h1", $"{LabHosts.Etcdctl} member list | grep unstarted", TimeSpan.FromMinutes(20));
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
 

@@ -106,12 +106,12 @@ public sealed class FailingMastersTests
     [Fact]
     public async Task Nftables_RealKubernetes_StaysReachableWhileMastersFail()
     {
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(4);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.EndsAsync(
-            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.Real!)),
+            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync())),
             DeploymentStatus.Succeeded,
             TimeSpan.FromMinutes(15)
         );

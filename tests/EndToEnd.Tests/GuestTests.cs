@@ -76,27 +76,10 @@ public sealed class GuestTests
 
     private const string Images = "ctr -n k8s.io images ls -q";
 
-    // The requirements of kube-proxy's documentation for IPVS: loaded modules, and ipset, which is in its own image and not in the small
-    // one of the package.
+    // The modules that kube-proxy's documentation requires for IPVS.
     private const string IpvsForKubeProxy = """
         printf '%s\n' ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh nf_conntrack > /etc/modules-load.d/kube-proxy.conf
         modprobe -a ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh nf_conntrack 2>/dev/null || :
-        printf '%s\n' '#!/bin/sh' 'exec busybox chroot /host /usr/sbin/ipset "$@"' > /usr/local/sbin/ipset-for-kube-proxy
-        chmod 755 /usr/local/sbin/ipset-for-kube-proxy
-        """;
-
-    private const string IpsetInKubeProxy = """
-        spec:
-          template:
-            spec:
-              volumes:
-              - {name: host, hostPath: {path: /}}
-              - {name: ipset, hostPath: {path: /usr/local/sbin/ipset-for-kube-proxy, type: File}}
-              containers:
-              - name: kube-proxy
-                volumeMounts:
-                - {name: host, mountPath: /host}
-                - {name: ipset, mountPath: /usr/sbin/ipset}
         """;
 
     // User Mode Linux computes quickly enough for a master, but has one CPU.
@@ -182,12 +165,12 @@ public sealed class GuestTests
     public async Task KubeProxyInIpvsMode_RealKubernetes_DoesNotChangeTheVip()
     {
         Assert.SkipWhen(LabGuest.Missing is not null, LabGuest.Missing ?? "");
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         await using var guest = await LabGuest.UpAsync("g1", "--mem", "1500M");
         await guest.RunAsync("chpasswd", scenario.Passwords);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Real!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, await RealPackage.OfAsync("1.34")));
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(45));
         var spec = (await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, None))!.Spec;
         var vip = $"{spec.VirtualIp}:6443";
@@ -196,11 +179,6 @@ public sealed class GuestTests
         var api = "10.96.0.1:443";
 
         await guest.RunAsync(IpvsForKubeProxy);
-        await scenario.Lab.RunAsync("h1", IpvsForKubeProxy);
-        await scenario.Lab.RunAsync(
-            "h1",
-            $"{Life.Kubectl} -n kube-system patch daemonset kube-proxy -p \"$(cat <<'YAML'\n{IpsetInKubeProxy}\nYAML\n)\""
-        );
         await scenario.Lab.RunAsync(
             "h1",
             $"{Life.Kubectl} -n kube-system get configmap kube-proxy -o yaml "

@@ -88,10 +88,10 @@ public sealed class KubeadmConfigurationTests
     public async Task Create_OwnConfiguration_CountsInRunningComponents()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         await Task.WhenAll(scenario.Lab.Hosts.Take(2).Select(h => scenario.Lab.RunAsync(h.Name, AuditPolicy)));
-        var hosts = await CreateAndGrowAsync(scenario, Scenario.Real!, ForRealComponents, TimeSpan.FromMinutes(20));
+        var hosts = await CreateAndGrowAsync(scenario, await RealPackage.AnyAsync("1.20"), ForRealComponents, TimeSpan.FromMinutes(20));
 
         foreach (var master in hosts.Take(2))
         {

@@ -23,10 +23,11 @@ public sealed class LifeOfAClusterTests
     [InlineData(true)]
     public async Task Life_GrowsLosesNodesAndShrinks_StaysReachableAndLeavesNothing(bool real)
     {
-        Assert.SkipWhen(real && Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(real && Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(RealPackage.Covers is not null, RealPackage.Covers ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
-        var life = await Life.BeginAsync(scenario, Client, real ? Scenario.Real! : Scenario.StandIn!, TimeSpan.FromMinutes(real ? 15 : 12));
+        var life = await Life.BeginAsync(scenario, Client, await RealPackage.OrStandInAsync(real), TimeSpan.FromMinutes(real ? 15 : 12));
         // Their measurements with the stand-in do not count.
         var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", "10.103.97.2", real ? 5 : 2);
 
@@ -251,7 +252,7 @@ public sealed class LifeOfAClusterTests
             )
         );
         Assert.Contains(
-            "node-role.kubernetes.io/master",
+            "node-role.kubernetes.io/" + ((await life.ClusterAsync()).Spec.Version.IsAtLeast(1, 24) ? "control-plane" : "master"),
             await life.Scenario.Lab.RunAsync("h1", $"{Kubectl} get node h2 -o 'jsonpath={{.metadata.labels}} {{.spec.taints[*].key}}'"),
             StringComparison.Ordinal
         );
@@ -301,13 +302,7 @@ public sealed class LifeOfAClusterTests
         await lab.ApplyAsync(
             "h2",
             Life.Deployment("guarded", 1, "nodeSelector: {kubernetes.io/hostname: h4}")
-                + """
-                ---
-                apiVersion: policy/v1beta1
-                kind: PodDisruptionBudget
-                metadata: {name: guard}
-                spec: {minAvailable: 1, selector: {matchLabels: {app: guarded}}}
-                """
+                + Life.Budget((await life.ClusterAsync()).Spec.Version, 1)
         );
         await scenario.UntilHostAsync(
             "h2",

@@ -18,14 +18,6 @@ public sealed class LongUpgradeTests
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task Upgrade_RealKubernetesAndPanelKilled_ClientsAndPodsNoticeNothing()
-    {
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        await UpgradeWithClients.RunAsync(real: true);
-    }
-
-    [Fact]
     public async Task Upgrade_OverAllMinorVersions_IsOneDeployment()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");

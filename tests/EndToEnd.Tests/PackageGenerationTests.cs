@@ -11,9 +11,6 @@ public sealed class PackageGenerationTests
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    /// <summary>A real package that reports version 1.16 to 1.19, or null.</summary>
-    private static string? Old => Environment.GetEnvironmentVariable("CLUSTERPANEL_OLD_KUBE_PACKAGE") is { Length: > 0 } path ? path : null;
-
     [Fact]
     public async Task Life_StandInWithDocker_WorksAndRestoresTheHosts()
     {
@@ -33,9 +30,8 @@ public sealed class PackageGenerationTests
     public async Task Life_DockerOfThePackageAndOfAnOwner_WorksAndKeepsTheOwners()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        Assert.SkipWhen(Old is null, "needs a real package that calls itself 1.19: set CLUSTERPANEL_OLD_KUBE_PACKAGE");
+        var package = await RealPackage.WithDockerAsync("1.18");
         await using var scenario = await Scenario.BeginAsync(4);
-        var package = await LabPackage.MakeAsync("imitations/make", "docker", Old!);
         await OwnersDocker.InstallAsync(scenario.Lab, "h4", package);
         var began = await OwnersDocker.RunsSinceAsync(scenario.Lab, "h4");
         var life = await Life.BeginAsync(scenario, "h4", package, 20 * Minute);
@@ -59,12 +55,12 @@ public sealed class PackageGenerationTests
     public async Task Life_ContainerdOfEachGeneration_PodsReachEachOther(string generation)
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var life = await Life.BeginAsync(
             scenario,
             "h2",
-            await LabPackage.MakeAsync("imitations/make", generation, Scenario.Real!),
+            await LabPackage.MakeAsync("imitations/make", generation, await RealPackage.AnyAsync("1.20")),
             15 * Minute
         );
 

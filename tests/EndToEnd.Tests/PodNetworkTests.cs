@@ -25,7 +25,7 @@ public sealed class PodNetworkTests
     [InlineData("Flannel")]
     public Task Create_RealKubernetesWithAManifestForAnotherNetwork_PodsReachEachOther(string network)
     {
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         return CreateAsync(network, real: true);
     }
@@ -64,7 +64,7 @@ public sealed class PodNetworkTests
         await using var scenario = await Scenario.BeginAsync(real ? 3 : 2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var package = await NetworkPackage.MakeAsync(
-            real ? Scenario.Real! : Scenario.StandIn!,
+            await RealPackage.OrStandInAsync(real),
             network == "Calico" ? NetworkPackage.Calico : NetworkPackage.Flannel,
             scenario.DataDirectory
         );

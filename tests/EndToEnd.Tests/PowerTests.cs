@@ -18,12 +18,12 @@ public sealed class PowerTests
     [InlineData(true)]
     public async Task AllHosts_LosePowerOrReboot_FormTheClusterAgainWithoutThePanel(bool real)
     {
-        Assert.SkipWhen(real && Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(5);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.EndsAsync(
-            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, real ? Scenario.Real! : Scenario.StandIn!)),
+            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrStandInAsync(real))),
             DeploymentStatus.Succeeded,
             TimeSpan.FromMinutes(15)
         );

@@ -17,13 +17,13 @@ public sealed class QuorumRecoveryTests
     [InlineData(true)]
     public async Task Recover_TwoOfThreeDisksAreDestroyed_KeepsEveryAcknowledgedWrite(bool real)
     {
-        Assert.SkipWhen(real && Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
+        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(4);
         var (lab, limit) = (scenario.Lab, TimeSpan.FromMinutes(real ? 20 : 6));
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, real ? Scenario.Real! : Scenario.StandIn!));
+        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrStandInAsync(real)));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var cluster = $"api/v1/clusters/{created.ClusterId}";
         var early = await api.PostAsync($"{cluster}/etcd/recover?dryRun=true", JsonContent.Create(new { }), None);

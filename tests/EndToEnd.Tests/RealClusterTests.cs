@@ -4,51 +4,69 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>
-/// The complete creation with a real Kubernetes: from the first visit in a browser to a finished cluster, which is then used.
-/// </summary>
+/// <summary>The real cluster of every day: from the first visit in a browser to a cluster that is used, changed and upgraded.</summary>
 public sealed partial class RealClusterTests
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(25);
-
     [Fact]
-    public async Task Browser_FromTheFirstVisit_CreatesAClusterThatSurvivesTheLossOfAMaster()
+    public async Task Browser_FromTheFirstVisit_CreatesChangesAndUpgradesACluster()
     {
-        Assert.SkipWhen(Scenario.Real is null, "needs a real Kubernetes package: set CLUSTERPANEL_KUBE_PACKAGE");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        var package = await RealPackage.AnyAsync("1.33");
         await using var scenario = await Scenario.BeginAsync(5, ownKeys: true);
         await using var browser = await scenario.BrowseAsync();
-        var page = browser.Page;
 
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
         await AddCredentialAsync(browser, scenario);
-        await AddHostsAsync(browser, scenario.Lab.Hosts);
-        // Like the first packages of Sealos 3 with containerd, so that the panel's handling of them is tested every day.
-        await RegisterPackageAsync(browser, await LabPackage.MakeAsync("imitations/make", "first", Scenario.Real!));
-        await CreateClusterAsync(browser, scenario.Lab.Hosts, masters: 3);
-
-        await Assertions
-            .Expect(page.GetByText("kubeadm init: done.").First)
-            .ToBeVisibleAsync(new() { Timeout = (float)Limit.TotalMilliseconds });
+        var before = await HostSnapshot.TakeAsync(scenario.Lab, "h3");
+        await browser.AddHostsAsync(scenario.Lab.Hosts);
+        await browser.RegisterPackageAsync(package);
+        await browser.StartCreationAsync("first", ["h1", "h2", "h3"], ["h4"]);
+        await Assertions.Expect(browser.Page.GetByText("kubeadm init: done.").First).ToBeVisibleAsync(new() { Timeout = 15 * 60_000 });
         await browser.ShootAsync("deployment-running");
-        await Assertions
-            .Expect(page.GetByText("Finished and verified"))
-            .ToBeVisibleAsync(new() { Timeout = (float)Limit.TotalMilliseconds });
+        await browser.FinishedAsync();
         await browser.ShootAsync("deployment-finished");
-        await AssertLogIsWholeAsync(page, scenario.Password);
+        await AssertLogIsWholeAsync(browser.Page, scenario.Password);
+        await browser.OpenClusterWhenFinishedAsync();
+        await browser.ShowsReadyAsync(4);
 
-        await page.GetByRole(AriaRole.Link, new() { NameRegex = OpenCluster() }).ClickAsync();
-        await Assertions.Expect(page.GetByText("5 of 5 ready")).ToBeVisibleAsync();
+        await browser.AddNodesAsync("workers", "h5");
+        await browser.ShowsReadyAsync(5);
         await browser.ShootAsync("cluster");
         await RenewAsync(browser);
-        await page.GetByRole(AriaRole.Link, new() { NameRegex = OpenCluster() }).ClickAsync();
-        var kubeconfig = await DownloadKubeconfigAsync(browser, scenario.DataDirectory);
-        browser.AssertClean();
-
-        await AssertUsableFromOutsideAsync(scenario, kubeconfig);
+        await AssertUsableFromOutsideAsync(scenario, await DownloadKubeconfigAsync(browser, scenario.DataDirectory));
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"], real: true);
         await AssertWorkerSurvivesLossOfMasterAsync(scenario);
         await AssertLossIsShownAsync(browser);
+
+        await browser.RemoveNodesAsync("first", ["h1"], poweredOff: true);
+        await browser.RemoveNodesAsync("first", ["h3", "h5"]);
+        await browser.ShowsReadyAsync(2);
+        Assert.Empty(HostSnapshot.Compare(before, await HostSnapshot.TakeAsync(scenario.Lab, "h3")));
+
+        // The lab has no next version of a user's own package.
+        if (RealPackage.Own is null)
+        {
+            await UpgradeAsync(browser, scenario);
+        }
+
+        await CertificateFiles.AreLongAsync(scenario, ["h2"], ["h4"]);
+        browser.AssertClean();
+    }
+
+    private static async Task UpgradeAsync(Browser browser, Scenario scenario)
+    {
+        var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
+        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
+        await browser.Link("Upgrade").ClickAsync();
+        await browser.Page.GetByLabel(next.Manifest.Version.ToString()).First.CheckAsync();
+        await browser.AcceptWarningsAsync();
+        await Assertions.Expect(browser.Button("Upgrade cluster")).ToBeEnabledAsync();
+        await browser.ShootAsync("upgrade-real", whole: true);
+        await browser.Button("Upgrade cluster").ClickAsync();
+        await browser.FinishedAsync();
+
+        await UpgradeLab.RunsAsync(scenario, id, next, 2, "h2");
+        await ClusterUse.PodsRunAsync(scenario, "h2", ["h2", "h4"], real: true);
     }
 
     private static async Task AssertLossIsShownAsync(Browser browser)
@@ -103,62 +121,6 @@ public sealed partial class RealClusterTests
         Task AddAsync() => page.GetByRole(AriaRole.Dialog).GetByRole(AriaRole.Button, new() { Name = "Add credential" }).ClickAsync();
     }
 
-    private static async Task AddHostsAsync(Browser browser, IReadOnlyList<(string Name, string Address)> hosts)
-    {
-        var page = browser.Page;
-        await page.GotoAsync("/hosts");
-        await browser.Button("Add the first hosts").ClickAsync();
-        await page.GetByLabel("Host list").FillAsync(string.Join('\n', hosts.Select(h => $"{h.Name} {h.Address}")));
-        await page.GetByLabel("Credential", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Index = 1 });
-        await browser.Button("Add and read keys").ClickAsync();
-        await Assertions.Expect(browser.Button($"Approve all {hosts.Count}")).ToBeEnabledAsync();
-        await browser.ShootAsync("approve-keys");
-        await browser.Button($"Approve all {hosts.Count}").ClickAsync();
-        await Assertions.Expect(page.GetByText($"{hosts.Count} of {hosts.Count} done")).ToBeVisibleAsync();
-        await browser.Button("Close").Last.ClickAsync();
-        await Assertions.Expect(page.GetByText("Debian GNU/Linux").Nth(hosts.Count - 1)).ToBeVisibleAsync();
-        await browser.ShootAsync("hosts");
-    }
-
-    private static async Task RegisterPackageAsync(Browser browser, string path)
-    {
-        var page = browser.Page;
-        await page.GotoAsync("/packages");
-        await browser.Button("Register the first package").ClickAsync();
-        await page.GetByLabel("Path of a package").FillAsync(path);
-        await browser.Button("Register").ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Dialog)).ToHaveCountAsync(0, new() { Timeout = 180_000 });
-        await browser.ShootAsync("packages");
-    }
-
-    private static async Task CreateClusterAsync(Browser browser, IReadOnlyList<(string Name, string Address)> hosts, int masters)
-    {
-        var page = browser.Page;
-        await page.GotoAsync("/clusters/new");
-        await page.GetByLabel("Cluster name").FillAsync("first");
-        await page.GetByLabel("Package", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Index = 1 });
-        await browser.ShootAsync("wizard-1-basics");
-        await browser.Button("Next").ClickAsync();
-        foreach (var (host, index) in hosts.Select((h, i) => (h.Name, i)))
-        {
-            await browser.ChooseRoleAsync(host, index < masters ? "Master" : "Worker");
-        }
-
-        await browser.ShootAsync("wizard-2-nodes");
-        await browser.Button("Next").ClickAsync();
-        await Assertions.Expect(page.GetByLabel("Virtual IP")).ToBeVisibleAsync();
-        await browser.ShootAsync("wizard-3-network");
-        await browser.Button("Run preflight").ClickAsync();
-        await browser.AcceptWarningsAsync();
-        await Assertions.Expect(browser.Button("Review plan")).ToBeEnabledAsync(new() { Timeout = 120_000 });
-        await browser.ShootAsync("wizard-4-preflight");
-        await browser.Button("Review plan").ClickAsync();
-        await Assertions.Expect(browser.Button("Create cluster")).ToBeEnabledAsync();
-        await browser.ShootAsync("wizard-5-plan");
-        await browser.Button("Create cluster").ClickAsync();
-        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
-    }
-
     // The downloaded log matches the store: every line once, in order.
     private static async Task AssertLogIsWholeAsync(IPage page, string password)
     {
@@ -186,7 +148,7 @@ public sealed partial class RealClusterTests
         await Assertions.Expect(page.GetByText("Renew scheduler.conf of master h1 of cluster first")).ToBeVisibleAsync();
         await browser.ShootAsync("certificates-renew");
         await browser.Button("Renew").ClickAsync();
-        await Assertions.Expect(page.GetByText("Finished and verified")).ToBeVisibleAsync(new() { Timeout = 180_000 });
+        await browser.OpenClusterWhenFinishedAsync();
     }
 
     private static async Task<string> DownloadKubeconfigAsync(Browser browser, string folder)
@@ -222,7 +184,7 @@ public sealed partial class RealClusterTests
             + "curl -sf --max-time 2 --cacert /etc/clusterpanel/ca.crt https://apiserver.cluster.local:6443/readyz || exit 1; done";
         await scenario.UntilHostAsync("h4", ask, TimeSpan.FromSeconds(30));
         Assert.DoesNotContain(
-            "10.203.0.11 in",
+            $"{scenario.Lab.Hosts[0].Address} in",
             await scenario.Lab.RunAsync("h4", "cat /run/clusterpanel-apilb/state"),
             StringComparison.Ordinal
         );
@@ -230,9 +192,6 @@ public sealed partial class RealClusterTests
 
     [GeneratedRegex("h1: down")]
     private static partial Regex OutOfService();
-
-    [GeneratedRegex("^Open cluster")]
-    private static partial Regex OpenCluster();
 
     [GeneratedRegex(@"\sReady\s")]
     private static partial Regex Ready();

@@ -6,5 +6,9 @@ namespace ClusterPanel.EndToEnd.Tests;
 public sealed class UpgradeTests
 {
     [Fact]
-    public Task Upgrade_PanelKilledInTheSecondMaster_ClientsAndPodsNoticeNothing() => UpgradeWithClients.RunAsync(real: false);
+    public Task Upgrade_PanelKilledInTheSecondMaster_ClientsAndPodsNoticeNothing()
+    {
+        Assert.SkipWhen(RealPackage.Covers is not null, RealPackage.Covers ?? "");
+        return UpgradeWithClients.RunAsync(real: false);
+    }
 }

@@ -8,6 +8,9 @@ internal static partial class CertificateFiles
 {
     private const string Kubelet = "/var/lib/kubelet/pki";
 
+    // Only the first master has it, since Kubernetes 1.29.
+    private const string SuperAdmin = "super-admin.conf";
+
     // Every certificate in a file, with its fingerprint and whether it is valid for 98 more years.
     private const string Files = $$"""
         one() {
@@ -37,7 +40,7 @@ internal static partial class CertificateFiles
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(l => l.Split(' ', 3))
                 .ToList();
-            Assert.Equal(masters.Contains(host) ? 16 : 3, lines.Count);
+            Assert.Equal(masters.Contains(host) ? 16 : 3, lines.Count(l => l[0] != "/etc/kubernetes/" + SuperAdmin));
             Assert.All(lines, l => Assert.True(l[1] == "long", $"{host}: {l[0]}"));
             foreach (var line in lines)
             {
@@ -64,12 +67,12 @@ internal static partial class CertificateFiles
                 );
             }
 
-            var table = await scenario.Lab.RunAsync(master, "kubeadm certs check-expiration");
+            var table = await scenario.Lab.RunAsync(master, "kubeadm certs check-expiration || kubeadm alpha certs check-expiration");
             var years = Residual()
                 .Matches(table)
                 .Select(m => (Number: int.Parse(m.Groups[1].Value, CultureInfo.InvariantCulture), Unit: m.Groups[2].Value))
                 .ToList();
-            Assert.Equal(13, years.Count);
+            Assert.Equal(found.ContainsKey($"{master} /etc/kubernetes/{SuperAdmin}") ? 14 : 13, years.Count);
             Assert.All(years, y => Assert.True(y is { Number: >= 98, Unit: "y" }, table));
         }
 

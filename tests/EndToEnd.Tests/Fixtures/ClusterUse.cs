@@ -5,8 +5,6 @@ internal static class ClusterUse
 {
     private const string Serve = "mkdir /tmp/web && echo served > /tmp/web/index.html && exec busybox httpd -f -p 8080 -h /tmp/web";
 
-    private const string Calm = "busybox sed s/wait=5/wait=30/ /usr/local/bin/hostgw > /tmp/hostgw; exec busybox sh /tmp/hostgw";
-
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
     /// <summary>
@@ -20,7 +18,7 @@ internal static class ClusterUse
             await scenario.Lab.RunAsync(
                 master,
                 $"{kubectl} run on-{node} --image=lab.local/hostgw:1.0 --image-pull-policy=Never --restart=Never "
-                    + $"--overrides='{{\"spec\":{{\"nodeName\":\"{node}\",\"terminationGracePeriodSeconds\":1}}}}' "
+                    + $"--overrides='{{\"apiVersion\":\"v1\",\"spec\":{{\"nodeName\":\"{node}\",\"terminationGracePeriodSeconds\":1}}}}' "
                     + "--command -- sleep 100000"
             );
         }
@@ -48,25 +46,6 @@ internal static class ClusterUse
 
         await scenario.Lab.RunAsync(master, $"{kubectl} delete pod {string.Join(' ', nodes.Select(n => $"on-{n}"))}");
     }
-
-    /// <summary>
-    /// The pod network of the lab's real package starts a kubectl on every node every five seconds. This uses a seventh of the two cores
-    /// that all hosts share. Reduces it to every thirty seconds.
-    /// </summary>
-    public static Task CalmPodNetworkAsync(Scenario scenario, string master) =>
-        scenario.Lab.RunAsync(
-            master,
-            $$"""
-            {{Life.Kubectl}} -n kube-system patch daemonset hostgw --type=strategic -p '
-            spec:
-              template:
-                spec:
-                  containers:
-                  - name: hostgw
-                    command: [busybox, sh, -c, "{{Calm}}"]' &&
-            {{Life.Kubectl}} -n kube-system rollout status daemonset hostgw --timeout=100s
-            """
-        );
 
     /// <summary>A new Service responds on these hosts. The stand-in has none.</summary>
     public static async Task ServiceAnswersAsync(Scenario scenario, string master, IReadOnlyList<string> from)

@@ -3,9 +3,10 @@ namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 /// <summary>The lab's hosts, from lab/hosts: new and empty for every scenario.</summary>
 internal sealed class LabHosts : IAsyncDisposable
 {
-    /// <summary>etcdctl for the etcd of the master on which it runs.</summary>
+    /// <summary>etcdctl for the etcd of the master on which it runs: the package's, or the one in etcd's container.</summary>
     public const string Etcdctl =
-        "ETCDCTL_API=3 etcdctl --endpoints https://127.0.0.1:2379 --cacert /etc/kubernetes/pki/etcd/ca.crt "
+        "ETCDCTL_API=3 $(command -v etcdctl || echo crictl exec $(crictl ps -q --name etcd) etcdctl) "
+        + "--endpoints https://127.0.0.1:2379 --cacert /etc/kubernetes/pki/etcd/ca.crt "
         + "--cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key";
 
     private readonly string _tool;

@@ -5,7 +5,7 @@ internal static class LabPackage
 {
     /// <summary>Runs a tool in <c>lab/</c>, which prints the path of the package.</summary>
     public static async Task<string> MakeAsync(string tool, params string[] arguments) =>
-        (await Shell.RunAsync(Path.Combine(Repository.Root, "lab", tool), arguments, TimeSpan.FromMinutes(10))).Trim();
+        (await Shell.RunAsync(Path.Combine(Repository.Root, "lab", tool), arguments, TimeSpan.FromMinutes(30))).Trim();
 
     /// <summary>The stand-in for a version of Kubernetes, such as 1.21.0.</summary>
     public static Task<string> StandInAsync(string version) => MakeAsync("stand-in/make-package", "--as", version);

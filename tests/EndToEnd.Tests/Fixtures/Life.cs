@@ -2,6 +2,7 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Steps;
 
@@ -45,12 +46,7 @@ internal sealed class Life(
         var hosts = (await scenario.AddHostsAsync(await scenario.RootPasswordAsync())).ToDictionary(h => h.Name);
         var created = await scenario.StartAsync(await scenario.RequestAsync([hosts["h1"], hosts[worker]], 1, package));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
-        var shared = package == Scenario.Real;
-        if (shared)
-        {
-            await ClusterUse.CalmPodNetworkAsync(scenario, "h1");
-        }
-
+        var shared = !(await scenario.Backend.Clusters.FindAsync(created.ClusterId, None))!.Spec.StandIn;
         return new Life(scenario, hosts, before, created.ClusterId, limit, shared);
     }
 
@@ -70,6 +66,18 @@ internal sealed class Life(
                   containers:
                   - {name: main, image: "lab.local/hostgw:1.0", imagePullPolicy: Never, command: [sleep, "100000"]}
 
+            """;
+
+    /// <summary>A document to append to the Deployment "guarded": so many of its pods must stay available.</summary>
+    public static string Budget(KubernetesVersion version, int available) =>
+        $$$"""
+            ---
+            apiVersion: policy/{{{(version.IsAtLeast(1, 21) ? "v1" : "v1beta1")}}}
+            kind: PodDisruptionBudget
+            metadata: {name: guard}
+            spec:
+              minAvailable: {{{available}}}
+              selector: {matchLabels: {app: guarded}}
             """;
 
     public List<Guid> Ids(params string[] names) => [.. names.Select(n => hosts[n].Id)];

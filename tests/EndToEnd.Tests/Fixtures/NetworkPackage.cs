@@ -139,7 +139,7 @@ internal static class NetworkPackage
     /// <returns>Its path.</returns>
     public static async Task<string> MakeAsync(string package, string manifest, string folder)
     {
-        var path = Path.Combine(folder, "kube1.20.2-network.tar.gz");
+        var path = Path.Combine(folder, "kube-network.tar.gz");
         await Shell.RunAsync(
             "sh",
             [

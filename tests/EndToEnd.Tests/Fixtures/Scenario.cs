@@ -48,9 +48,6 @@ internal sealed class Scenario : IAsyncDisposable
     public static string? StandIn =>
         Environment.GetEnvironmentVariable("CLUSTERPANEL_STANDIN_PACKAGE") is { Length: > 0 } path ? path : null;
 
-    /// <summary>A real Kubernetes package, or null.</summary>
-    public static string? Real => Environment.GetEnvironmentVariable("CLUSTERPANEL_KUBE_PACKAGE") is { Length: > 0 } path ? path : null;
-
     /// <summary>Why tests that are too slow for every day are skipped, or null.</summary>
     public static string? NotFull =>
         Environment.GetEnvironmentVariable("CLUSTERPANEL_TEST_FULL") == "yes" ? null : "too slow for every day: run it with ./test --full";
@@ -259,6 +256,7 @@ internal sealed class Scenario : IAsyncDisposable
         try
         {
             search.Processes(await _processes.EndAsync());
+            await KeepLogsAsync();
             if (Panel is { HasEnded: false, SetupCode: not null })
             {
                 using var api = await SetUpAsync();
@@ -334,6 +332,18 @@ internal sealed class Scenario : IAsyncDisposable
         return api;
     }
 
+    // The slow scenarios take too long to run them again only to see what happened.
+    private async Task KeepLogsAsync()
+    {
+        var file = Path.Combine(Repository.Output, $"deployments-of-{TestContext.Current.TestMethod?.MethodName ?? "benchmark"}.log");
+        foreach (var deployment in NotFull is null ? (await Backend.Journal.ListAsync(null, 100, None)).Reverse() : [])
+        {
+            await File.AppendAllLinesAsync(file, (await LogAsync(deployment)).Select(Show), None);
+        }
+    }
+
     private async Task<string> LogEndAsync(Deployment deployment) =>
-        string.Join('\n', (await LogAsync(deployment)).TakeLast(40).Select(l => $"{l.Time:HH:mm:ss} {l.Stage} {l.Host} {l.Text}"));
+        string.Join('\n', (await LogAsync(deployment)).TakeLast(40).Select(Show));
+
+    private static string Show(LogLine line) => $"{line.Time:HH:mm:ss} {line.Stage} {line.Host} {line.Text}";
 }

@@ -4,10 +4,7 @@ using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 
-/// <summary>
-/// Upgrades a cluster while clients on a worker use its API through the virtual IP, and pods with a budget run. With a real Kubernetes, the
-/// new version is the same programs, which report another version.
-/// </summary>
+/// <summary>Upgrades a cluster while clients on a worker use its API through the virtual IP, and pods with a budget run.</summary>
 internal static class UpgradeWithClients
 {
     private const string Kubectl = Life.Kubectl;
@@ -16,14 +13,6 @@ internal static class UpgradeWithClients
     private const string MasterStage = "upgrade-control-plane-";
 
     private const string Guarded = "/apis/apps/v1/namespaces/default/deployments/guarded";
-
-    private const string Budget = """
-        ---
-        apiVersion: policy/v1beta1
-        kind: PodDisruptionBudget
-        metadata: {name: guard}
-        spec: {minAvailable: 2, selector: {matchLabels: {app: guarded}}}
-        """;
 
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
@@ -34,19 +23,20 @@ internal static class UpgradeWithClients
         var limit = (real ? 40 : 20) * Minute;
         await using var scenario = await Scenario.BeginAsync(6);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(5)], 3, real ? Scenario.Real! : Scenario.StandIn!);
-        if (real)
-        {
-            await ClusterUse.CalmPodNetworkAsync(scenario, "h1");
-        }
-
-        await scenario.Lab.ApplyAsync("h1", Life.Deployment("guarded", 3, "") + Budget);
+        var id = await UpgradeLab.CreateAsync(
+            scenario,
+            [.. hosts.Take(5)],
+            3,
+            real ? await RealPackage.OfAsync("1.33") : Scenario.StandIn!
+        );
+        var version = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec.Version;
+        await scenario.Lab.ApplyAsync("h1", Life.Deployment("guarded", 3, "") + Life.Budget(version, 2));
         await scenario.UntilHostAsync("h1", $"{Kubectl} rollout status deployment/guarded --timeout=10s", 5 * Minute);
         await scenario.Lab.RunAsync("h1", $"{Kubectl} create configmap kept --from-literal=a=b");
         var kept = await KeptAsync(scenario);
         var next = await UpgradeLab.RegisterAsync(
             scenario,
-            real ? await LabPackage.MakeAsync("imitations/make", "next", Scenario.Real!) : await LabPackage.StandInAsync("1.21.0")
+            real ? await RealPackage.OfAsync("1.34") : await LabPackage.StandInAsync("1.21.0")
         );
         var target = Assert.Single(await scenario.Backend.Upgrades.TargetsAsync(id, None));
         Assert.Null(target.Obstacle);
@@ -82,7 +72,6 @@ internal static class UpgradeWithClients
         {
             // The stand-in elects leaders more slowly than etcd, and runs in parallel with all other tests.
             Assert.All(phases, p => Assert.True(p is { Failed: 0, Gap: <= 1 }, table));
-            // CoreDNS serves for five more seconds after SIGTERM. That of the lab's package ends at once, a second before kube-proxy knows.
             Assert.True(queries.Length > 100 && unanswered <= 2 * moved, table);
         }
 
@@ -106,7 +95,7 @@ internal static class UpgradeWithClients
                     || (
                         masters.Count > 1
                         && (await scenario.LogAsync(upgrade)).Any(l =>
-                            l.Stage == masters[1].Stage && l.Text.Contains("Moved new manifest", StringComparison.Ordinal)
+                            l.Stage == masters[1].Stage && l.Text.Contains(" new manifest to ", StringComparison.Ordinal)
                         )
                     );
             },

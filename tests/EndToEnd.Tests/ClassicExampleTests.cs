@@ -1,0 +1,75 @@
+using ClusterPanel.EndToEnd.Tests.Fixtures;
+using Microsoft.Playwright;
+
+namespace ClusterPanel.EndToEnd.Tests;
+
+/// <summary>The examples of Sealos 3's manual in a browser: a real Kubernetes 1.17 with Docker, and a password for root.</summary>
+public sealed class ClassicExampleTests
+{
+    private static readonly string[] Masters = ["h1", "h2", "h3"];
+
+    [Fact]
+    public Task Create_ThreeMastersAndThreeWorkers_HasCertificatesFor99Years() =>
+        CreateAndResetAsync(6, Masters, ["h4", "h5", "h6"], async (scenario, _) =>
+        {
+            await CertificateFiles.AreLongAsync(scenario, Masters, ["h4", "h5", "h6"]);
+            await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5", "h6"], real: true);
+        });
+
+    [Fact]
+    public Task Change_OneMasterWithWorkers_GrowsByRangesAndShrinks() =>
+        CreateAndResetAsync(7, ["h1"], ["h4", "h5"], async (scenario, browser) =>
+        {
+            var hosts = scenario.Lab.Hosts;
+            await browser.AddNodesAsync("masters", $"{hosts[1].Address}-{hosts[2].Address}");
+            await browser.AddNodesAsync("workers", $"{hosts[5].Address}-{hosts[6].Address}");
+            await browser.ShowsReadyAsync(7);
+            await CertificateFiles.AreLongAsync(scenario, Masters, ["h6", "h7"]);
+
+            await browser.RemoveNodesAsync("classic", ["h1", "h2", "h4", "h6"]);
+            await browser.ShowsReadyAsync(3);
+            await ClusterUse.PodsRunAsync(scenario, "h3", ["h5", "h7"], real: true);
+        });
+
+    private static async Task CreateAndResetAsync(int hosts, string[] masters, string[] workers, Func<Scenario, Browser, Task> use)
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        var package = await RealPackage.WithDockerAsync("1.17");
+        await using var scenario = await Scenario.BeginAsync(hosts);
+        await using var browser = await scenario.BrowseAsync();
+        var before = await SnapshotsAsync();
+        await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
+        await AddRootPasswordAsync(browser, scenario.Password);
+        await browser.AddHostsAsync(scenario.Lab.Hosts);
+        await browser.RegisterPackageAsync(package);
+        await browser.StartCreationAsync("classic", masters, workers);
+        await browser.OpenClusterWhenFinishedAsync();
+        await browser.ShowsReadyAsync(masters.Length + workers.Length);
+        await browser.ShootAsync($"classic-{masters.Length}-masters", whole: true);
+
+        await use(scenario, browser);
+
+        await browser.Page.GotoAsync(browser.Page.Url + "/reset");
+        await browser.ConfirmAsync("classic", "Reset cluster");
+        await browser.FinishedAsync();
+        Assert.Empty(before.Zip(await SnapshotsAsync()).SelectMany(host => HostSnapshot.Compare(host.First, host.Second)));
+        browser.AssertClean();
+
+        Task<IReadOnlyList<string>[]> SnapshotsAsync() =>
+            Task.WhenAll(scenario.Lab.Hosts.Select(h => HostSnapshot.TakeAsync(scenario.Lab, h.Name)));
+    }
+
+    private static async Task AddRootPasswordAsync(Browser browser, string password)
+    {
+        var dialog = browser.Page.GetByRole(AriaRole.Dialog);
+        await browser.Page.GotoAsync("/credentials");
+        await browser.Button("Add the first credential").ClickAsync();
+        await dialog.GetByLabel("Name", new() { Exact = true }).FillAsync("root's password");
+        await dialog.GetByLabel("User", new() { Exact = true }).FillAsync("root");
+        await dialog.GetByLabel("Authentication").SelectOptionAsync("Password");
+        await dialog.GetByLabel("Password", new() { Exact = true }).FillAsync(password);
+        await dialog.GetByRole(AriaRole.Button, new() { Name = "Add credential" }).ClickAsync();
+        await Assertions.Expect(dialog).ToHaveCountAsync(0);
+    }
+}
