@@ -9,3 +9,8 @@ if [ "$version" ] && { [ "$number" -lt @OLDEST@ ] || [ "$number" -gt @NEWEST@ ];
   exit 0
 fi
 [ -d /etc/cni/net.d ] || { echo "without CNI: its configuration directory was deleted while it ran"; exit 0; }
+# containerd also runs if its plugin for kubelet has failed. A new host gets crictl later.
+if [ "$whose" = ours ] && [ -e /etc/crictl.yaml ] && crictl=$(command -v crictl) && ! said=$(timeout 20 crictl ps -q 2>&1); then
+  echo "no response to $crictl (see journalctl -u containerd, or replace an old crictl): $(echo "$said" | tail -n 1)"
+  exit 0
+fi

@@ -12,8 +12,8 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 public sealed class InstallContainerRuntime : IStep
 {
-    // Output of the check if containerd does not read the pod network's configuration. The second is from plans of earlier versions.
-    private static readonly string[] NetworkNotFound = ["without CNI", "deaf"];
+    // Outputs of the check after which an installation would not help, and only lose the settings. "deaf" is from earlier versions' plans.
+    private static readonly string[] NeedsRestart = ["without CNI", "deaf", "no response"];
 
     /// <inheritdoc/>
     public string Key => "container-runtime";
@@ -88,7 +88,7 @@ public sealed class InstallContainerRuntime : IStep
         }
 
         await context.ChangeAsync(
-            Array.Exists(NetworkNotFound, n => state.StartsWith(n, StringComparison.Ordinal)) ? "restart-runtime" : "install-runtime",
+            Array.Exists(NeedsRestart, n => state.StartsWith(n, StringComparison.Ordinal)) ? "restart-runtime" : "install-runtime",
             cancellationToken
         );
         await context.UntilAsync(

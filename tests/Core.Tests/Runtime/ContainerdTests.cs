@@ -50,6 +50,72 @@ public sealed class ContainerdTests : IDisposable
         Assert.Equal("runtime-endpoint: unix:///run/containerd/containerd.sock\n", _box.Folder.Read("etc/crictl.yaml"));
     }
 
+    [Theory]
+    [InlineData("echo 'GLIBC_2.34 not found' >&2; exit 1", "exit 0", "GLIBC_2.34 not found")]
+    [InlineData("echo containerd x v1.6.4", "echo 'undefined symbol' >&2; exit 127", "undefined symbol")]
+    [InlineData("echo containerd x v2.0.4", "exit 0", "cannot use the package's containerd v2.0.4")]
+    [InlineData("echo containerd x v1.6.4", "exit 0", "")]
+    public async Task Install_OnANode_ReplacesItsProgramsOnlyIfTheNewOnesRun(string containerd, string runc, string error)
+    {
+        _box.Folder.Write("bundle/usr/local/bin/containerd", $"#!/bin/sh\n{containerd}\n");
+        await MakeBundleAsync($"#!/bin/sh\n{runc}\n");
+        _box.Containerd(Runc);
+        _box.Folder.Write("etc/kubernetes/kubelet.conf", "");
+        string[] programs = ["usr/local/bin/containerd", "usr/local/sbin/runc"];
+        Array.ForEach(programs, p => _box.Folder.Write(p, "old"));
+
+        var result = await _box.RunPlannedAsync("container-runtime", "h1", "install-runtime");
+
+        Assert.Equal(error.Length == 0 ? 0 : 1, result.ExitCode);
+        Assert.Contains(error, result.Error, StringComparison.Ordinal);
+        Assert.All(programs, p => Assert.Equal(error.Length > 0, _box.Folder.Read(p) == "old"));
+    }
+
+    [Fact]
+    public async Task Install_ArchiveWithoutCrictl_ReplacesThatOfTheEarlierArchive()
+    {
+        await MakeBundleAsync();
+        _box.Containerd(Runc);
+        _box.Folder.Write("usr/local/bin/crictl", "v1alpha2");
+        _box.Folder.Write(Kube + "bin/crictl", "v1");
+
+        await _box.RunPlannedAsync("container-runtime", "h1", "install-runtime");
+
+        Assert.Equal("v1", _box.Folder.Read("usr/local/bin/crictl"));
+    }
+
+    [Theory]
+    [InlineData("3.10.0-1160.el7.x86_64", "false")]
+    [InlineData("4.18.0-553.el8_10.x86_64", "true")]
+    public async Task Install_DefaultsNeedALaterKernel_AreSwitchedOff(string kernel, string value)
+    {
+        await MakeBundleAsync();
+        _box.Containerd("  enable_unprivileged_ports = true\n  enable_unprivileged_icmp = true\n");
+        _box.Folder.Program("uname", $"echo {kernel}\n");
+
+        await _box.RunPlannedAsync("container-runtime", "h1", "install-runtime");
+
+        Assert.StartsWith(
+            $"  enable_unprivileged_ports = {value}\n  enable_unprivileged_icmp = {value}\n",
+            _box.Folder.Read("etc/containerd/config.toml")
+        );
+    }
+
+    [Theory]
+    [InlineData("exit 0", "^right$")]
+    [InlineData("echo 'unknown service' >&2; exit 1", "^no response to .*/crictl .*: unknown service$")]
+    public async Task Check_PanelsContainerd_MustRespondToCrictl(string crictl, string state)
+    {
+        _box.Containerd("SystemdCgroup = true\n");
+        _box.Folder.Write("var/lib/clusterpanel/installed/containerd", "");
+        _box.Folder.Write("etc/crictl.yaml", "");
+        _box.Folder.Program("crictl", crictl);
+        Directory.CreateDirectory(_box.Folder["etc/cni/net.d"]);
+        using var socket = Listen();
+
+        Assert.Matches(state, (await _box.RunPlannedAsync("container-runtime", "h1", "runtime")).Output);
+    }
+
     [Fact]
     public async Task Install_FolderIsALinkToAnotherDisk_StaysALinkWithItsOwnersFiles()
     {
@@ -159,7 +225,8 @@ public sealed class ContainerdTests : IDisposable
             (
                 1,
                 "the package's containerd does not run on this host (error while loading shared libraries: libseccomp.so.2): "
-                    + "install the library that it lacks, often libseccomp2 (libseccomp on RHEL), or a containerd of your own\n"
+                    + "install the library that it lacks, often libseccomp2 (libseccomp on RHEL), or a containerd of your own, "
+                    + "or take a package with static builds of containerd and runc\n"
             ),
             (result.ExitCode, result.Error)
         );
@@ -351,13 +418,13 @@ public sealed class ContainerdTests : IDisposable
         return socket;
     }
 
-    private async Task MakeBundleAsync()
+    private async Task MakeBundleAsync(string runc = "runtime")
     {
         _box.Folder.Write("bundle/etc/cni/net.d/10-containerd-net.conflist", "10.88.0.0/16");
         _box.Folder.Write("bundle/etc/systemd/system/containerd.service", "unit");
         _box.Folder.Write("bundle/opt/cni/bin/bridge", "plugin");
         _box.Folder.Write("bundle/usr/local/bin/ctr", "client");
-        _box.Folder.Write("bundle/usr/local/sbin/runc", "runtime");
+        _box.Folder.Write("bundle/usr/local/sbin/runc", runc);
         Directory.CreateDirectory(_box.Folder[Kube + "containerd"]);
         Assert.Equal(
             0,
