@@ -55,10 +55,7 @@ public sealed class ConfigureKernel : IStep
                 HostStepMessages.CheckKernel,
                 $$"""
                 {{string.Join('\n', values.Select(Check))}}
-                for f in /etc/modules-load.d/clusterpanel.conf /etc/sysctl.d/zz-clusterpanel.conf; do
-                  [ -s "$f" ] || { echo "$f is missing"; exit 0; }
-                done
-                echo right
+                {{ShellScript.Text("kernel-settings-state")}}
                 """
             ),
             PlannedCommand.Change(

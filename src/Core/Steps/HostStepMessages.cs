@@ -54,7 +54,8 @@ internal static class HostStepMessages
     public const string ChangeHadNoEffect = "The change had no effect";
 
     public const string CheckKernel = "Check whether the settings are active and persist after a reboot";
-    public const string ApplyKernelSettings = "Load the modules and set the values, now and at every boot";
+    public const string ApplyKernelSettings =
+        "Load the modules and set the values, now and at every boot, and keep NetworkManager away from the interfaces of pods";
 
     public const string CheckSwap = "Check whether swap is active now or after a reboot";
     public const string DisableSwap = "Disable swap, also in /etc/fstab";
@@ -96,7 +97,7 @@ internal static class HostStepMessages
         $"Install {runtime.Name} from the package, with {runtime.Settings(input)}, and start it";
 
     public static string RestartRuntime(IContainerRuntime runtime) =>
-        $"Restart {runtime.Name} (only if its network configuration directory was deleted while it ran)";
+        $"Restart {runtime.Name} (only if it does not respond, or its network configuration directory was deleted while it ran)";
 
     public static string RuntimeUnusable(IContainerRuntime runtime) => $"The installed {runtime.Name} cannot be used";
 

@@ -40,6 +40,7 @@ public sealed class OpenFirewall : IStep
         var network = PodNetworkManifest.Of(input.Package.Manifest, input.Spec.CniManifest);
         var ports = Ports(target.Role, input.Spec.ApiServerPort, network);
         var pods = Ipv4Networks.Parse(input.Spec.PodSubnet);
+        var ipip = ports.Contains(PodNetworkManifest.Ipip) ? "yes" : "";
         var balancesWithIpvs = target.LoadBalancer == LoadBalancerKind.Ipvs;
         return
         [
@@ -51,6 +52,7 @@ public sealed class OpenFirewall : IStep
                     ("TCP", ForUfw(ports, "/tcp")),
                     ("UDP", ForUfw(ports, "/udp")),
                     ("PODS", pods),
+                    ("IPIP", ipip),
                     ("IPVS_STATE", balancesWithIpvs ? ShellScript.Text("ipvs-tracked") : "")
                 )
             ),
@@ -62,6 +64,7 @@ public sealed class OpenFirewall : IStep
                     ("TCP", ForUfw(ports, "/tcp")),
                     ("UDP", ForUfw(ports, "/udp")),
                     ("PODS", pods),
+                    ("IPIP", ipip),
                     ("SERVICE", string.Join('\n', ports.Select(ForFirewalld))),
                     ("TRACK_IPVS", balancesWithIpvs ? ShellScript.Text("track-ipvs") : "")
                 )
@@ -76,7 +79,7 @@ public sealed class OpenFirewall : IStep
     public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
         CheckChangeVerify.RunAsync(context, "firewall", "right", "open-firewall", cancellationToken);
 
-    // In the order in which ufw prints them. It has no rules for IPIP: Calico accepts it with rules of its own, which precede ufw's.
+    // In the order in which ufw prints them.
     private static string ForUfw(IEnumerable<string> ports, string protocol) =>
         string.Join(
             ',',

@@ -8,10 +8,23 @@ done
 cat > /etc/sysctl.d/zz-clusterpanel.conf <<'SYSCTL'
 @VALUES@
 SYSCTL
+# Only the kernel of RHEL 7 has this setting. Without it, volumes stay busy and their pods Terminating. Docker sets it, containerd does not.
+[ ! -e /proc/sys/fs/may_detach_mounts ] || echo 'fs.may_detach_mounts = 1' >> /etc/sysctl.d/zz-clusterpanel.conf
 # Its name in earlier versions of the panel.
 rm -f /etc/sysctl.d/99-clusterpanel.conf
-# Records that earlier versions of the panel created do not contain this setting.
-if [ -e /var/lib/clusterpanel/before/sysctl ] && ! grep -q '^net[.]ipv4[.]conf[.]all[.]rp_filter ' /var/lib/clusterpanel/before/sysctl; then
-  echo "net.ipv4.conf.all.rp_filter = $(cat /proc/sys/net/ipv4/conf/all/rp_filter)" >> /var/lib/clusterpanel/before/sysctl
-fi
+# Records that earlier versions of the panel created do not contain these settings.
+record=/var/lib/clusterpanel/before/sysctl
+for k in net.ipv4.conf.all.rp_filter fs.may_detach_mounts; do
+  p=/proc/sys/$(echo "$k" | tr . /)
+  if [ -e "$record" ] && [ -e "$p" ] && ! grep -qF "$k = " "$record"; then echo "$k = $(cat "$p")" >> "$record"; fi
+done
 sysctl -q -p /etc/sysctl.d/zz-clusterpanel.conf
+# NetworkManager can remove the routes of a pod network. "+=" keeps the devices that the owner has excluded.
+if [ -d /etc/NetworkManager/conf.d ]; then
+  keep /etc/NetworkManager/conf.d/zz-clusterpanel.conf
+  cat > /etc/NetworkManager/conf.d/zz-clusterpanel.conf <<'CONF'
+[keyfile]
+unmanaged-devices+=interface-name:cali*,interface-name:tunl0,interface-name:*.calico,interface-name:*.cali,interface-name:flannel*
+CONF
+  ! systemctl is-active -q NetworkManager || systemctl reload NetworkManager || echo "NetworkManager reads the file at its next start" >&2
+fi

@@ -50,6 +50,7 @@ if [ -e "$before/made" ]; then
   sort -ru "$before/made" | while read -r d; do rmdir "$d" 2>/dev/null || :; done
 fi
 if grep -q /etc/firewalld/ "$before/kept" 2>/dev/null && systemctl is-active -q firewalld; then reload_firewalld || :; fi
+if grep -qs /etc/NetworkManager/ "$before/kept" && systemctl is-active -q NetworkManager; then systemctl reload NetworkManager || :; fi
 # The panel's lines in files that others edit as well.
 if grep -q -e '^# clusterpanel begin' -e '^# clusterpanel end' -e '^#clusterpanel# ' /etc/hosts; then
   @OTHER_HOSTS@ > "$work/hosts"

@@ -9,7 +9,10 @@ case $on in
     firewall-cmd -q --zone=clusterpanel --query-source=@PODS@ 2>/dev/null || { echo "firewalld rejects the cluster's packets"; exit 0; } ;;
 esac
 case $on in
-  *ufw*) [ -z "$(missing_ufw_rules)" ] || { echo "ufw rejects the cluster's packets"; exit 0; } ;;
+  *ufw*)
+    ipip='@IPIP@'
+    [ -z "$ipip" ] || [ -e /etc/clusterpanel/accept-ipip ] || { echo "ufw rejects IPIP"; exit 0; }
+    [ -z "$(missing_ufw_rules)" ] || { echo "ufw rejects the cluster's packets"; exit 0; } ;;
 esac
 @IPVS_STATE@
 echo right

@@ -12,10 +12,14 @@ resolver=$(sed -n 's/^resolvConf: *//p' "$settings" 2>/dev/null | tr -d "\"'")
 if [ "$resolver" ] && [ ! -e "$resolver" ] && ! systemctl is-enabled -q systemd-resolved 2>/dev/null; then
   sed -i 's|^resolvConf:.*|resolvConf: /etc/resolv.conf|' "$settings"
 fi
+accept() {
+  timeout 20 iptables -w -C "$@" -m comment --comment clusterpanel -j ACCEPT 2>/dev/null ||
+    timeout 20 iptables -w -A "$@" -m comment --comment clusterpanel -j ACCEPT
+}
+# An old Calico accepts IPIP only in iptables-legacy. That does not override ufw if the host's iptables uses nftables.
+[ ! -e /etc/clusterpanel/accept-ipip ] || accept INPUT -p 4
 # Docker and some firewalls let the kernel drop what it forwards. Pod networks of earlier years do not add rules for their packets.
 if iptables-save 2>/dev/null | sed -n '/^[*]filter/,/^COMMIT/p' | grep -q '^:FORWARD DROP'; then
-  for side in -s -d; do
-    timeout 20 iptables -w -C FORWARD "$side" @PODS@ -m comment --comment clusterpanel -j ACCEPT 2>/dev/null ||
-      timeout 20 iptables -w -A FORWARD "$side" @PODS@ -m comment --comment clusterpanel -j ACCEPT
-  done
+  accept FORWARD -s @PODS@
+  accept FORWARD -d @PODS@
 fi

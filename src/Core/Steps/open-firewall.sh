@@ -22,7 +22,7 @@ XML
   <source address="@PODS@"/>
 </zone>
 XML
-  if firewall-cmd --help | grep -e --get-policies >/dev/null; then
+  if firewall-cmd --help | grep -e '--get-policies' >/dev/null; then
     # Applies after the rules of the zones, so that what the owner blocks there stays blocked.
     put policies/clusterpanel-in <<'XML'
 <policy priority="100" target="CONTINUE">
@@ -51,6 +51,9 @@ XML
 case $on in *firewalld*) open_firewalld ;; esac
 case $on in
   *ufw*)
+    # ufw has no rules for IPIP. With this file, the script for the node's network adds one before each start of kubelet.
+    ipip='@IPIP@'
+    [ -z "$ipip" ] || { mkdir -p /etc/clusterpanel; : > /etc/clusterpanel/accept-ipip; }
     missing_ufw_rules | while read -r rule; do
       # shellcheck disable=SC2086 # the words of the rule
       ufw $rule comment clusterpanel </dev/null

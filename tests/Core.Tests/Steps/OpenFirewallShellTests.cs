@@ -1,4 +1,6 @@
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.PodNetworks;
 using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Steps;
@@ -16,6 +18,24 @@ public sealed class OpenFirewallShellTests : IDisposable
         _box.Folder.Program("systemctl", "exit 3\n");
 
         Assert.Equal("right\n", (await LookAsync()).Output);
+    }
+
+    [Theory]
+    [InlineData(Manifests.OldCalico, "-w -A INPUT -p 4 -m comment --comment clusterpanel -j ACCEPT\n")]
+    [InlineData(Manifests.OldFlannel, "")]
+    public async Task OpenFirewall_UfwAndANetworkWithIpip_AcceptsItBeforeKubeletStarts(string manifest, string rule)
+    {
+        var spec = Samples.Spec();
+        var texts = new Dictionary<string, string> { [spec.CniManifest] = manifest };
+        var input = new PlanInput(Samples.ClusterId, spec, Samples.OtherPackage(Samples.OldVersion, m => m with { CniTexts = texts }));
+        _box.Folder.Write("etc/ufw/ufw.conf", "ENABLED=yes\n");
+        Array.ForEach(["ufw", "ip", "iptables-save"], p => _box.Folder.Program(p, "exit 0\n"));
+        _box.Folder.Program("systemctl", "exit 3\n");
+        _box.Folder.Program("iptables", "[ \"$2\" = -A ] && echo \"$*\"\n");
+
+        await _box.RunAsync(Samples.Fence.Guard(new OpenFirewall().Commands(input, spec.Members[0])[^1].Script));
+
+        Assert.Equal(rule, (await _box.RunAsync(InstallKubernetes.Network(spec, spec.Members[0]))).Output);
     }
 
     [Fact]
