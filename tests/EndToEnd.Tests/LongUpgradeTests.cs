@@ -27,7 +27,7 @@ public sealed class LongUpgradeTests
         var packages = new List<OfflinePackage>();
         foreach (var minor in Enumerable.Range(21, 18))
         {
-            packages.Add(await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync($"1.{minor}.0")));
+            packages.Add(await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync(minor == 30 ? "1.30.1" : $"1.{minor}.0")));
         }
 
         // Created without kubectl apply, and its kind ends with 1.25.

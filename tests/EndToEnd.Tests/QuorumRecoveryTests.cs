@@ -67,6 +67,7 @@ public sealed class QuorumRecoveryTests
         Assert.Equal(HttpStatusCode.Conflict, early.StatusCode);
         Assert.Empty(acknowledged.Except(kept));
         Assert.Single(Lines(await lab.RunAsync("h1", $"{LabHosts.Etcdctl} member list")));
+        Assert.Single(Lines(await lab.RunAsync("h1", $"{LabHosts.Etcdctl} get /clusterpanel/restored --keys-only")));
         Assert.Contains(await scenario.LogAsync(recovery), l =>
             l.Text.StartsWith("The previous data is kept in /var/lib/etcd/before-recovery-", StringComparison.Ordinal)
         );

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
-using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -28,6 +27,6 @@ internal sealed class AddNodesPlanner(RunningCluster running, JoiningMembers joi
         }
 
         await joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
-        return AddNodesPlan.Build(input, spec.Members) with { Warning = PodNetworkRules.MissingPlugins(spec, input.Package.Manifest) };
+        return AddNodesPlan.Build(input, spec.Members) with { Warning = await joining.WarningAsync(cluster, input, cancellationToken) };
     }
 }

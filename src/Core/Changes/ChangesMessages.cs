@@ -244,6 +244,10 @@ internal static class ChangesMessages
     public static string PackageBetweenMissing(string version) =>
         $"Kubernetes cannot skip a minor version. Register a package of {version} first.";
 
+    public static string KubeadmResetsConfiguration(KubernetesVersion version) =>
+        $"An upgrade by kubeadm {version} resets the configurations of kubelet and kube-proxy to their defaults. "
+        + "Register a package of v1.30.1 or a later patch.";
+
     public static string DowngradeNotSupported(KubernetesVersion current, KubernetesVersion next) =>
         $"Kubernetes cannot be downgraded from {current} to {next}.";
 

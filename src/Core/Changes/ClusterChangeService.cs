@@ -36,7 +36,7 @@ public sealed class ClusterChangeService
         var running = new RunningCluster(api, health);
         _services = new PlannerServices(
             running,
-            new JoiningMembers(running, hosts, packages),
+            new JoiningMembers(running, health, hosts, packages),
             new LeavingMembers(health),
             new UpgradePath(hosts, packages),
             health

@@ -1,12 +1,14 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Checks hosts that will join a cluster.</summary>
-internal sealed class JoiningMembers(RunningCluster running, IHostStore hosts, IPackageStore packages)
+internal sealed class JoiningMembers(RunningCluster running, ClusterHealthService health, IHostStore hosts, IPackageStore packages)
 {
     /// <summary>Adds members to a cluster's spec and selects their package.</summary>
     /// <exception cref="InvalidInputException">A host cannot be a member.</exception>
@@ -48,6 +50,20 @@ internal sealed class JoiningMembers(RunningCluster running, IHostStore hosts, I
         return matching.Find(p => p.Obstacle is null && p.Manifest.Architecture == architecture && p.Manifest.Runtime == spec.Runtime)
             ?? own
             ?? matching.FirstOrDefault();
+    }
+
+    /// <summary>A warning if new nodes lack plugins or images of the pod network, or null.</summary>
+    public async Task<string?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
+    {
+        // Another master may be down, and would delay the plan.
+        var through = (await running.ReadStateAsync(cluster, cancellationToken)).Through;
+        var missing = await health.FindMissingImagesAsync(
+            input,
+            cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!,
+            cancellationToken
+        );
+        var plugins = PodNetworkRules.MissingPlugins(input.Spec, input.Package.Manifest);
+        return missing.Count == 0 ? plugins : $"{plugins} {PodNetworkMessages.ImagesMissingForJoin(missing)}".TrimStart();
     }
 
     /// <summary>Refuses new members with the name or address of an existing Node, because they would take over that Node.</summary>

@@ -2,7 +2,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Plans;
-using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -53,7 +52,7 @@ internal sealed class ReplaceMasterPlanner(RunningCluster running, JoiningMember
             await joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
             return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, !change.PoweredOff && !await hasWrongData) with
             {
-                Warning = PodNetworkRules.MissingPlugins(spec, input.Package.Manifest),
+                Warning = await joining.WarningAsync(cluster, input, cancellationToken),
             };
         }
         catch (InvalidInputException e)

@@ -20,7 +20,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     )
     {
         var own = await ListAsync(spec, cancellationToken);
-        var (someOld, mastersOld) = (IsIncomplete(spec.Members, spec, nodes), IsIncomplete(spec.ControlPlane, spec, nodes));
+        var (someOld, mastersOld) = (MayRepeat(spec, nodes, own), IsIncomplete(spec.ControlPlane, spec, nodes));
         return
         [
             .. own.Where(p => p.Manifest.Version > spec.Version || (someOld && p.Manifest.Version == spec.Version))
@@ -55,12 +55,12 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             return [];
         }
 
-        if (chosen.Select(p => p.Obstacle).OfType<string>().FirstOrDefault() is { } obstacle)
+        if (chosen.Select(p => ObstacleOf(spec, p)).OfType<string>().FirstOrDefault() is { } obstacle)
         {
             errors.Add(new(Field, obstacle));
         }
 
-        var (version, mayRepeat) = (spec.Version, IsIncomplete(spec.Members, spec, nodes));
+        var (version, mayRepeat) = (spec.Version, MayRepeat(spec, nodes, own));
         var mustRepeat = IsIncomplete(spec.ControlPlane, spec, nodes);
         foreach (var next in chosen.Select(p => p.Manifest.Version))
         {
@@ -91,7 +91,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             Add(usable.Where(p => p.Manifest.Version.Minor == minor).MaxBy(p => p.Manifest.Version), $"v1.{minor}");
         }
 
-        obstacle ??= target.Obstacle;
+        obstacle ??= ObstacleOf(spec, target);
         return new(target.Id, version, obstacle is null ? [.. hops, target.Id] : [], obstacle, spec.Version);
 
         void Add(OfflinePackage? package, string missing)
@@ -102,10 +102,17 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             }
             else
             {
+                obstacle ??= ObstacleOf(spec, package);
                 hops.Add(package.Id);
             }
         }
     }
+
+    // https://github.com/kubernetes/kubeadm/issues/3049. A cluster whose configuration already has 1.30.0 must be able to complete it.
+    private static string? ObstacleOf(ClusterSpec spec, OfflinePackage package) =>
+        package.Manifest.Version is { Minor: 30, Patch: 0 } version && version != spec.Version
+            ? ChangesMessages.KubeadmResetsConfiguration(version)
+            : package.Obstacle;
 
     private static string? WhyNotNext(KubernetesVersion current, KubernetesVersion next, bool mayRepeat, bool mustRepeat) =>
         next < current ? ChangesMessages.DowngradeNotSupported(current, next)
@@ -127,6 +134,10 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             ),
         ];
     }
+
+    // The cluster gets its package only when an upgrade is verified. Until then, its add-ons can be old even if no node is.
+    private static bool MayRepeat(ClusterSpec spec, IReadOnlyList<NodeState> nodes, IReadOnlyList<OfflinePackage> own) =>
+        IsIncomplete(spec.Members, spec, nodes) || own.Any(p => p.Id == spec.PackageId && p.Manifest.Version < spec.Version);
 
     // After an upgrade that was stopped, or that has skipped a worker.
     private static bool IsIncomplete(IEnumerable<ClusterMember> members, ClusterSpec spec, IReadOnlyList<NodeState> nodes) =>

@@ -27,6 +27,9 @@ internal static class EtcdRestore
         fi
         """;
 
+    /// <summary>A command that prints "yes" if the panel has ever restored this cluster's etcd.</summary>
+    public static string HasHappened { get; } = ShellScript.Text("etcd-restored");
+
     /// <summary>The script. If it was interrupted, it continues where it stopped.</summary>
     public static string Script { get; } = ShellScript.Text("restore-etcd");
 }

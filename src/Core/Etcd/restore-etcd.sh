@@ -2,6 +2,7 @@
 . etcd-works-function.sh
 . stop-container-function.sh
 . commit-all-function.sh
+. peer-members-function.sh
 manifest=/etc/kubernetes/manifests/etcd.yaml
 data=/var/lib/etcd
 db=$data/member/snap/db
@@ -37,11 +38,7 @@ stop() {
   within 60 stopped || give_up "etcd did not stop within two minutes"
 }
 # Without a quorum, etcd may respond only to its peers.
-answers() {
-  etcd endpoint status >/dev/null 2>&1 ||
-    curl -sf -o /dev/null --http1.1 --noproxy '*' --connect-timeout 1 --max-time 3 --cacert /etc/kubernetes/pki/etcd/ca.crt \
-      --cert /etc/kubernetes/pki/etcd/peer.crt --key /etc/kubernetes/pki/etcd/peer.key "$peer/members"
-}
+answers() { etcd endpoint status >/dev/null 2>&1 || peer_members "$peer" >/dev/null; }
 # True if etcd responds and has not written to its database for five seconds.
 applied() { answers && [ "$(($(date +%s) - $(stat -c %Y "$db")))" -ge 5 ]; }
 alone() { [ "$(etcd member list 2>/dev/null | wc -l)" = 1 ] && works; }
@@ -110,5 +107,8 @@ if [ -e "$new/member" ]; then
 fi
 start
 within 180 alone || { echo "etcd did not become healthy as the only member within three minutes" >&2; exit 1; }
+# Upgrades ask for this key, because the database can still contain the former members. A full database refuses it.
+limit=10s
+etcd put /clusterpanel/restored yes >/dev/null || echo "the restore is not recorded in etcd: keep $data/before-recovery-*" >&2
 rm -rf "$work" "$new"
 echo "etcd is healthy, and $name is its only member."

@@ -22,14 +22,17 @@ public static class KubeadmText
     /// </remarks>
     public static string Upgrade(ClusterSpec spec, bool isFirst)
     {
-        var ignored = (isFirst, KubeadmApi.AllowsCgroupV1(spec)) switch
+        // Only kubeadm 1.32 and 1.33 refuse old kernels, and no upgrade can skip them. The gate Kernel warns instead.
+        var ignored = (isFirst, KubeadmApi.AllowsCgroupV1(spec) || spec.Version.Release.OldestKernel is not null) switch
         {
             (true, true) => " --ignore-preflight-errors=CreateJob,SystemVerification",
             (true, false) => " --ignore-preflight-errors=CreateJob",
             (false, true) => " --ignore-preflight-errors=SystemVerification",
             _ => "",
         };
-        return (isFirst ? $"apply {spec.Version} --yes" : "node") + " --certificate-renewal=false" + ignored;
+        // The flag includes release candidates.
+        var unstable = spec.Version.PreRelease.Length > 0 ? " --allow-experimental-upgrades" : "";
+        return (isFirst ? $"apply {spec.Version} --yes{unstable}" : "node") + " --certificate-renewal=false" + ignored;
     }
 
     /// <summary>

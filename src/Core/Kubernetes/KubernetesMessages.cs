@@ -8,6 +8,9 @@ internal static class KubernetesMessages
         $"This version of the panel knows Kubernetes up to 1.{newestMinor} and installs {version} by the same rules. "
         + "If there is a newer version of the panel, install it first.";
 
+    public static string EtcdCanCorruptData(KubernetesVersion version, KubernetesVersion recommended) =>
+        $"The etcd of Kubernetes {version} can corrupt its data if it is killed under load. For production, use {recommended} or later.";
+
     public static string TooManyLabels(int most) => $"A node can have at most {most} labels and taints of users.";
 
     public static string LabelInvalid(string word) =>

@@ -28,9 +28,16 @@ public static class KubernetesReleases
                 KubeProxyModes = [.. Table[^1].KubeProxyModes.Where(m => m != KubeProxyMode.Ipvs || !version.IsAtLeast(1, 40))],
             };
 
-    /// <summary>A sentence for users about a version that is newer than the table. Null for others.</summary>
+    /// <summary>A sentence for users about a version that is newer than the table, or whose etcd can lose data. Null for others.</summary>
     public static string? Notice(KubernetesVersion version) =>
-        IsKnown(version) ? null : KubernetesMessages.VersionNewerThanPanel(version, Table[^1].Minor);
+        version switch
+        {
+            _ when !IsKnown(version) => KubernetesMessages.VersionNewerThanPanel(version, Table[^1].Minor),
+            // etcd 3.5.0 to 3.5.2, as CHANGELOG/README.md of etcd says. The recommended patches are the first with 3.5.6.
+            { Minor: 22, Patch: < 17 } => KubernetesMessages.EtcdCanCorruptData(version, new(1, 22, 17)),
+            { Minor: 23, Patch: < 14 } => KubernetesMessages.EtcdCanCorruptData(version, new(1, 23, 15)),
+            _ => null,
+        };
 
     /// <summary>False for a version that is newer than the table.</summary>
     internal static bool IsKnown(KubernetesVersion version) => !version.IsAtLeast(1, Table[^1].Minor + 1);

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -56,6 +57,28 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
     /// <exception cref="ConflictException">No etcd responds. The message contains the error of each master.</exception>
     public async Task<IReadOnlyList<EtcdMember>> ReadEtcdAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
         [.. (await ReadEtcdStateAsync(spec, cancellationToken)).Select(m => m.Member)];
+
+    /// <summary>The images of the running pod network that a package lacks. Empty if the master cannot tell.</summary>
+    internal async Task<IReadOnlyList<string>> FindMissingImagesAsync(
+        PlanInput input,
+        ClusterMember master,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = await RunAsync(
+            [master],
+            PodNetworkMessages.ReadRunning,
+            _ => RunningPodNetwork.Script,
+            (_, result) =>
+                HostAnswer
+                    .Read(master.HostName, PodNetworkMessages.Running, result.Output, RunningPodNetwork.Parse)
+                    .MissingIn(input)
+                    .Select(result.Redactor.Clean)
+                    .ToList(),
+            cancellationToken
+        );
+        return results[0].Answer ?? [];
+    }
 
     /// <summary>The members of etcd with their status.</summary>
     /// <exception cref="ConflictException">

@@ -1,14 +1,18 @@
 using System.Globalization;
+using System.Text.RegularExpressions;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.PodNetworks;
 
 /// <summary>Calico with the Kubernetes API as its datastore, as <c>calico.yaml</c> installs it.</summary>
 /// <remarks>Source: https://docs.tigera.io/calico/latest/reference/configure-calico-node, and the manifests of 3.8 to 3.29.</remarks>
-internal sealed class Calico : IKnownNetwork
+internal sealed partial class Calico : IKnownNetwork
 {
     private const string Pool = "CALICO_IPV4POOL_CIDR";
     private const string Method = "IP_AUTODETECTION_METHOD";
+    private const string ManageCni = "CALICO_MANAGE_CNI";
+    private const string CniVolume = "cni-net-dir";
 
     private readonly ManifestLines _lines;
     private readonly ManifestContainer _node;
@@ -37,6 +41,9 @@ internal sealed class Calico : IKnownNetwork
 
     public bool BringsPlugins => true;
 
+    /// <summary>True if this version is too old to renew the token of its CNI plugin.</summary>
+    public bool KeepsFirstToken => _lines.Find(0, l => ImageBefore311().IsMatch(l)) >= 0;
+
     private bool HasTypha =>
         _lines.Find(0, l => l.AsSpan().TrimStart().StartsWith("typha_service_name: ", StringComparison.Ordinal)) is >= 0 and var line
         && ManifestValue.Of(_lines[line]) != "none";
@@ -51,6 +58,9 @@ internal sealed class Calico : IKnownNetwork
             ? new Calico(lines, node)
             : null;
 
+    /// <summary>True if the tokens of pods expire. Calico copies one to the host when its pod starts.</summary>
+    public static bool TokensExpireIn(KubernetesVersion version) => version.IsAtLeast(1, 21);
+
     public void Fit(ClusterSpec spec)
     {
         // Interface names differ between hosts, and Calico's default is the first one it finds. The node's own address always selects the
@@ -62,9 +72,20 @@ internal sealed class Calico : IKnownNetwork
 
         _node.Set(Method, spec.PodInterface is { } names ? $"interface={names}" : $"can-reach={ManifestContainer.NodeAddress}");
         _node.Set(Pool, spec.PodSubnet);
+        RenewToken();
         if (spec.PodMtu is { } mtu && Mtu >= 0)
         {
             _lines.Change(Mtu, ManifestValue.Replace(_lines[Mtu], mtu.ToString(CultureInfo.InvariantCulture)));
+        }
+    }
+
+    // As in Calico's later manifests: https://github.com/projectcalico/node/issues/391. Also before 1.21, because clusters are upgraded.
+    private void RenewToken()
+    {
+        var hasVolume = _lines.Find(0, l => l.AsSpan().TrimEnd().EndsWith($" name: {CniVolume}", StringComparison.Ordinal)) >= 0;
+        if (hasVolume && !KeepsFirstToken && !_node.Has(ManageCni) && _node.TryMount(CniVolume, "/host/etc/cni/net.d"))
+        {
+            _node.Set(ManageCni, "true");
         }
     }
 
@@ -72,4 +93,7 @@ internal sealed class Calico : IKnownNetwork
         _node.Value(mode) is { } value
         && !value.Equals("Never", StringComparison.OrdinalIgnoreCase)
         && !value.Equals("Off", StringComparison.OrdinalIgnoreCase);
+
+    [GeneratedRegex(@"^[ -]*image: \S*node:v3\.(\d|10)\.", RegexOptions.CultureInvariant)]
+    private static partial Regex ImageBefore311();
 }

@@ -92,6 +92,24 @@ internal sealed class ManifestContainer
         }
     }
 
+    /// <summary>Mounts a volume. False if something is already mounted there, or the container has no list of mounts.</summary>
+    public bool TryMount(string volume, string path)
+    {
+        var own = Enumerable.Range(First, Last - First + 1).Where(i => !_lines.IsEmpty(i)).ToList();
+        var mounts = own.SkipWhile(i => _lines[i].Trim() != "volumeMounts:").Skip(1).ToList();
+        if (
+            mounts is not [var first, ..]
+            || _lines[first].TrimStart() is not ['-', ..]
+            || mounts.Any(i => _lines[i].Contains(path, StringComparison.Ordinal))
+        )
+        {
+            return false;
+        }
+
+        _lines.InsertBefore(first, $"{new string(' ', _lines.Indent(first))}- {{name: {volume}, mountPath: {path}}}");
+        return true;
+    }
+
     // A line "name: X", which can start a list item.
     private static string? NameOf(string line)
     {

@@ -28,6 +28,7 @@ public sealed partial class PodNetworkManifest
         Ports = known?.Ports ?? [];
         FindsMtu = known?.FindsMtu ?? true;
         BringsPlugins = known?.BringsPlugins ?? true;
+        KeepsFirstToken = known is Calico { KeepsFirstToken: true };
         Ranges =
             known is null ? [.. RangesIn(lines)]
             : Ipv4Networks.TryParse(known.Range, out var range) ? [range]
@@ -54,6 +55,9 @@ public sealed partial class PodNetworkManifest
 
     /// <summary>True if the network installs every CNI plugin that it uses, or if this is unknown.</summary>
     public bool BringsPlugins { get; }
+
+    /// <summary>True for a Calico that is too old to renew the token of its CNI plugin.</summary>
+    internal bool KeepsFirstToken { get; }
 
     /// <summary>A manifest of a package, or null if the panel has not stored its text.</summary>
     public static PodNetworkManifest? Of(PackageManifest package, string path) =>

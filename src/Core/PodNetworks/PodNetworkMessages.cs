@@ -63,6 +63,19 @@ internal static class PodNetworkMessages
         + $"The manifest contains {string.Join(" and ", ranges)}, but the Pod CIDR is {spec.PodSubnet}. "
         + "Use the same range, unless it has another purpose.";
 
+    public const string ReadRunning = "Read the images of the pod network";
+    public const string Running = "The pod network";
+
+    public const string ImagesMissing =
+        "The package lacks images of the cluster's pod network, so new nodes become Ready only if they can pull them. "
+        + "Without a registry, see \"After an upgrade\" in docs/pod-network.md before you add nodes.";
+
+    public static string ImagesMissingForJoin(IEnumerable<string> images) => $"{ImagesMissing} Missing: {string.Join(", ", images)}.";
+
+    public const string TokenExpires =
+        "This Calico does not renew the token of its CNI plugin, which expires after a year from Kubernetes 1.21 on. "
+        + "Pods then neither start nor end. Update Calico, or restart the DaemonSet calico-node every few months.";
+
     public static string PluginsMissing(PodNetworkManifest manifest) =>
         $"{manifest.Network} uses the CNI plugins bridge, host-local, loopback and portmap, which the package does not "
         + "contain: before you start, install them in /opt/cni/bin on every host that lacks them.";

@@ -136,6 +136,10 @@ public static partial class PodNetworkRules
         {
             yield return PodNetworkMessages.PodSubnetDiffers(spec, ranges);
         }
+        else if (manifest.KeepsFirstToken && Calico.TokensExpireIn(spec.Version))
+        {
+            yield return PodNetworkMessages.TokenExpires;
+        }
         else if (MissingPlugins(spec, package) is { } missing)
         {
             yield return missing;

@@ -43,6 +43,7 @@ public sealed class ConfigureUpgrade : IStep
                 UpgradeStepMessages.WriteConfiguration,
                 ShellScript.Text("write-upgrade-configuration", arguments)
             ),
+            .. SocketAnnotation.Commands(input.Spec, input.Spec.Members),
         ];
     }
 
@@ -51,6 +52,7 @@ public sealed class ConfigureUpgrade : IStep
     {
         await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
         await CheckChangeVerify.RunAsync(context, "configuration", "right", "write-configuration", cancellationToken);
+        await SocketAnnotation.RestoreAsync(context, context.Target, cancellationToken);
     }
 
     // As Go prints it, and therefore kubeadm, so that the check finds no difference afterwards.

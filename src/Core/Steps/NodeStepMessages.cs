@@ -101,6 +101,8 @@ internal static class NodeStepMessages
     public const string CheckNode = "Check whether the node exists";
     public const string RestartKubeletToRegister = "Restart kubelet, which registers its Node (only if the Node is missing)";
 
+    public const string CheckSocket = "Find Nodes without kubeadm's annotation for the container runtime";
+    public const string AnnotateSocket = "Add this annotation, which kubeadm needs for upgrades";
     public const string CheckMarked = "Check whether the Node is marked as a master";
 
     public static string MarkAsMaster(ClusterMember master) => $"Mark {master.NodeName} as a master: labels and taint";

@@ -49,6 +49,7 @@ public sealed class RegisterNode : IStep
                 """
             ),
             .. target.Role == NodeRole.ControlPlane ? new[] { Labels(target), Mark(input.Spec, target) } : [],
+            .. SocketAnnotation.Commands(input.Spec, [target]),
         ];
 
     /// <inheritdoc/>
@@ -78,6 +79,8 @@ public sealed class RegisterNode : IStep
         {
             await context.ChangeAsync("mark", cancellationToken, master);
         }
+
+        await SocketAnnotation.RestoreAsync(context, master, cancellationToken);
     }
 
     private static PlannedCommand Labels(ClusterMember target) =>

@@ -46,7 +46,7 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
             PlannedCommand.Read(
                 StateKey,
                 UpgradeStepMessages.CheckControlPlane(version),
-                ShellScript.Text("control-plane-state", ("VERSION", version))
+                ShellScript.Text("control-plane-state", ("VERSION", version), ("KUBECTL", KubeadmText.Kubectl))
             ),
             PlannedCommand.Background(
                 UpgradeKey,

@@ -81,6 +81,11 @@ internal static class UpgradeStepMessages
 
     public const string PodsStartSlowly = "a static pod or a kubelet is still starting";
 
+    public const string CheckAddOns = "Check whether kube-proxy has the new version";
+
+    public static string AddOnsOld(string image, KubernetesVersion version) =>
+        $"kubeadm has not upgraded the add-ons: kube-proxy still has {image}. Choose Upgrade and {version} again.";
+
     public static string NodesDiffer(IEnumerable<string> nodes) => $"not ready in the new version: {string.Join(", ", nodes)}";
 
     public static string EtcdVersionsDiffer(IEnumerable<string> members) => $"the versions of etcd differ: {string.Join(", ", members)}";

@@ -16,6 +16,7 @@ public sealed class VerifyUpgrade : IStep
     private const string NodesKey = "nodes",
         PodsKey = "pods",
         EtcdKey = "etcd",
+        AddOnsKey = "add-ons",
         ExecKey = "exec",
         RefreshKey = "refresh";
 
@@ -39,6 +40,12 @@ public sealed class VerifyUpgrade : IStep
                 ShellScript.Text("refresh-pod-status", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
             ),
             PlannedCommand.Read(EtcdKey, UpgradeStepMessages.ReadEtcdVersions, EtcdHealthScript.Text),
+            PlannedCommand.Read(
+                AddOnsKey,
+                UpgradeStepMessages.CheckAddOns,
+                ShellScript.Text("old-add-ons-function", ("KUBECTL", KubeadmText.Kubectl), ("VERSION", input.Spec.Version))
+                    + "\nold_add_ons || :"
+            ),
             PlannedCommand.Read(
                 ExecKey,
                 UpgradeStepMessages.RunInPod,
@@ -67,6 +74,17 @@ public sealed class VerifyUpgrade : IStep
                     : UpgradeStepMessages.ExecFails(context.Target, result),
             cancellationToken
         );
+        // Plans from earlier versions do not have this command.
+        if (context.Commands.Any(c => c.Key == AddOnsKey) && await context.ReadAsync(AddOnsKey, cancellationToken) is { Length: > 0 } image)
+        {
+            throw new CommandFailedException(
+                context.Target.HostName,
+                UpgradeStepMessages.CheckAddOns,
+                1,
+                [UpgradeStepMessages.AddOnsOld(image, version)]
+            );
+        }
+
         await context.SayAsync(UpgradeStepMessages.UpgradeComplete(version, context.Members.Count()), cancellationToken);
 
         async Task<string?> RefreshIfPodsDifferAsync(CancellationToken token)

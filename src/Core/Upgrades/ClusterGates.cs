@@ -5,6 +5,7 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Upgrades;
 
@@ -13,13 +14,15 @@ internal static class ClusterGates
 {
     private const string NodesKey = "nodes",
         EtcdKey = "etcd",
+        RestoredKey = "restored",
+        NetworkKey = "pod-network",
         ConfigurationKey = "configuration",
         ObjectsKey = "objects",
         PodsKey = "pods";
 
     // Before, kubeadm refuses an upgrade while any kubelet is more than one minor version older than the new version. Since then, it allows
-    // three, as Kubernetes does: https://kubernetes.io/releases/version-skew-policy/#kubelet
-    private const int MinorOfWiderSkew = 28;
+    // three, one version later than Kubernetes itself: https://github.com/kubernetes/kubernetes/pull/120825
+    private const int MinorOfWiderSkew = 29;
 
     /// <summary>The commands that read the cluster on a master.</summary>
     /// <param name="version">The new version.</param>
@@ -31,6 +34,8 @@ internal static class ClusterGates
         [
             NodeVersions.Command(NodesKey),
             PlannedCommand.Read(EtcdKey, UpgradesMessages.ReadEtcd, EtcdHealthScript.Text),
+            PlannedCommand.Read(RestoredKey, UpgradesMessages.CheckRestored, EtcdRestore.HasHappened),
+            PlannedCommand.Read(NetworkKey, PodNetworkMessages.ReadRunning, RunningPodNetwork.Script),
             PlannedCommand.Read(
                 ConfigurationKey,
                 UpgradesMessages.ReadConfiguration,
@@ -89,6 +94,11 @@ internal static class ClusterGates
         var objects = commands.Any(c => c.Key == ObjectsKey)
             ? await ReadTextAsync(ObjectsKey, UpgradesMessages.ObjectList, output => PodGates.OfObjects(spec.Version, output))
             : new GateFinding(Gates.Objects, UpgradesMessages.NoneRemoved);
+        // Plans from earlier versions do not have these commands.
+        var wasRestored = commands.Any(c => c.Key == RestoredKey) && (await ReadAsync(RestoredKey)).Output.Trim() == "yes";
+        GateFinding[] network = commands.Any(c => c.Key == NetworkKey)
+            ? [PodGates.OfNetwork(input, await ReadTextAsync(NetworkKey, PodNetworkMessages.Running, RunningPodNetwork.Parse))]
+            : [];
         return
         [
             OfPackage(input.Package),
@@ -96,10 +106,11 @@ internal static class ClusterGates
             OfVersions(spec.Version, nodes),
             EtcdGates.OfMembers(spec, etcd),
             EtcdGates.OfAlarms(etcd),
-            EtcdGates.OfVersion(spec, etcd),
+            EtcdGates.OfVersion(spec, etcd, wasRestored),
             .. configuration,
             objects,
             pods,
+            .. network,
         ];
 
         async Task<CommandResult> ReadAsync(string key) =>

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Upgrades;
 
@@ -50,13 +51,14 @@ internal static class EtcdGates
     /// <summary>All members have the same version, from which the next one can be reached.</summary>
     /// <param name="spec">The cluster in its new version.</param>
     /// <param name="members">The members.</param>
-    public static GateFinding OfVersion(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
+    /// <param name="wasRestored">True if etcd is known to have been restored.</param>
+    public static GateFinding OfVersion(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members, bool wasRestored = false)
     {
         List<string> versions = [.. members.Select(m => m.Version).Where(v => v.Length > 0).Distinct().Order(StringComparer.Ordinal)];
         var oldest =
             spec.Version.IsAtLeast(1, 37) ? NeededBefore37
             : !spec.Version.IsAtLeast(1, 34) ? null
-            : spec.HasKeptMasters ? CorrectsVotes
+            : spec.HasKeptMasters && !wasRestored ? CorrectsVotes
             : CorrectsMembers;
         var recommended =
             spec.Version.IsAtLeast(1, 37) ? RecommendedBefore37
@@ -73,6 +75,12 @@ internal static class EtcdGates
                 Fix = UpgradesMessages.CompleteEtcdUpgrade,
                 Items = [.. members.Select(m => $"{m.Member.Name} {m.Version}")],
             };
+        }
+
+        // Without a record, a master that has left may have been lost in a recovery.
+        if (RevivesMembers(spec.Version, versions) && (wasRestored || !spec.HasKeptMasters))
+        {
+            return found with { Blocks = wasRestored, Fix = UpgradesMessages.FormerMembersReturn(spec.Version, wasRestored) };
         }
 
         if (oldest is not null && IsBefore(oldest))
@@ -94,6 +102,11 @@ internal static class EtcdGates
 
         bool IsBefore(Version limit) => versions.Any(v => Version.TryParse(v, out var own) && own < limit);
     }
+
+    // A restore by etcd 3.4 leaves the former members in the database, and 3.5.0 reads them: https://github.com/etcd-io/etcd/issues/13196
+    // If a member already has 3.5, a refusal comes too late, and would only prevent the completion of the upgrade.
+    private static bool RevivesMembers(KubernetesVersion next, List<string> versions) =>
+        next is { Minor: 22, Patch: < 17 } && versions.All(v => v.StartsWith("3.4.", StringComparison.Ordinal));
 
     private static string? WhyWrong(ClusterSpec spec, EtcdMemberState state)
     {

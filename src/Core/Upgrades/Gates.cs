@@ -14,6 +14,8 @@ internal static class Gates
     public static readonly Gate StaticPods = new("edited-static-pods", "Edited static pods", UpgradesMessages.WhyStaticPods);
     public static readonly Gate Objects = new("removed-apis", "Removed APIs", UpgradesMessages.WhyObjects);
     public static readonly Gate Pods = new("drain", "Immovable pods", UpgradesMessages.WhyPods);
+    public static readonly Gate PodNetwork = new("pod-network", "Pod network", UpgradesMessages.WhyPodNetwork);
+    public static readonly Gate Kernel = new("kernel", "Kernel", UpgradesMessages.WhyKernel);
     public static readonly Gate Cgroup = new("cgroup", "cgroup", UpgradesMessages.WhyCgroup);
     public static readonly Gate Runtime = new("container-runtime", "Container runtime", UpgradesMessages.WhyRuntime);
     public static readonly Gate KubeletFlags = new("kubelet-flags", "kubelet flags", UpgradesMessages.WhyKubeletFlags);
@@ -33,6 +35,8 @@ internal static class Gates
         StaticPods,
         Objects,
         Pods,
+        PodNetwork,
+        Kernel,
         Cgroup,
         Runtime,
         KubeletFlags,

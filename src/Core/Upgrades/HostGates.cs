@@ -68,12 +68,26 @@ internal static partial class HostGates
         var used = (await read(DiskKey, cancellationToken)).Output;
         return
         [
+            .. OfKernel(input.Spec.Version, facts),
             OfCgroup(input.Spec, facts),
             OfRuntime(input, facts, lines["runtime"].Contains("ours")),
             HostAnswer.Read(member.HostName, UpgradesMessages.KubeletFlags, () => OfFlags(input.Spec.Version, lines["flag"])),
             HostAnswer.Read(member.HostName, UpgradesMessages.UsedDisk, used, output => OfDisk(input, facts, HostAnswer.Lines(output))),
             OfCertificates(certificates, now),
         ];
+    }
+
+    // Only a warning, because no other way leads to the versions that accept the kernel again.
+    private static IEnumerable<GateFinding> OfKernel(KubernetesVersion version, HostFacts facts)
+    {
+        if (version.Release.OldestKernel is { } oldest)
+        {
+            yield return new(Gates.Kernel, $"Linux {facts.Kernel}")
+            {
+                Limit = $"Linux {oldest}",
+                Fix = facts.HasKernelBefore(oldest) ? UpgradesMessages.KernelTooOldToJoin(version, oldest) : null,
+            };
+        }
     }
 
     private static GateFinding OfCgroup(ClusterSpec spec, HostFacts facts)

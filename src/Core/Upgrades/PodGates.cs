@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Upgrades;
 
@@ -65,6 +66,19 @@ internal static class PodGates
                 Fix = UpgradesMessages.ApplyObjects(version, objects.Count > policies, policies > 0),
                 Items = [.. objects.Take(ShownItems).Select(w => $"{w[1]} {w[2].TrimStart('/')} ({w[0]})")],
             };
+    }
+
+    /// <summary>The pod network keeps working, also on new nodes. Only a warning, because hosts may have a registry.</summary>
+    public static GateFinding OfNetwork(PlanInput input, RunningPodNetwork network)
+    {
+        var missing = network.MissingIn(input);
+        var images = missing.Count > 0 ? PodNetworkMessages.ImagesMissing : null;
+        var token = network.KeepsFirstToken && Calico.TokensExpireIn(input.Spec.Version) ? PodNetworkMessages.TokenExpires : null;
+        return new(Gates.PodNetwork, UpgradesMessages.NetworkImages(missing.Count))
+        {
+            Fix = (images ?? token) is null ? null : $"{images} {token}".Trim(),
+            Items = missing,
+        };
     }
 
     private static IReadOnlyList<string[]> Lines(string output) =>

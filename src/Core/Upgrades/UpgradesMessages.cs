@@ -11,7 +11,7 @@ internal static class UpgradesMessages
     public const string WhyPackage = "kubeadm stops at an image that it cannot find, and the hosts may have no internet access.";
     public const string WhyNodes = "kubeadm upgrades no master while another one is down, and a worker that is down cannot be drained.";
     public const string WhyVersions =
-        "A kubelet must not be newer than the API server. It can be three minor versions older, but only one before Kubernetes 1.28.";
+        "A kubelet must not be newer than the API server. It can be three minor versions older, but only one before Kubernetes 1.29.";
     public const string WhyEtcdMembers =
         "etcd restarts on one master after the other. With another member down, it would lose its quorum, and the cluster its API.";
     public const string WhyEtcdAlarms = "During an alarm, etcd refuses the writes of the upgrade.";
@@ -23,6 +23,8 @@ internal static class UpgradesMessages
     public const string WhyObjects =
         "The objects stay, but their manifests can no longer be applied, and programs that use the old API version fail.";
     public const string WhyPods = "Each node is drained before its upgrade. What cannot move delays the drain, or makes it fail.";
+    public const string WhyPodNetwork = "The pod network stays as it is, but nodes that join later get only the images of the new package.";
+    public const string WhyKernel = "kubeadm 1.32 and 1.33 let no host with an old kernel join, not even to replace a master.";
     public const string WhyCgroup = "From Kubernetes 1.35 on, kubelet does not start with cgroup v1 by default.";
     public const string WhyRuntime = "kubelet and container runtime must speak the same version of their protocol.";
     public const string WhyKubeletFlags = "kubelet does not start with a flag or feature gate that its version no longer has.";
@@ -46,6 +48,7 @@ internal static class UpgradesMessages
         $"{component} has {manifest} in its manifest, and {image} in its pod{(isReady ? "" : ", which is not ready")}";
 
     public const string ReadEtcd = "Read etcd's members with their health, alarms and versions";
+    public const string CheckRestored = "Check whether etcd was ever restored";
     public const string EtcdState = "The state of etcd";
     public const string ReadConfiguration = "Read the configurations of kubeadm, kubelet and kube-proxy in the cluster";
     public const string ClusterConfiguration = "The cluster's configuration";
@@ -108,6 +111,10 @@ internal static class UpgradesMessages
     public static string UpdateEtcdFirst(Version oldest) =>
         "Masters may have left this cluster. After the upgrade, etcd can bring them back as members, and lose its quorum. "
         + $"First update etcd to {oldest} or later: see \"Update etcd\" in docs/upgrades.md.";
+
+    public static string FormerMembersReturn(KubernetesVersion version, bool wasRestored) =>
+        (wasRestored ? "This cluster's etcd was restored, so" : "If this cluster's etcd was ever restored,")
+        + $" etcd 3.5.0 of Kubernetes {version} brings back former members that cannot be removed. Choose a package of v1.22.17.";
 
     public static string EtcdRecommended(Version recommended) =>
         $"The developers of etcd recommend {recommended} or later before this upgrade. kubeadm also upgrades earlier patches. "
@@ -181,6 +188,12 @@ internal static class UpgradesMessages
                 hasLocal ? "Data in an emptyDir is lost when its pod moves." : null,
             }.OfType<string>()
         );
+
+    public static string NetworkImages(int missing) => string.Create(CultureInfo.InvariantCulture, $"images missing: {missing}");
+
+    public static string KernelTooOldToJoin(KubernetesVersion version, Version oldest) =>
+        $"These nodes are upgraded, but while the cluster runs {version}, no host with Linux before {oldest} can join. "
+        + "Continue to Kubernetes 1.34, which accepts them again.";
 
     public const string CgroupV1Allowed =
         "The cluster allows cgroup v1, but a later version of Kubernetes removes it. Plan the change to v2.";

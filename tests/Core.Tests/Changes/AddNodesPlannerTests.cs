@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Steps;
 
@@ -29,6 +30,22 @@ public sealed class AddNodesPlannerTests
         Assert.True(plan.Stages.ToList().FindIndex(s => s.Key == "join-control-plane") < plan.Stages.ToList().IndexOf(lists));
 
         IEnumerable<string> Hosts(string stage) => plan.Stages.Single(s => s.Key == stage).Hosts.Select(h => h.Member.HostName);
+    }
+
+    [Fact]
+    public async Task PreviewAsync_PackageLacksImagesOfTheRunningPodNetwork_NamesThem()
+    {
+        var images = $"image calico/node:v3.8.2\nimage {Samples.Package().Manifest.Images[0]}\n";
+        _bench.Sessions.Respond = (_, command, _) =>
+            Task.FromResult(FakeSessions.Ok(command.Script == RunningPodNetwork.Script ? images : _bench.Etcd));
+
+        var worker = await _bench.PreviewAsync(new AddNodes(Samples.ClusterId, [], [Samples.HostId(7)]));
+        var master = await _bench.PreviewAsync(
+            new ReplaceMaster(Samples.ClusterId, Samples.HostId(2), Samples.HostId(6), false, new DrainOptions())
+        );
+
+        Assert.EndsWith("Missing: calico/node:v3.8.2.", Assert.Single(worker.Warnings), StringComparison.Ordinal);
+        Assert.Equal(worker.Warnings, master.Warnings);
     }
 
     [Fact]

@@ -27,6 +27,45 @@ public sealed class UpgradeClusterPlannerTests
         Assert.Equal(Id("v1.22.17"), plan.Spec.PackageId);
     }
 
+    [Fact]
+    public async Task PreviewAsync_Kubeadm1300_IsRefusedAlsoOnTheWayToALaterVersion()
+    {
+        Run("v1.29.4", next: "v1.30.0");
+        _bench.Packages.Packages.Add(Samples.OtherPackage("v1.31.4"));
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PreviewAsync(Change("v1.30.0", "v1.31.4")));
+        var without = await _bench.Upgrades.TargetsAsync(Samples.ClusterId, TestContext.Current.CancellationToken);
+        _bench.Packages.Packages.Add(Samples.OtherPackage("v1.30.1"));
+        var with = await _bench.Upgrades.TargetsAsync(Samples.ClusterId, TestContext.Current.CancellationToken);
+
+        Assert.Contains("Register a package of v1.30.1", e.Message, StringComparison.Ordinal);
+        Assert.Equal([e.Message, e.Message], without.Select(t => t.Obstacle));
+        Assert.Equal([Id("v1.30.1"), Id("v1.31.4")], with[^1].Hops);
+    }
+
+    // The last master was lost during the upgrade and removed.
+    [Theory]
+    [InlineData("v1.30.0")]
+    [InlineData("v1.31.4")]
+    public async Task PreviewAsync_NoNodeIsOldButTheUpgradeWasNotVerified_CanBeCompleted(string version)
+    {
+        Run(version, next: version);
+
+        Assert.Equal(Id(version), (await _bench.PlanAsync(Change(version))).Spec.PackageId);
+    }
+
+    [Theory]
+    [InlineData("v1.21.2", "v1.22.16", "use v1.22.17 or later.")]
+    [InlineData("v1.21.2", "v1.22.17", null)]
+    [InlineData("v1.22.4", "v1.23.13", "use v1.23.15 or later.")]
+    [InlineData("v1.22.4", "v1.23.14", null)]
+    public async Task PreviewAsync_EtcdCanCorruptItsData_NamesABetterPatch(string version, string next, string? advice)
+    {
+        Run(version, next);
+
+        Assert.Equal(advice, (await _bench.PlanAsync(Change(next))).Warning?.Split(", ")[^1]);
+    }
+
     [Theory]
     [InlineData("Choose the version to upgrade to.")]
     [InlineData("Kubernetes cannot be downgraded from v1.20.2 to v1.20.1.", "v1.20.1")]

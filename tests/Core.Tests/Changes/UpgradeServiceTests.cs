@@ -53,7 +53,7 @@ public sealed class UpgradeServiceTests
     {
         var gates = await GatesAsync("v1.21.2");
 
-        Assert.Equal(Gates.All.Select(g => g.Key), gates.Select(g => g.Key));
+        Assert.Equal(Gates.All.Except([Gates.Kernel]).Select(g => g.Key), gates.Select(g => g.Key));
         Assert.All(gates, g => Assert.Equal((Verdict.Ok, (string?)null), (g.Verdict, g.Fix)));
         Assert.All(gates, g => Assert.Empty(g.Items));
         Assert.DoesNotContain(_bench.Sessions.Ran, r => r.Command.Script.Contains("flock -w", StringComparison.Ordinal));

@@ -7,6 +7,7 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Pki;
@@ -214,6 +215,12 @@ public sealed class HostAnswerFuzzTests
     [Fact]
     public void VersionsOfNodes_AnyAnswer_AreReadOrRefused() =>
         Mutations.Check(["h1 v1.20.2 True\nh4 v1.20.2 Unknown\nh5\n"], answer => NodeVersions.Parse("h1", FakeSessions.Ok(answer)));
+
+    [Fact]
+    public void PodNetwork_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["image calico/cni:v3.8.2\nimage calico/node:v3.8.2\ntoken copied\n"], answer =>
+            HostAnswer.Read("h1", "The pod network", answer, RunningPodNetwork.Parse).MissingIn(Samples.Input())
+        );
 
     [Fact]
     public void StaticPods_AnyAnswer_AreReadOrRefused() =>

@@ -241,6 +241,11 @@ public sealed class HostsFileShellTests : IDisposable
         Assert.DoesNotContain("daemon-reload", _box.Folder.Read("systemctl"), StringComparison.Ordinal);
         Assert.Equal("manage_etc_hosts: false\n", _box.Folder.Read("etc/cloud/cloud.cfg.d/99-clusterpanel.cfg"));
 
+        // Of several units, systemctl needs only one to be enabled.
+        _box.Folder.Program("systemctl", "case \"$*\" in *.path*) ;; *) exit 1 ;; esac\n");
+        Assert.EndsWith("is not enabled\n", (await _box.RunPlannedAsync("api-server-name", "h4", "hosts")).Output);
+        _box.Folder.Program("systemctl", "exit 0\n");
+
         // DNS comes before the file.
         _box.Folder.Program("getent", "echo 10.103.97.2 STREAM; echo 10.9.9.9 STREAM\n");
         Assert.Equal(

@@ -34,6 +34,18 @@ public sealed class EtcdShellTests : IDisposable
     }
 
     [Theory]
+    [InlineData("member", "", "no\n")]
+    [InlineData("member", "/clusterpanel/restored", "yes\n")]
+    [InlineData("before-recovery-20260101-000000", "", "yes\n")]
+    public async Task Restored_KeyOrPreviousDataExists_IsReported(string folder, string key, string answer)
+    {
+        Directory.CreateDirectory(_box.Folder["var/lib/etcd/" + folder]);
+        _box.Folder.Program("etcdctl", $"[ \"$2\" != '{key}' ] || echo \"$2\"\n");
+
+        Assert.Equal(answer, (await _box.RunPlannedAsync("upgrade-check-cluster", "h1", "restored")).Output);
+    }
+
+    [Theory]
     [InlineData("https://127.0.0.1:2379 is healthy: successfully committed proposal: took = 9.1ms", 0, true)]
     [InlineData("https://127.0.0.1:2379 is unhealthy: failed to commit proposal: Active Alarm(s): NOSPACE ", 1, true)]
     [InlineData("https://127.0.0.1:2379 is unhealthy: failed to commit proposal: context deadline exceeded", 1, false)]

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Steps;
 
@@ -13,6 +14,33 @@ public sealed class RegisterNodeTests
         bench.Run();
 
         Assert.Empty(bench.Changes);
+    }
+
+    [Theory]
+    [InlineData(false, 1)]
+    [InlineData(true, 0)]
+    public void RunAsync_NodeLacksItsSocket_IsAnnotatedIfThePlanCan(bool isEarlierPlan, int changes)
+    {
+        var bench = Bench("h4").On("h1", "node", "node/h4\n").On("h1", "socket", "missing\n", "missing\n", "\n");
+
+        (isEarlierPlan ? bench.Without("socket").Without("annotate-socket") : bench).Run();
+
+        Assert.Equal(Enumerable.Repeat("h1 annotate-socket", changes), bench.Changes);
+    }
+
+    [Fact]
+    public async Task AnnotateSocket_SeveralNodes_ChangesOnlyMembersBefore134ThatLackIt()
+    {
+        using var box = new Sandbox();
+        const string Nodes = "h1|v1.33.4|/own.sock\nh2|v1.33.4|\nh3|v1.34.0|\nforeign|v1.33.4|";
+        box.Folder.Program("kubectl", $"shift 3\nif [ \"$1\" = get ]; then echo '{Nodes}'; else echo \"$*\"; fi\n");
+
+        var result = await box.RunPlannedAsync("configure-upgrade", "h1", "annotate-socket");
+
+        Assert.Equal(
+            "annotate --overwrite node h2 kubeadm.alpha.kubernetes.io/cri-socket=/run/containerd/containerd.sock\n",
+            box.Globalize(result.Output)
+        );
     }
 
     [Fact]
@@ -111,5 +139,6 @@ public sealed class RegisterNodeTests
         Assert.EndsWith(end, commands.Single(c => c.Key == "mark").Script, StringComparison.Ordinal);
     }
 
-    private static StepBench Bench(string host) => new StepBench("register-node", host).On("h1", "api-ready", "");
+    private static StepBench Bench(string host) =>
+        new StepBench("register-node", host).On("h1", "api-ready", "").On("h1", "socket", "\n").On("h2", "socket", "\n");
 }

@@ -21,15 +21,31 @@ public sealed class UpgradeStepTests
         .On("h1", "nodes", Nodes)
         .On("h1", "pods", Pods)
         .On("h1", "etcd", Etcd)
-        .On("h1", "exec", "right\n");
+        .On("h1", "exec", "right\n")
+        .On("h1", "add-ons", "");
 
     [Fact]
     public void Verification_EverythingRunsTheNewVersion_Succeeds()
     {
         _verified.Run();
 
-        Assert.Equal(["h1 nodes", "h1 pods", "h1 etcd", "h1 exec"], _verified.Did);
+        Assert.Equal(["h1 nodes", "h1 pods", "h1 etcd", "h1 exec", "h1 add-ons"], _verified.Did);
         Assert.Contains("All 5 nodes and the control plane run v1.20.2.", _verified.Store.LogTexts);
+    }
+
+    [Fact]
+    public void Verification_KubeProxyIsOld_FailsWithWhatToDo() =>
+        Assert.Contains(
+            "proxy:v1.19.9. Choose Upgrade and v1.20.2 again.",
+            _verified.On("h1", "add-ons", "proxy:v1.19.9\n").RunFails().Message
+        );
+
+    [Fact]
+    public void Verification_StoredPlanDoesNotReadAddOns_Succeeds()
+    {
+        _verified.Without("add-ons").Run();
+
+        Assert.Equal("h1 exec", _verified.Did[^1]);
     }
 
     [Fact]
@@ -84,12 +100,13 @@ public sealed class UpgradeStepTests
     public void Configuration_LacksASetting_IsWrittenAndVerified()
     {
         var bench = new StepBench("configure-upgrade", "h1")
+            .On("h1", "socket", "missing\n", "missing\n", "\n")
             .On("h1", "api-ready", "")
             .On("h1", "configuration", "kubeadm's configuration lacks a setting\n", "right\n");
 
         bench.Run();
 
-        Assert.Equal(["h1 write-configuration"], bench.Changes);
+        Assert.Equal(["h1 write-configuration", "h1 annotate-socket"], bench.Changes);
     }
 
     [Fact]
@@ -162,6 +179,8 @@ public sealed class UpgradeStepTests
     public void ClusterGates_WorkerIsDown_IsOnlyAWarning()
     {
         var bench = new StepBench("upgrade-check-cluster", "h1")
+            .Without("restored")
+            .Without("pod-network")
             .On("h1", "nodes", Nodes.Replace("h5 v1.20.2 True", "h5 v1.20.2 Unknown", StringComparison.Ordinal))
             .On("h1", "etcd", Etcd)
             .On("h1", "configuration", "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n\n---\n\n---\n")

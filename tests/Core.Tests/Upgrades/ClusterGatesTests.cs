@@ -35,10 +35,50 @@ public sealed class ClusterGatesTests
                 "removed-settings",
                 "removed-apis",
                 "drain",
+                "pod-network",
             ],
             findings.Select(f => f.Gate.Key)
         );
         Assert.All(findings, f => Assert.Null(f.Fix));
+    }
+
+    [Theory]
+    [InlineData("v1.28.0", true)]
+    [InlineData("v1.29.0", false)]
+    public async Task CheckAsync_WorkerOf126_IsAcceptedFromKubeadm129On(string version, bool blocks) =>
+        Assert.Equal(blocks, (await CheckAsync("h4 v1.26.0 True\n", version: version)).Single(f => f.Gate == Gates.Versions).Blocks);
+
+    [Theory]
+    [InlineData("yes\n", true)]
+    [InlineData("no\n", false)]
+    public async Task CheckAsync_MasterReportsARestore_RefusesEtcd350(string restored, bool blocks) =>
+        Assert.Equal(
+            blocks,
+            (await CheckAsync(Nodes, version: "v1.22.4", restored: restored)).Single(f => f.Gate == Gates.EtcdVersion).Blocks
+        );
+
+    [Theory]
+    [InlineData("v1.22.4", "3.4.13", true, false, false, false)]
+    [InlineData("v1.22.4", "3.4.13", false, false, false, true)]
+    [InlineData("v1.22.16", "3.4.13", true, true, true, true)]
+    [InlineData("v1.22.17", "3.4.13", false, true, false, false)]
+    [InlineData("v1.22.4", "3.5.0", false, true, false, false)]
+    [InlineData("v1.34.0", "3.5.24", true, true, true, true)]
+    [InlineData("v1.34.0", "3.5.26", true, true, false, false)]
+    public void EtcdVersion_FormerMembersWouldReturn_IsRefused(
+        string version,
+        string etcd,
+        bool kept,
+        bool restored,
+        bool blocks,
+        bool hasFix
+    )
+    {
+        var spec = Samples.Spec(version) with { HasKeptMasters = kept };
+
+        var found = EtcdGates.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })], restored);
+
+        Assert.Equal((blocks, hasFix), (found.Blocks, found.Fix is not null));
     }
 
     // A worker that is down can be skipped.
@@ -287,9 +327,14 @@ public sealed class ClusterGatesTests
             ],
         };
 
-    private static Task<IReadOnlyList<GateFinding>> CheckAsync(string nodes, Func<PackageManifest, PackageManifest>? manifest = null)
+    private static Task<IReadOnlyList<GateFinding>> CheckAsync(
+        string nodes,
+        Func<PackageManifest, PackageManifest>? manifest = null,
+        string version = "v1.21.2",
+        string restored = "no\n"
+    )
     {
-        var package = Samples.OtherPackage("v1.21.2", manifest ?? Complete);
+        var package = Samples.OtherPackage(version, manifest ?? Complete);
         var input = new PlanInput(Samples.ClusterId, Spec with { Version = package.Manifest.Version }, package);
         return ClusterGates.CheckAsync(
             input,
@@ -302,6 +347,7 @@ public sealed class ClusterGatesTests
                         key switch
                         {
                             "nodes" => nodes,
+                            "restored" => restored,
                             "etcd" => Etcdctl.Running(("h1", "3.4.13"), ("h2", "3.4.13"), ("h3", "3.4.13")),
                             "configuration" => Configuration,
                             _ => "",

@@ -37,6 +37,20 @@ public sealed class HostGatesTests
     }
 
     [Theory]
+    [InlineData("v1.31.4", "3.10.0-1160.el7.x86_64", false)]
+    [InlineData("v1.32.3", "3.10.0-1160.el7.x86_64", true)]
+    [InlineData("v1.33.4", "4.18.0-553.el8_10.x86_64", true)]
+    [InlineData("v1.33.4", "6.1.0-18-amd64", false)]
+    [InlineData("v1.34.3", "4.18.0-553.el8_10.x86_64", false)]
+    public async Task CheckAsync_KernelWithWhichNoHostCanJoin_IsAWarning(string version, string kernel, bool warns)
+    {
+        var findings = await CheckAsync(version, $"kernel {kernel}\n{Facts}");
+
+        Assert.Equal(warns, findings.Any(f => f is { Gate.Key: "kernel", Fix: not null }));
+        Assert.DoesNotContain(findings, f => f.Blocks);
+    }
+
+    [Theory]
     [InlineData("v1.34.0", false, false, false)]
     [InlineData("v1.35.0", false, true, true)]
     [InlineData("v1.35.0", true, false, true)]

@@ -1,0 +1,52 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Runtime;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>
+/// Restores the annotation in which kubeadm keeps the socket of a node's container runtime. A Node that kubelet has registered again lacks
+/// it, and <c>kubeadm upgrade</c> stops there.
+/// </summary>
+internal static class SocketAnnotation
+{
+    private const string CheckKey = "socket",
+        ChangeKey = "annotate-socket";
+
+    /// <summary>The commands, for plans. They run on a master.</summary>
+    public static IEnumerable<PlannedCommand> Commands(ClusterSpec spec, IReadOnlyList<ClusterMember> members)
+    {
+        var find = ShellScript.Text(
+            "nodes-without-socket",
+            ("KUBECTL", KubeadmText.Kubectl),
+            ("SELECTOR", members is [var only] ? $" --field-selector metadata.name={only.NodeName}" : ""),
+            ("NODES", string.Join(' ', members.Select(m => m.NodeName)))
+        );
+        var annotation = "kubeadm.alpha.kubernetes.io/cri-socket=" + ContainerRuntimes.Of(spec).Socket(spec.Version);
+        var check = $"{find}\necho \"${{nodes:+the annotation is missing on $nodes}}\"";
+        var change = $"{find}\nfor node in $nodes; do\n  {KubeadmText.Kubectl} annotate --overwrite node \"$node\" {annotation}\ndone";
+        return
+        [
+            PlannedCommand.Read(CheckKey, NodeStepMessages.CheckSocket, check) with
+            {
+                OnControlPlane = true,
+            },
+            PlannedCommand.Change(ChangeKey, NodeStepMessages.AnnotateSocket, change) with
+            {
+                OnControlPlane = true,
+            },
+        ];
+    }
+
+    /// <summary>Annotates the Nodes that need it. Plans from earlier versions do not have the commands.</summary>
+    public static async Task RestoreAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    {
+        // Without the first check, the log would call a step up to date that has just changed something else.
+        if (context.Commands.Any(c => c.Key == CheckKey) && await context.ReadAsync(CheckKey, cancellationToken, master) is { Length: > 0 })
+        {
+            await CheckChangeVerify.RunAsync(context, CheckKey, "", ChangeKey, cancellationToken, master);
+        }
+    }
+}

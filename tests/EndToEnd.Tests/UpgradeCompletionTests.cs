@@ -1,0 +1,36 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Steps;
+using ClusterPanel.EndToEnd.Tests.Fixtures;
+
+namespace ClusterPanel.EndToEnd.Tests;
+
+/// <summary>kubeadm upgrades the add-ons with the last master, which never gets its turn here.</summary>
+public sealed class UpgradeCompletionTests
+{
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+
+    [Fact]
+    public async Task Upgrade_LastMasterIsRemovedInstead_UpgradesTheAddOnsTheNextTime()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        await using var scenario = await Scenario.BeginAsync(2);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 2, await LabPackage.StandInAsync("1.30.0"));
+        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync("1.31.0"));
+        var upgrade = new UpgradeCluster(id, [next.Id]);
+        var plan = (await scenario.Backend.Changes.PreviewAsync(upgrade, CancellationToken.None)).Plan;
+        var masters = plan.Stages.Where(s => s.Step == "upgrade-control-plane").Select(s => s.Hosts[0].Member).ToList();
+        await scenario.Lab.SetFaultAsync(masters[1].HostName, "kube-scheduler: exit=v1.31.0");
+        await scenario.EndsAsync(await scenario.StartAsync(upgrade), DeploymentStatus.Failed, Limit);
+        await scenario.DoAsync(new RemoveNodes(id, [masters[1].HostId], [], [], new DrainOptions()), Limit);
+        Assert.EndsWith(":v1.30.0", await ProxyAsync(), StringComparison.Ordinal);
+
+        await scenario.DoAsync(upgrade, Limit);
+
+        Assert.EndsWith(":v1.31.0", await ProxyAsync(), StringComparison.Ordinal);
+
+        Task<string> ProxyAsync() =>
+            scenario.Lab.RunAsync(masters[0].HostName, $"{Life.Kubectl} -n kube-system get daemonset kube-proxy -o 'jsonpath={{..image}}'");
+    }
+}
