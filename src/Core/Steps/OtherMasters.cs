@@ -31,7 +31,7 @@ internal static class OtherMasters
             age=$(($(date +%s) - $(stat -L -c %Y /etc/hosts)))
             if [ "$changed" ] || [ "$age" -lt 0 ]; then age=0; fi
             [ "$age" -ge 6 ] || sleep $((6 - age))
-            ss -K -Htn state established '( {{string.Join(" or ", others)}} )' > /dev/null 2>&1 || :
+            ss -K -tn state established '( {{string.Join(" or ", others)}} )' > /dev/null 2>&1 || :
             sleep 2
             """;
     }
@@ -46,7 +46,7 @@ internal static class OtherMasters
             Key,
             HostStepMessages.CheckConnections,
             $$"""
-            all=$(ss -Htnp state established) || exit 1
+            all=$(ss -tnp state established) || exit 1
             others=$(echo "$all" | awk '$4 ~ /^\[?(::ffff:)?({{others}})\]?:{{port}}$/ { print $4, $5 }' | sort | uniq -c | tr '\n' ';')
             [ -z "$others" ] || { echo "still connected: $others"; exit 1; }
             pods=$(grep -lE '^({{others}})[[:space:]]+{{name}}$' /var/lib/kubelet/pods/*/etc-hosts 2>/dev/null | wc -l)

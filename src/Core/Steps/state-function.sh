@@ -24,6 +24,6 @@ state() {
     { gsub(/^[ \t]+|[ \t{]+$/, ""); if ($0 != "" && $0 != "}") print "nft", table ":", $0 }'
   # If the module is not loaded, ipvsadm would load it.
   if [ -e /proc/net/ip_vs ]; then ipvsadm -Sn 2>/dev/null | sed 's/^/ipvs /'; fi
-  ss -Hltn 2>/dev/null | awk '{ print "port", $4 }'
+  ss -ltn 2>/dev/null | awk 'NR > 1 { print "port", $4 }'
   tail -n +2 /proc/swaps | awk '{ print "swap", $1 }'
 }

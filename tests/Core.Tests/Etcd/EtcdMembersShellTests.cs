@@ -19,6 +19,20 @@ public sealed class EtcdMembersShellTests : IDisposable
         Assert.Equal("1s h2\n", _box.Folder.Read("asked"));
     }
 
+    // The curl of CentOS 7 lacks the option, and takes a name without a slash for a nickname. With a later one, etcd needs the option.
+    [Theory]
+    [InlineData("*--http1.1*) exit 2 ;; *'--cert /'*) ;; *) exit 58 ;;")]
+    [InlineData("*--http1.1*) ;; *) exit 16 ;;")]
+    public async Task Members_NoQuorum_AreReadWithEachCurl(string cases)
+    {
+        _box.Folder.Write("etc/kubernetes/manifests/etcd.yaml", "    - --initial-advertise-peer-urls=https://10.0.0.1:2380\n");
+        _box.Folder.Write("etc/kubernetes/pki/etcd/peer.crt", "");
+        _box.Folder.Program("etcdctl", "exit 1\n");
+        _box.Folder.Program("curl", $"case \"$*\" in {cases} esac\necho '[]'\n");
+
+        Assert.Equal("{\"members\":[]}\n\nhealth\n", (await _box.RunAsync(EtcdText.Members)).Output);
+    }
+
     // The connection is refused, or nothing responds. In some locales, curl prints a comma.
     [Theory]
     [InlineData("printf 0.000000; exit 7")]

@@ -124,7 +124,7 @@ public sealed class ApiServerShellTests : IDisposable
     [InlineData("0 0 10.0.0.12:6443 10.0.0.11:40000\n0 0 10.0.0.12:40000 10.0.0.111:6443\n", 0, "")]
     public async Task Connections_OfAMaster_ListsThoseToOtherApiServers(string sockets, int exitCode, string said)
     {
-        _box.Folder.Write("sockets", sockets);
+        _box.Folder.Write("sockets", "Recv-Q Send-Q Local Address:Port Peer Address:Port\n" + sockets);
         _box.Folder.Program("ss", $"cat {_box.Folder.Path}/sockets\n");
 
         var result = await _box.RunPlannedAsync("verify-node", "h2", "connections");
@@ -167,7 +167,7 @@ public sealed class ApiServerShellTests : IDisposable
             await reader.ReadToEndAsync(TestContext.Current.CancellationToken)
         );
         Assert.Equal("127.0.0.1\tlocalhost\n100.64.0.9\tweb-0\n", _box.Folder.Read("var/lib/kubelet/pods/two/etc-hosts"));
-        Assert.Equal("-K -Htn state established ( dst 10.0.0.11:6443 or dst 10.0.0.13:6443 )\n", _box.Folder.Read("closed"));
+        Assert.Equal("-K -tn state established ( dst 10.0.0.11:6443 or dst 10.0.0.13:6443 )\n", _box.Folder.Read("closed"));
     }
 
     [Theory]
