@@ -139,6 +139,21 @@ internal sealed class BackgroundCommands(AttemptScope scope)
         CancellationToken cancellationToken
     )
     {
+        var notices = new WaitNotices(scope, EngineMessages.EndOfCommand(command));
+        var reading = ReadToEndAsync(unit, command, startTime, limit, notices, cancellationToken);
+        await notices.DuringAsync(reading, cancellationToken);
+        return await reading;
+    }
+
+    private async Task<UnitFollower> ReadToEndAsync(
+        BackgroundUnit unit,
+        PlannedCommand command,
+        long startTime,
+        TimeSpan limit,
+        WaitNotices notices,
+        CancellationToken cancellationToken
+    )
+    {
         var offsets = await scope.Run.Log.ReadOffsetsAsync(unit.Name, cancellationToken);
         var follower = new UnitFollower(unit, offsets);
         var output = new OutputLimit(scope.Run.LogLimits, offsets.Output + offsets.Error);
@@ -155,8 +170,14 @@ internal sealed class BackgroundCommands(AttemptScope scope)
 
             var lines = HostAnswer.Read(scope.Target.HostName, EngineMessages.UnitOutput(unit), () => follower.Take(result.RawOutput.Span));
             await LogAsync(output.Take(lines), follower.Offsets, cancellationToken);
+            foreach (var line in lines)
+            {
+                notices.See(line);
+            }
+
             if (follower.Progress is { } progress)
             {
+                notices.See(new OutputLine(LineSource.Output, progress));
                 scope.Report(EngineMessages.CommandProgress(command, progress));
             }
 

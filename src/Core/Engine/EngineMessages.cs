@@ -142,6 +142,12 @@ internal static class EngineMessages
                 + $"Likely cause: {wait.LikelyCause}."
         );
 
+    public static string StillWaiting(string what, TimeSpan waited, string? last) =>
+        string.Create(CultureInfo.InvariantCulture, $"Still waiting for {what} after {waited.TotalSeconds:0} s. ")
+        + (last is null ? "No output yet." : $"Last seen: {last}");
+
+    public static string EndOfCommand(PlannedCommand command) => $"the end of \"{command.Sentence}\"";
+
     public static string WaitedTooLong(Wait wait) =>
         string.Create(CultureInfo.InvariantCulture, $"Waited {wait.Limit.TotalSeconds:0} s for {wait.What}");
 

@@ -106,10 +106,17 @@ internal sealed class PlannedCommands(AttemptScope scope)
         var member = on ?? scope.Target;
         await scope.BeginAsync(command, member, cancellationToken);
         var session = await scope.SessionAsync(member, cancellationToken);
-        var result = await session.RunAsync(
-            new HostCommand(command.Sentence, fence(command.Script), command.Timeout) { Input = input },
+        var notices = new WaitNotices(scope, EngineMessages.EndOfCommand(command));
+        var running = session.RunAsync(
+            new HostCommand(command.Sentence, fence(command.Script), command.Timeout)
+            {
+                Input = input,
+                OnLine = logOutput ? notices.See : null,
+            },
             cancellationToken
         );
+        await notices.DuringAsync(running, cancellationToken);
+        var result = await running;
         await scope.LogAsync(member, LineSource.Output, logOutput ? result.Output : "", cancellationToken);
         await scope.LogAsync(member, LineSource.Error, result.Error, cancellationToken);
         await scope.ThrowIfFailedAsync(logOutput ? result : result with { Output = "" }, member, command, cancellationToken);

@@ -15,6 +15,19 @@ internal sealed class Polling(AttemptScope scope)
     /// <exception cref="CommandFailedException">The time limit was exceeded. The exception contains the last reason.</exception>
     public async Task UntilAsync(Wait wait, Func<CancellationToken, Task<string?>> check, CancellationToken cancellationToken)
     {
+        var notices = new WaitNotices(scope, wait.What);
+        var polling = PollAsync(wait, check, notices, cancellationToken);
+        await notices.DuringAsync(polling, cancellationToken);
+        await polling;
+    }
+
+    private async Task PollAsync(
+        Wait wait,
+        Func<CancellationToken, Task<string?>> check,
+        WaitNotices notices,
+        CancellationToken cancellationToken
+    )
+    {
         var startTime = scope.Run.Time.GetTimestamp();
         var since = scope.Run.Time.GetUtcNow();
         while (true)
@@ -38,6 +51,7 @@ internal sealed class Polling(AttemptScope scope)
                 );
             }
 
+            notices.See(reason);
             scope.Report(EngineMessages.Waiting(wait, since, reason));
             // Polls a slow host less often, so that the polling does not slow it down further.
             await Task.Delay(

@@ -80,6 +80,22 @@ internal static partial class JoinCommands
             ),
         ];
 
+    /// <summary>Runs the commands of <see cref="Undo"/>.</summary>
+    public static async Task UndoAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    {
+        await context.ChangeAsync("remove-node", cancellationToken, master);
+        await context.ForgetBackgroundAsync("undo", cancellationToken);
+        await context.RunInBackgroundAsync("undo", cancellationToken);
+        await context.ForgetBackgroundAsync("join", cancellationToken);
+    }
+
+    /// <summary>Runs kubeadm. Without <c>--v=1</c>, it tries to reach the cluster for five minutes and does not say why it cannot.</summary>
+    public static string Kubeadm =>
+        $$"""
+            {{RejectedConfiguration.Function}}
+            watched kubeadm join --config {{ConfigFile}} --v=1
+            """;
+
     /// <summary>
     /// A script that reads the token and the CA's hash from standard input and writes the configuration. Deletes it at the end.
     /// </summary>
@@ -107,7 +123,8 @@ internal static partial class JoinCommands
         {
             await join(cancellationToken);
         }
-        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && context.IsOf("join", e))
+        catch (CommandFailedException e)
+            when (e.Kind == FailureKind.Permanent && e.ExitCode != RejectedConfiguration.ExitCode && context.IsOf("join", e))
         {
             await context.SayAsync(NodeStepMessages.JoinRepeated(e.Message), cancellationToken);
             await context.ForgetBackgroundAsync("join", cancellationToken);

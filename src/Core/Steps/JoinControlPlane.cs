@@ -125,6 +125,7 @@ public sealed class JoinControlPlane : IStep
         var state = await context.ReadAsync("state", cancellationToken);
         if (state == "partial" || (state == "joined" && await IsNoMemberAsync(context, cancellationToken)))
         {
+            await context.SayAsync(NodeStepMessages.IncompleteJoinFound, cancellationToken);
             await UndoAsync(context, cancellationToken);
             state = await context.ReadAsync("state", cancellationToken);
         }
@@ -169,7 +170,13 @@ public sealed class JoinControlPlane : IStep
             )
         );
         await context.ChangeAsync(MasterFiles.WriteKey, cancellationToken, input: files);
-        await context.RunInBackgroundAsync("join", cancellationToken, await JoinCommands.MaterialAsync(context, master, cancellationToken));
+        var material = await JoinCommands.MaterialAsync(context, master, cancellationToken);
+        await RejectedConfiguration.UndoIfRejectedAsync(
+            context,
+            context.RunInBackgroundAsync("join", cancellationToken, material),
+            () => UndoAsync(context, cancellationToken),
+            cancellationToken
+        );
     }
 
     // True if etcd was restored without this master, or its member was removed. The master must then join again.
@@ -181,7 +188,6 @@ public sealed class JoinControlPlane : IStep
 
     private static async Task UndoAsync(StepContext context, CancellationToken cancellationToken)
     {
-        await context.SayAsync(NodeStepMessages.IncompleteJoinFound, cancellationToken);
         await RegainQuorumAsync(context, cancellationToken);
         var master = await context.HealthyControlPlaneAsync(cancellationToken);
         var members = await EtcdCommands.ReadAsync(context, master, cancellationToken);
@@ -195,10 +201,7 @@ public sealed class JoinControlPlane : IStep
             await context.ChangeAsync(EtcdCommands.RemoveKey, cancellationToken, master, Encoding.ASCII.GetBytes(own.Id + "\n"));
         }
 
-        await context.ChangeAsync("remove-node", cancellationToken, master);
-        await context.ForgetBackgroundAsync("undo", cancellationToken);
-        await context.RunInBackgroundAsync("undo", cancellationToken);
-        await context.ForgetBackgroundAsync("join", cancellationToken);
+        await JoinCommands.UndoAsync(context, master, cancellationToken);
     }
 
     // The second master's etcd member was added, but its host was lost before it started. Without a quorum the API server is unavailable
@@ -258,7 +261,7 @@ public sealed class JoinControlPlane : IStep
             {{JoinCommands.WriteConfiguration(spec, target)}}
             rm -f {{HostDirectories.Root}}/kubeadm/joined
             {{EtcdPatch.Write(spec)}}{{EtcdText.Watch(target.NodeName)}}
-            kubeadm join --config {{JoinCommands.ConfigFile}}{{EtcdPatch.Argument(spec)}}
+            {{JoinCommands.Kubeadm}}{{EtcdPatch.Argument(spec)}}
             : > {{HostDirectories.Root}}/kubeadm/joined
             """;
 }

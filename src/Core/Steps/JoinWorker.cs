@@ -46,7 +46,7 @@ public sealed class JoinWorker : IStep
                 $$"""
                 {{JoinCommands.WriteConfiguration(input.Spec, target)}}
                 rm -f {{HostDirectories.Root}}/kubeadm/joined
-                kubeadm join --config {{JoinCommands.ConfigFile}}
+                {{JoinCommands.Kubeadm}}
                 : > {{HostDirectories.Root}}/kubeadm/joined
                 """,
                 15
@@ -73,10 +73,7 @@ public sealed class JoinWorker : IStep
         if (state == "partial")
         {
             await context.SayAsync(NodeStepMessages.IncompleteJoinFound, cancellationToken);
-            await context.ChangeAsync("remove-node", cancellationToken, master);
-            await context.ForgetBackgroundAsync("undo", cancellationToken);
-            await context.RunInBackgroundAsync("undo", cancellationToken);
-            await context.ForgetBackgroundAsync("join", cancellationToken);
+            await JoinCommands.UndoAsync(context, master, cancellationToken);
         }
 
         var material = await JoinCommands.MaterialAsync(context, master, cancellationToken);
@@ -87,7 +84,12 @@ public sealed class JoinWorker : IStep
             await context.ChangeAsync(CertificateKey, cancellationToken, input: files);
         }
 
-        await context.RunInBackgroundAsync("join", cancellationToken, material);
+        await RejectedConfiguration.UndoIfRejectedAsync(
+            context,
+            context.RunInBackgroundAsync("join", cancellationToken, material),
+            () => JoinCommands.UndoAsync(context, master, cancellationToken),
+            cancellationToken
+        );
         state = await context.ReadAsync("state", cancellationToken);
         if (state != "joined")
         {

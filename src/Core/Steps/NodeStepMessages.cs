@@ -92,6 +92,14 @@ internal static class NodeStepMessages
 
     public const string EtcdHealthBeforeJoin = "every etcd member to be healthy, before one is added";
 
+    public const string ConfigurationRejected =
+        "A program rejects its configuration. Undoing what kubeadm did on this host. Correct the setting or file that the error names.";
+
+    public static string RejectedNotUndone(string error) => $"Not everything was undone. A retry undoes the rest first. {error}";
+
+    public const string CheckKubeletRejection = "Check whether kubelet rejects its configuration";
+    public const string KubeletRejectsConfiguration = "kubelet rejects its configuration";
+
     public static string JoinRepeated(string error) => $"{error} Checking the host and trying again: a master may have been unreachable.";
 
     public const string KubeletStoppedAfterJoin = "kubeadm join succeeded, but kubelet does not run";

@@ -47,7 +47,9 @@ public sealed class RunKubeadmInit : IStep
                 KUBEADM
                 {{EtcdPatch.Write(input.Spec)}}{{EtcdText.Watch(target.NodeName)}}
                 trap 'kill "$watcher" 2>/dev/null || :' EXIT
-                kubeadm init --config {{ConfigFile}}{{EtcdPatch.Argument(input.Spec)}} --skip-token-print --skip-certificate-key-print
+                {{RejectedConfiguration.Function}}
+                watched kubeadm init --config {{ConfigFile}}{{EtcdPatch.Argument(input.Spec)}} \
+                  --skip-token-print --skip-certificate-key-print
                 : > {{Mark}}
                 """,
                 15
@@ -68,9 +70,7 @@ public sealed class RunKubeadmInit : IStep
         if (state == "partial")
         {
             await context.SayAsync(NodeStepMessages.IncompleteInitFound, cancellationToken);
-            await context.ForgetBackgroundAsync("undo", cancellationToken);
-            await context.RunInBackgroundAsync("undo", cancellationToken);
-            await context.ForgetBackgroundAsync("init", cancellationToken);
+            await UndoAsync(context, cancellationToken);
             state = await context.ReadAsync("state", cancellationToken);
         }
 
@@ -85,7 +85,12 @@ public sealed class RunKubeadmInit : IStep
                 );
             }
 
-            await context.RunInBackgroundAsync("init", cancellationToken);
+            await RejectedConfiguration.UndoIfRejectedAsync(
+                context,
+                context.RunInBackgroundAsync("init", cancellationToken),
+                () => UndoAsync(context, cancellationToken),
+                cancellationToken
+            );
             state = await context.ReadAsync("state", cancellationToken);
         }
 
@@ -107,5 +112,12 @@ public sealed class RunKubeadmInit : IStep
         var kubeconfig = await context.FetchAsync("kubeconfig", cancellationToken);
         await context.Kubeconfig.SaveAsync(await ClusterCa.TakeAsync(context, kubeconfig.Output, cancellationToken), cancellationToken);
         await context.SayAsync(NodeStepMessages.KubeconfigStored, cancellationToken);
+    }
+
+    private static async Task UndoAsync(StepContext context, CancellationToken cancellationToken)
+    {
+        await context.ForgetBackgroundAsync("undo", cancellationToken);
+        await context.RunInBackgroundAsync("undo", cancellationToken);
+        await context.ForgetBackgroundAsync("init", cancellationToken);
     }
 }

@@ -56,7 +56,6 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
                         "upgrade-control-plane",
                         ("VERSION", version),
                         ("PORT", port),
-                        ("NODE", target.NodeName),
                         ("NEXT_LEADER", arguments.NextLeader),
                         ("KUBEADM", HostDirectories.Unpacked(input.Package) + "/bin/kubeadm"),
                         ("ARGUMENTS", KubeadmText.Upgrade(input.Spec, arguments.IsFirst) + EtcdPatch.UpgradeArgument(input.Spec)),

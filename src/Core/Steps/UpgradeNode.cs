@@ -17,6 +17,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     private const string VersionKey = "version",
         ConfigureKey = "configure",
         RestartKey = "restart-kubelet",
+        RejectionKey = "kubelet-rejection",
         DrainKey = "drain",
         CordonKey = MoveDnsPods.CordonKey,
         UncordonKey = MoveDnsPods.UncordonKey;
@@ -75,6 +76,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
             {
                 Timeout = TimeSpan.FromMinutes(3),
             },
+            PlannedCommand.Read(RejectionKey, NodeStepMessages.CheckKubeletRejection, ShellScript.Text("kubelet-rejection")),
         ];
 
     /// <inheritdoc/>
@@ -170,9 +172,35 @@ public sealed class UpgradeNode : IStep<DrainOptions>
                 TimeSpan.FromMinutes(5),
                 UpgradeStepMessages.KubeletRestartsSlowly
             ),
-            token => WhyOldAsync(context, master, token),
+            async token =>
+            {
+                var why = await WhyOldAsync(context, master, token);
+                if (why is not null)
+                {
+                    await ThrowIfRejectedAsync(context, token);
+                }
+
+                return why;
+            },
             cancellationToken
         );
+    }
+
+    private static async Task ThrowIfRejectedAsync(StepContext context, CancellationToken cancellationToken)
+    {
+        // A plan of an earlier version does not have the command.
+        if (
+            context.Commands.Any(c => c.Key == RejectionKey)
+            && await context.ReadAsync(RejectionKey, cancellationToken) is { Length: > 0 } error
+        )
+        {
+            throw new CommandFailedException(
+                context.Target.HostName,
+                NodeStepMessages.KubeletRejectsConfiguration,
+                RejectedConfiguration.ExitCode,
+                [error]
+            );
+        }
     }
 
     // Null if the node is Ready in the new version.

@@ -1,5 +1,5 @@
 ## "put_back missing" puts back the manifest that kubeadm has kept of each static pod without one, and "put_back broken" also that of each
-## that does not work. Sets $returned then. Needs etcd-function.sh and etcd-works-function.sh.
+## that does not work. "put_back all" puts back each. Sets $returned then. Needs etcd-function.sh and etcd-works-function.sh.
 components="etcd kube-apiserver kube-controller-manager kube-scheduler"
 manifests=/etc/kubernetes/manifests
 # What kubeadm has kept since this file was written belongs to this upgrade.
@@ -27,7 +27,7 @@ works_soon() {
 }
 fits() {
   [ -e "$manifests/$2.yaml" ] || return 1
-  [ "$1" = broken ] || return 0
+  case $1 in missing) return 0 ;; all) return 1 ;; esac
   # Nothing may be newer than the API server. A newer etcd works with an older one.
   if [ "$returned" ] && [ "$2" != etcd ]; then return 1; fi
   works_soon "$2"

@@ -2,6 +2,7 @@
 . etcd-works-function.sh
 . etcd-leads-function.sh
 . kept-manifests-functions.sh
+. watched-function.sh
 mkdir -p /var/lib/clusterpanel/kubeadm
 [ "$(cat "$begun" 2>/dev/null)" = @VERSION@ ] || echo @VERSION@ > "$begun"
 # An interrupted kubeadm can leave static pods without a manifest or with one that does not work. It would not start again then.
@@ -20,42 +21,29 @@ if [ "$own" ]; then
 fi
 # Each run of kubeadm keeps a copy of etcd's data, also if it fails. Several could fill the disk, and the panel has saved a snapshot.
 rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd*
-# Keeps the last lines of a new static pod that exits again and again, because kubeadm's way back deletes them.
-: > started
-watch_pods() {
-  while sleep 2 >/dev/null 2>&1; do
-    find /var/log/pods -maxdepth 1 -name 'kube-system_*-@NODE@_*' -newer started 2>/dev/null | while read -r pod; do
-      ## kubelet writes a file for each start of a container. The newest can be empty.
-      if [ "$(find "$pod" -name '[3-9].log')" ]; then
-        name=${pod##*/kube-system_}
-        echo "${name%_*} exits again and again. Its last lines:" > crashed.new
-        find "$pod" -name '*.log' | sort | tail -n 2 | head -n 1 | xargs tail -n 5 | cut -c 1-500 >> crashed.new
-        mv -f crashed.new crashed
-      fi
-    done
-  done
-}
-watch_pods &
-watcher=$!
-trap 'kill "$watcher" 2>/dev/null || :' EXIT
 # kubeadm also restarts an etcd that keeps its image, and kubelet can then wait for minutes for the API server that needs this etcd.
 image=$(@KUBEADM@ config images list --kubernetes-version @VERSION@ 2>/dev/null | grep '/etcd:') || image=
 set --
 if [ "$image" ] && [ "$image" = "$(sed -n 's/^ *image: //p' "$manifests/etcd.yaml")" ]; then set -- --etcd-upgrade=false; fi
 code=0
-@KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
+watched @KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
 if [ "$code" = 0 ]; then
   for component in $components; do
     works_soon "$component" || { echo "$component does not respond" >&2; code=1; }
   done
 fi
 if [ "$code" != 0 ]; then
+  # A kubeadm that was stopped could not go back itself.
+  if grep -q '^.ERROR etcd' rejected; then put_back all
+  elif [ -s rejected ]; then returned=yes
+  fi
   put_back broken
   for component in $components; do
     [ -z "$returned" ] || works_soon "$component" || echo "$component does not respond yet" >&2
   done
-  if [ "$returned" ] || [ -s crashed ]; then
-    cat crashed >&2 2>/dev/null || :
+  crashed=$(awk -F '\t' '$3 != "" && ++starts[$1] == 3 { print $1 " exits again and again: " $3 }' starts)
+  if [ "$returned$crashed" ] || [ -s rejected ]; then
+    [ -s rejected ] || echo "$crashed" >&2
     echo "a static pod of @VERSION@ did not start, so this master is back at its previous manifests" >&2
     exit @WENT_BACK@
   fi

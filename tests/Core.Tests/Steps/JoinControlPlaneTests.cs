@@ -31,6 +31,22 @@ public sealed class JoinControlPlaneTests
         FileArchive.Read(System.Text.Encoding.ASCII.GetBytes(bench.Inputs["copy-pki"])).Names;
 
     [Fact]
+    public void RunAsync_ConfigurationIsRejected_RemovesTheMemberWithoutASecondTry()
+    {
+        var e = _bench
+            .On("h2", "state", "absent")
+            .On("h1", "members", Etcdctl.Members("h1"), Etcdctl.Members("h1", "h2"))
+            .On("h2", "join", FakeSessions.Result(78, "", "error: timed out\n[ERROR kubelet]: unknown flag\n"))
+            .RunFails();
+
+        Assert.EndsWith("[ERROR kubelet]: unknown flag", e.Message, StringComparison.Ordinal);
+        Assert.Equal(
+            ["h2 join", "h1 remove-member", "h1 remove-node", "h2 forget undo", "h2 undo", "h2 forget join"],
+            _bench.Changes.SkipWhile(c => c != "h2 join")
+        );
+    }
+
+    [Fact]
     public void RunAsync_IncompleteJoinCannotBeUndone_FailsInsteadOfCountingAsJoined()
     {
         var e = _bench.On("h2", "state", "partial").On("h1", "members", Etcdctl.Members("h1", "h3")).RunFails();

@@ -13,6 +13,21 @@ public sealed class JoinWorkerTests
     private readonly StepBench _bench = Bench(Samples.OldVersion);
 
     [Fact]
+    public void RunAsync_ConfigurationIsRejected_UndoesWithoutASecondTry()
+    {
+        var e = _bench
+            .On("h4", "state", "absent")
+            .On("h4", "join", FakeSessions.Result(78, "", "error: timed out\n[ERROR kubelet]: unknown flag\n"))
+            .RunFails();
+
+        Assert.EndsWith("[ERROR kubelet]: unknown flag", e.Message, StringComparison.Ordinal);
+        Assert.Equal(
+            ["h4 join", "h1 remove-node", "h4 forget undo", "h4 undo", "h4 forget join"],
+            _bench.Changes.SkipWhile(c => c != "h4 join")
+        );
+    }
+
+    [Fact]
     public void RunAsync_Absent_Joins()
     {
         _bench.On("h4", "state", "absent", "joined").Run();

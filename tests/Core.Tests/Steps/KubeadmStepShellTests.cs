@@ -67,7 +67,7 @@ public sealed class KubeadmStepShellTests : IDisposable
         var result = await _box.RunPlannedAsync("join-control-plane", "h2", "join", $"{Token}\nc0ffee\n", version);
 
         Assert.Equal(0, result.ExitCode);
-        Assert.Equal([$"kubeadm join --config join.yaml{arguments}"], File.ReadAllLines(_box.Folder["calls"]).Select(_box.Globalize));
+        Assert.Equal([$"kubeadm join --config join.yaml --v=1{arguments}"], File.ReadAllLines(_box.Folder["calls"]).Select(_box.Globalize));
         Assert.True(Joined);
         Assert.False(ConfigurationIsThere);
     }

@@ -15,6 +15,31 @@ public sealed class RunKubeadmInitTests
     private static AdminKubeconfig OtherCluster { get; } = TestCluster.Other.Admin;
 
     [Fact]
+    public void RunAsync_ConfigurationIsRejected_UndoesAndQuotesTheError()
+    {
+        var e = _bench
+            .On("h1", "state", "absent")
+            .On("h1", "init", FakeSessions.Result(78, "", "error: timed out\n[ERROR kubelet]: unknown flag\n"))
+            .RunFails();
+
+        Assert.EndsWith("[ERROR kubelet]: unknown flag", e.Message, StringComparison.Ordinal);
+        Assert.Equal(["h1 init", "h1 forget undo", "h1 undo", "h1 forget init"], _bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_RejectedInitCannotBeUndone_StillQuotesTheError()
+    {
+        var e = _bench
+            .On("h1", "state", "absent")
+            .On("h1", "init", FakeSessions.Result(78, "", "error: timed out\n[ERROR kubelet]: unknown flag\n"))
+            .On("h1", "undo", FakeSessions.Result(1, "", "busy\n"))
+            .RunFails();
+
+        Assert.EndsWith("[ERROR kubelet]: unknown flag", e.Message, StringComparison.Ordinal);
+        Assert.Contains(_bench.Store.LogTexts, t => t.StartsWith("Not everything was undone", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void RunAsync_Absent_RunsInitAndStoresTheKubeconfig()
     {
         var bench = Bench(Samples.OldVersion).On("h1", "state", "absent", "done");

@@ -14,8 +14,26 @@ public sealed class UpgradeNodeTests
         .On("h1", "version", Old, Right)
         .On("h1", "node", "node/h4\n")
         .On("h1", "budgets", "")
+        .On("h4", "kubelet-rejection", "")
         .On("h4", "runtime", "right\n")
         .On("h4", "binaries", "kubelet is old\n", "right\n");
+
+    [Fact]
+    public void RunAsync_KubeletRejectsItsConfiguration_FailsAndStaysCordoned()
+    {
+        var e = _worker.On("h1", "version", Old).On("h4", "kubelet-rejection", "", "[ERROR kubelet]: unknown flag\n").RunFails();
+
+        Assert.EndsWith("[ERROR kubelet]: unknown flag", e.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("h1 uncordon", _worker.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_EarlierPlanAndSlowKubelet_Waits()
+    {
+        _worker.Without("kubelet-rejection").On("h1", "version", Old, Old, Right).Run();
+
+        Assert.Contains("h1 uncordon", _worker.Changes);
+    }
 
     [Fact]
     public void RunAsync_OldWorker_IsUpgradedWhileItIsDrained()

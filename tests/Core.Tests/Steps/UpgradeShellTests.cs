@@ -123,6 +123,32 @@ public sealed class UpgradeShellTests : IDisposable
         Assert.All(Components, c => Assert.Contains(":v1.20.1", File.ReadAllText(Manifest(c)), StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("etcd", "v1.20.1")]
+    [InlineData("kube-scheduler", "v1.20.2")]
+    public async Task Upgrade_StaticPodRejectsItsConfiguration_StopsKubeadmAndGoesBack(string program, string etcd)
+    {
+        Master();
+        var logs = Directory.CreateDirectory(_box.Folder[$"var/log/pods/kube-system_{program}-h1_1/{program}"]).FullName;
+        Kubeadm(
+            $"""
+            sed -i s/v1.20.1/v1.20.2/ {Manifest("etcd")}
+            for start in 0 1 2; do echo 'Error: unknown flag: --old' > {logs}/$start.log; done
+            exec tail -f /dev/null
+            """
+        );
+
+        var result = await _box.RunPlannedAsync("upgrade-control-plane", "h1", "upgrade");
+
+        Assert.Equal(10, result.ExitCode);
+        Assert.StartsWith(
+            $"[ERROR {program}]: exited 3 times with the same error: Error: unknown flag",
+            result.Error,
+            StringComparison.Ordinal
+        );
+        Assert.Equal([etcd, "v1.20.1", "v1.20.1", "v1.20.1"], Components.Select(c => File.ReadAllText(Manifest(c)).Trim().Split(':')[^1]));
+    }
+
     [Fact]
     public async Task Restore_StoppedWithoutAManifest_PutsItBack()
     {

@@ -1,0 +1,41 @@
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>
+/// A static pod or kubelet has exited three times with the same configuration error. Neither waiting nor a second try can help.
+/// </summary>
+internal static class RejectedConfiguration
+{
+    /// <summary>The exit code of <c>watched</c> in that case. It is none of kubeadm's.</summary>
+    public const int ExitCode = 78;
+
+    /// <summary>Defines the shell function <c>watched</c>, which runs kubeadm and stops it in that case.</summary>
+    public static string Function => ShellScript.Text("watched-function");
+
+    /// <summary>Awaits a watched init or join, and undoes it if the configuration was rejected.</summary>
+    /// <exception cref="CommandFailedException">kubeadm failed or was stopped.</exception>
+    public static async Task UndoIfRejectedAsync(StepContext context, Task kubeadm, Func<Task> undo, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await kubeadm;
+        }
+        catch (CommandFailedException rejected) when (rejected.ExitCode == ExitCode)
+        {
+            await context.SayAsync(NodeStepMessages.ConfigurationRejected, cancellationToken);
+            try
+            {
+                await undo();
+            }
+            catch (HostException e)
+            {
+                // The user needs the first cause, and the next attempt begins by undoing the rest.
+                await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Message), cancellationToken);
+            }
+
+            throw;
+        }
+    }
+}
