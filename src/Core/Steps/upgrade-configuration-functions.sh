@@ -6,9 +6,11 @@ for_cluster() {
   awk -v repository=@REPOSITORY@ -v validity='@VALIDITY@' -v of_authority='@VALIDITY_OF_AUTHORITY@' '
     /^apiVersion:/ { has_validity = !/v1beta[123]$/ }
     /^imageRepository:/ { $0 = "imageRepository: " repository }
-    { sub(/experimental-cluster-signing-duration/, "cluster-signing-duration"); line[++n] = $0 }
+    /^kubernetesVersion: "?v1\.1[678]\./ { only_old_name = 1 }
+    { line[++n] = $0 }
     END {
       for (i = 1; i <= n; i++) {
+        if (!only_old_name) sub(/experimental-cluster-signing-duration/, "cluster-signing-duration", line[i])
         if (has_validity && line[i] ~ /^certificateValidityPeriod:/) { line[i] = "certificateValidityPeriod: " validity; found = 1 }
         if (has_validity && line[i] ~ /^caCertificateValidityPeriod:/) {
           line[i] = "caCertificateValidityPeriod: " of_authority

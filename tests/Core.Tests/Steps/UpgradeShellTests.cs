@@ -172,6 +172,14 @@ public sealed class UpgradeShellTests : IDisposable
         "apiVersion: kubeadm.k8s.io/v1beta2\ncontrollerManager:\n  extraArgs:\n"
             + "    cluster-signing-duration: 867834h\nkind: ClusterConfiguration\n"
     )]
+    // The controller manager of 1.18 only has the old name.
+    [InlineData(
+        "v1.18.8",
+        "apiVersion: kubeadm.k8s.io/v1beta2\ncontrollerManager:\n  extraArgs:\n"
+            + "    experimental-cluster-signing-duration: 867834h\nimageRepository: a.example\nkubernetesVersion: v1.17.5\n",
+        "apiVersion: kubeadm.k8s.io/v1beta2\ncontrollerManager:\n  extraArgs:\n"
+            + "    experimental-cluster-signing-duration: 867834h\nimageRepository: k8s.gcr.io\nkubernetesVersion: v1.17.5\n"
+    )]
     // The package has its images in another repository than the cluster's first one.
     [InlineData(
         "v1.20.2",
