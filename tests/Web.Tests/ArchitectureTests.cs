@@ -45,6 +45,7 @@ public sealed partial class ArchitectureTests
             "PodNetworks",
             "Engine",
             "Upgrades",
+            "Programs",
             "Steps",
             "Plans",
             "Preflight",

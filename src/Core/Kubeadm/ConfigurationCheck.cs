@@ -190,6 +190,13 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
             CheckGates(value.Split(',').Select(g => g.Split('=')[0].Trim()), $"{path}.{name}");
         }
 
+        if (name is "enable-admission-plugins" or "disable-admission-plugins")
+        {
+            Errors.AddRange(
+                value.Split(',').Where(version.Release.HasRemovedPlugin).Select(p => KubeadmMessages.PluginRemoved(field, p, version))
+            );
+        }
+
         if (name == "node-labels")
         {
             var labels = value.Split(',').Select(l => l.Split('=')[0].Trim());

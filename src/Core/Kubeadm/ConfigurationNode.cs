@@ -20,6 +20,12 @@ internal sealed class ConfigurationNode
     /// <summary>True if YAML reads it as null: <c>key:</c> without a value.</summary>
     public bool IsNull => Value == Yaml && Value is "" or "~" or "null" or "Null" or "NULL";
 
+    /// <summary>The entries of a map, or of a list with names and values, which arguments are from v1beta4 on.</summary>
+    public IEnumerable<(string Name, string Value)> Pairs =>
+        Fields?.Select(f => (f.Key, f.Value.Value ?? ""))
+        ?? Items?.Select(i => (i.Find("name")?.Value ?? "", i.Find("value")?.Value ?? ""))
+        ?? [];
+
     /// <summary>A value that was written like this.</summary>
     public static ConfigurationNode Of(string value, string yaml) => new() { Value = value, Yaml = yaml };
 

@@ -94,6 +94,9 @@ internal static class KubeadmMessages
     public static string EtcdArgumentRemoved(string field, KubernetesVersion version) =>
         $"{field} no longer exists in the etcd of Kubernetes {version}. Use its name without \"experimental\", or a feature gate.";
 
+    public static string PluginRemoved(string field, string plugin, KubernetesVersion version) =>
+        $"{field} has the plugin {plugin}, which no longer exists in Kubernetes {version}. The API server would not start with it.";
+
     public static string GateRemoved(string field, string gate, KubernetesVersion version) =>
         $"{field} has the feature gate {gate}, which no longer exists in Kubernetes {version}. The program would not start with it.";
 

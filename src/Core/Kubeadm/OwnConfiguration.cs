@@ -287,10 +287,7 @@ internal sealed class OwnConfiguration
             document.Fields!.Remove("apiVersion");
             document.Fields.Remove("kind");
 
-            // After an upgrade, a kubelet can have fewer flags.
-            document
-                .Find("nodeRegistration.kubeletExtraArgs")
-                ?.Items!.RemoveAll(a => version.Release.HasRemovedFlag(a.Find("name")!.Value!));
+            DropRemoved(document.Find("nodeRegistration.kubeletExtraArgs")?.Items ?? [], version.Release);
             if (!KubeadmApi.IsV1Beta4(version))
             {
                 WriteArgumentsAsMaps(document);
@@ -303,6 +300,17 @@ internal sealed class OwnConfiguration
         }
 
         return documents;
+    }
+
+    // After an upgrade, a kubelet can have fewer flags and feature gates.
+    private static void DropRemoved(List<ConfigurationNode> arguments, KubernetesRelease release)
+    {
+        arguments.RemoveAll(a => release.HasRemovedFlag(a.Find("name")!.Value!));
+        foreach (var argument in arguments.Where(a => a.Find("name")!.Value == "feature-gates"))
+        {
+            var gates = argument.Find("value")!.Value!.Split(',').Where(g => !release.HasRemovedGate(g.Split('=')[0].Trim()));
+            argument.Fields!["value"] = ConfigurationNode.Text(string.Join(',', gates));
+        }
     }
 
     private static void WriteArgumentsAsMaps(ConfigurationNode map)

@@ -73,6 +73,10 @@ public sealed record KubernetesRelease
     /// <param name="gate">The feature gate.</param>
     public bool HasRemovedGate(string gate) => IsRemoved(RemovedNames.FeatureGates, gate);
 
+    /// <summary>True if its API server does not start with this admission plugin, because it was removed.</summary>
+    /// <param name="plugin">The plugin.</param>
+    public bool HasRemovedPlugin(string plugin) => IsRemoved(RemovedNames.AdmissionPlugins, plugin);
+
     /// <summary>True if it has removed this version of an API.</summary>
     /// <param name="api">The <c>apiVersion</c> of an object or of a configuration file.</param>
     public bool HasRemovedApi(string api) => IsRemoved(RemovedNames.Apis, api);

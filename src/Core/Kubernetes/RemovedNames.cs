@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace ClusterPanel.Core.Kubernetes;
 
-/// <summary>What Kubernetes has removed. Each line of a table is the first minor version without the names after it.</summary>
+/// <summary>
+/// What Kubernetes has removed. Each line of a table is a minor version from which on the names after it are gone. The tables of
+/// settings give an early answer and need not be complete, because deployments ask the package's programs.
+/// </summary>
 internal static class RemovedNames
 {
     /// <summary>Flags of kubelet. Source: the changelogs of Kubernetes.</summary>
@@ -13,6 +16,7 @@ internal static class RemovedNames
         23 seccomp-profile-root
         24 cni-bin-dir cni-cache-dir cni-conf-dir docker-endpoint dynamic-config-dir experimental-dockershim-root-directory
         24 image-pull-progress-deadline network-plugin network-plugin-mtu non-masquerade-cidr
+        25 experimental-kernel-memcg-notification
         26 add-dir-header alsologtostderr log-backtrace-at log-dir log-file log-file-max-size logtostderr one-output skip-headers
         26 skip-log-headers stderrthreshold
         27 container-runtime
@@ -32,9 +36,10 @@ internal static class RemovedNames
     /// </summary>
     public static readonly Dictionary<string, int> ControlPlaneFlags = Read(
         """
+        22 kubelet-https
         23 policy-config-file
         24 address insecure-bind-address insecure-port port
-        25 experimental-cluster-signing-duration
+        25 enable-swagger-ui experimental-cluster-signing-duration experimental-encryption-provider-config service-account-api-audiences
         26 add-dir-header alsologtostderr log-backtrace-at log-dir log-file log-file-max-size logtostderr one-output skip-headers
         26 skip-log-headers stderrthreshold
         27 enable-taint-manager pod-eviction-timeout
@@ -71,14 +76,23 @@ internal static class RemovedNames
         29 CronJobTimeZone DownwardAPIHugePages GRPCContainerProbe JobTrackingWithFinalizers KubeletCredentialProviders
         29 LegacyServiceAccountTokenNoAutoGeneration ProbeTerminationGracePeriod SeccompDefault TopologyManager
         30 ExpandedDNSConfig IPTablesOwnershipCleanup KubeletPodResources KubeletPodResourcesGetAllocatable ProxyTerminatingEndpoints
-        31 APIPriorityAndFairness ReadWriteOncePod UpgradeAddonsBeforeControlPlane
-        32 MinDomainsInPodTopologySpread NodeOutOfServiceVolumeDetach ServerSideApply
+        31 APIPriorityAndFairness ReadWriteOncePod RemoveSelfLink UpgradeAddonsBeforeControlPlane
+        32 MinDomainsInPodTopologySpread NodeOutOfServiceVolumeDetach ServerSideApply ValidatingAdmissionPolicy
         33 AppArmor CPUManager EtcdLearnerMode
         34 PodDisruptionConditions
         35 RootlessControlPlane SizeMemoryBackedVolumes WaitForAllControlPlaneComponents
         36 ControlPlaneKubeletLocalMode MemoryManager
         37 NodeLocalCRISocket PublicKeysECDSA
         38 DynamicResourceAllocation KubeletTracing MatchLabelKeysInPodAffinity PodSchedulingReadiness SeparateTaintEvictionController
+        """
+    );
+
+    /// <summary>Admission plugins. Source: the API servers of these versions.</summary>
+    public static readonly Dictionary<string, int> AdmissionPlugins = Read(
+        """
+        20 PodPreset
+        25 PodSecurityPolicy
+        31 PersistentVolumeLabel SecurityContextDeny
         """
     );
 

@@ -9,7 +9,7 @@ public static class PackageImages
     private const string NewRegistry = "registry.k8s.io";
     private static readonly string[] ControlPlane = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"];
 
-    // Of later versions only the names are checked, because patch releases can still change the tags.
+    // Of later versions only the names are checked, because patch releases can still change the tags. Deployments ask kubeadm.
     private const int LastMinorWithFixedTags = 23;
 
     /// <summary>Repository of the control plane's images: kubeadm's default if the package has it, otherwise the package's own.</summary>

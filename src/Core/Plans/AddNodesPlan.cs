@@ -18,7 +18,11 @@ public static class AddNodesPlan
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> members)
     {
         var added = Added(input, members);
-        return new Plan(PlanMessages.AddNodes(added, input.Spec), [.. Prepare(input, added), .. Join(input, members)], input.Spec);
+        return new Plan(
+            PlanMessages.AddNodes(added, input.Spec),
+            [.. Prepare(input, added), .. CheckBeforeJoin(input, added), .. Join(input, members)],
+            input.Spec
+        );
     }
 
     /// <summary>The stages after the preparation of the new hosts.</summary>

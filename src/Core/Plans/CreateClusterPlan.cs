@@ -20,6 +20,7 @@ public static class CreateClusterPlan
                 .. Prepare(input, all),
                 // The first master does not wait until the last host has the package.
                 .. Together(
+                        On(input, masters[..1], new CheckSettings(), OneByOne),
                         On(input, masters[..1], new RunKubeadmInit(), OneByOne),
                         On(input, input.Spec.HasOwnNetwork ? [] : masters[..1], new InstallPodNetwork(), OneByOne)
                     )

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Plans;
@@ -91,6 +92,15 @@ internal static class PlanStages
                 On(input, hosts, new ImportImages(), Wide)
             ),
         ];
+
+    /// <summary>
+    /// Checks the settings that new nodes get: somebody can have edited the ConfigMaps, and flags can be older than the cluster's version.
+    /// </summary>
+    public static IEnumerable<Stage> CheckBeforeJoin(PlanInput input, IReadOnlyList<ClusterMember> nodes)
+    {
+        var affected = nodes.Where(n => n.Role == NodeRole.ControlPlane || input.Spec.KubeadmConfiguration is not null).ToList();
+        return Together(On(input, affected, new CheckSettings(), Wide, arguments: SettingsCheck.Join));
+    }
 
     /// <summary>Gives new nodes the labels and taints that users have chosen for them.</summary>
     public static Stage? Label(PlanInput input, IReadOnlyList<ClusterMember> nodes, string? key = null) =>

@@ -24,10 +24,12 @@ public static class ReplaceMasterPlan
         var added = input.Spec.ControlPlane.Single(m => without.Spec.Members.All(o => o.HostId != m.HostId));
         var preparation = Prepare(input, [added]);
         var removal = RemoveNodesPlan.Stages(without, [old], drain).ToList();
+        // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
+        var check = CheckBeforeJoin(input, [added]);
         var stages =
-            staysUntilReady ? preparation.Concat(removal)
-            : without.Spec.IsNotCleaned(old.HostId) ? WhileOff(old, removal, preparation)
-            : removal.Concat(preparation.Select(stage => stage with { WithPrevious = true }));
+            staysUntilReady ? preparation.Concat(check).Concat(removal)
+            : without.Spec.IsNotCleaned(old.HostId) ? WhileOff(old, removal, preparation).Concat(check)
+            : removal.Concat(preparation.Select(stage => stage with { WithPrevious = true })).Concat(check);
         return new Plan(
             PlanMessages.ReplaceMaster(old, added, input.Spec),
             [.. stages, .. AddNodesPlan.Join(input, without.Spec.Members)],

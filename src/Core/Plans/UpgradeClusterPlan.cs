@@ -65,7 +65,11 @@ public static class UpgradeClusterPlan
             .. AfterPause(
                 Together(On(input, [masters[0]], new CheckClusterForUpgrade(), OneByOne), On(input, all, new CheckHostForUpgrade(), Wide))
             ),
-            .. Together(On(input, all, new SendPackage(), Transfers), On(input, all, new ImportImages(), Wide)),
+            .. Together(
+                On(input, all, new SendPackage(), Transfers),
+                On(input, all, new ImportImages(), Wide),
+                On(input, all, new CheckSettings(), Wide, arguments: SettingsCheck.Upgrade)
+            ),
             // From here on, the deployment does not pause until all masters have the new version.
             // The static pods are checked last, because somebody can edit them or kubeadm's configuration during a pause.
             .. AfterPause(Together(On(input, masters, new CheckStaticPodsForUpgrade(), Wide))),

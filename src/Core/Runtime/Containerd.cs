@@ -30,6 +30,8 @@ internal sealed class Containerd : IContainerRuntime
 
     public string RemoveImage => "ctr -n k8s.io images rm";
 
+    public string RunProgram => "ctr -n k8s.io run --rm \"$image\" \"clusterpanel-$$\" \"$program\"";
+
     public string? KubeletFlags => null;
 
     public string EndPods =>

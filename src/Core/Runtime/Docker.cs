@@ -26,6 +26,8 @@ internal sealed class Docker : IContainerRuntime
 
     public string RemoveImage => "docker rmi";
 
+    public string RunProgram => "docker run --rm --network none --entrypoint \"$program\" \"$image\"";
+
     // An existing Docker keeps its cgroup driver, whatever the cluster uses, and kubelet must use the same.
     public string? KubeletFlags => "docker info 2>/dev/null | sed -n 's/^ *Cgroup Driver: /--cgroup-driver=/p'";
 

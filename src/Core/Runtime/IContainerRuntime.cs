@@ -79,6 +79,11 @@ internal interface IContainerRuntime
     /// <summary>A command that removes the image whose name follows it.</summary>
     string RemoveImage { get; }
 
+    /// <summary>
+    /// A command that runs <c>$program</c> of <c>$image</c> with the arguments that follow it, without a network, and leaves no container.
+    /// </summary>
+    string RunProgram { get; }
+
     /// <summary>A command that prints additional kubelet flags for the host's runtime, or null.</summary>
     string? KubeletFlags { get; }
 

@@ -17,6 +17,7 @@ public static class AllSteps
             new InstallContainerRuntime(),
             new InstallKubernetes(),
             new ImportImages(),
+            new CheckSettings(),
             new RunKubeadmInit(),
             new InstallPodNetwork(),
             new JoinControlPlane(),

@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>The gates of an upgrade that concern the cluster's configurations, which kubeadm and its components read.</summary>
 internal static class ConfigurationGates
 {
-    /// <summary>The admission plugin, and the kind of its objects. Both end with Kubernetes 1.25.</summary>
+    /// <summary>The kind of objects that ends with Kubernetes 1.25.</summary>
     public const string PodSecurityPolicy = "PodSecurityPolicy";
 
     private const string FeatureGates = "feature-gates";
@@ -79,7 +79,7 @@ internal static class ConfigurationGates
             var removed in name switch
             {
                 FeatureGates => values.Where(version.Release.HasRemovedGate),
-                "enable-admission-plugins" when version.IsAtLeast(1, 25) => values.Where(v => v == PodSecurityPolicy),
+                "enable-admission-plugins" or "disable-admission-plugins" => values.Where(version.Release.HasRemovedPlugin),
                 _ => [],
             }
         )
@@ -91,9 +91,5 @@ internal static class ConfigurationGates
     private static ConfigurationNode? Find(IReadOnlyList<ConfigurationNode> documents, string kind) =>
         documents.FirstOrDefault(d => d.Find("kind")?.Value == kind);
 
-    // A map, or a list from v1beta4 on.
-    private static IEnumerable<(string Name, string Value)> Arguments(ConfigurationNode? node) =>
-        node?.Fields?.Select(f => (f.Key, f.Value.Value ?? ""))
-        ?? node?.Items?.Select(i => (i.Find("name")?.Value ?? "", i.Find("value")?.Value ?? ""))
-        ?? [];
+    private static IEnumerable<(string Name, string Value)> Arguments(ConfigurationNode? node) => node?.Pairs ?? [];
 }

@@ -2,7 +2,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
-using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Upgrades;
 
@@ -17,6 +16,9 @@ internal static class StaticPodGate
     private const int MaximumItemLength = 1024;
     private const int ShownItems = 100;
 
+    // Ten times the manifests of a master.
+    private const int MaximumLength = 128 * 1024;
+
     // They depend on the members at the time of the join, and etcd only reads them at its first start.
     private static readonly string[] OfFirstStart = ["initial-cluster", "initial-cluster-state"];
 
@@ -25,14 +27,7 @@ internal static class StaticPodGate
         PlannedCommand.Read(
             Key,
             UpgradesMessages.ReadManifests,
-            ShellScript.Text(
-                "render-manifests",
-                ("KUBECTL", KubeadmText.Kubectl),
-                ("NODE", master.NodeName),
-                ("ADDRESS", master.Address),
-                ("PORT", spec.ApiServerPort),
-                ("SOCKET", ContainerRuntimes.Of(spec).Socket(spec.Version))
-            )
+            ShellScript.Text("render-manifests", [("KUBECTL", KubeadmText.Kubectl), .. MasterConfiguration.Arguments(spec, master)])
         );
 
     /// <summary>Reads a master and checks the gate.</summary>
@@ -50,6 +45,11 @@ internal static class StaticPodGate
     /// <summary>The gate, from the output of <see cref="Command"/>. If it is invalid, exceptions have several types.</summary>
     internal static GateFinding Of(string output)
     {
+        if (output.Length > MaximumLength)
+        {
+            throw new FormatException(HostsMessages.AnswerTooLong(MaximumLength));
+        }
+
         var sections = ("\n" + output).Split("\n# ").Select(s => s.Split('\n', 2)).ToLookup(s => s[0], s => s.ElementAtOrDefault(1) ?? "");
         if (sections["failed"].FirstOrDefault() is { } reason)
         {

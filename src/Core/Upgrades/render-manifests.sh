@@ -1,5 +1,6 @@
 ## Prints a master's manifests, and those that kubeadm writes from the cluster's configuration. Each follows a line "# SOURCE COMPONENT".
 . environment.sh
+. for-master-function.sh
 manifests=/etc/kubernetes/manifests
 for component in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   [ -f "$manifests/$component.yaml" ] || continue
@@ -17,12 +18,11 @@ earlier=$(printf '%s\n' "$cluster" | awk '
   /^ *[A-Za-z]+:/ { arguments = /extraArgs:/ }
   { print }')
 render() {
+  ## A custom build of kubeadm can report any version.
+  version=$("${1%/*}/kubelet" --version)
   # kubeadm always writes to the directory of the manifests. It gets an empty one that no other process sees.
   # shellcheck disable=SC2016
-  printf '%s\n' "$(printf '%s\n' "$2" | grep -v '^kubernetesVersion:')" "kubernetesVersion: $("$1" version -o short)" \
-    --- "$(printf '%s\n' "$2" | grep '^apiVersion:')" 'kind: InitConfiguration' \
-    localAPIEndpoint: '  advertiseAddress: "@ADDRESS@"' '  bindPort: @PORT@' \
-    nodeRegistration: '  name: "@NODE@"' '  criSocket: "@SOCKET@"' |
+  for_master "${version##* }" "$2" |
     unshare -m sh -ec '
       mount --make-rprivate /
       mount -n -t tmpfs tmpfs "$2"

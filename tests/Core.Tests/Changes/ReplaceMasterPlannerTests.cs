@@ -38,7 +38,7 @@ public sealed class ReplaceMasterPlannerTests
 
         var preparation = stages.TakeWhile(s => s.Key != "snapshot-etcd").ToList();
         Assert.Equal("claim-host", preparation[0].Key);
-        Assert.Equal("import-images", preparation[^1].Key);
+        Assert.Equal("check-settings", preparation[^1].Key);
         Assert.All(preparation, s => Assert.Equal(["h6"], s.Hosts.Select(h => h.Member.HostName)));
         Assert.Equal(
             [

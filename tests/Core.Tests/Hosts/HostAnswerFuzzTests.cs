@@ -261,6 +261,18 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void SettingsAndImages_AnyAnswer_AreReadOrRefused() =>
+        Mutations.Check(
+            ["needs a.example/etcd:1\nhas a.example/etcd:2\n", "/etc/default/kubelet v\n/etc/default/kubelet feature-gates=A=true\n"],
+            answer =>
+                HostAnswer.Read("h1", "The list", answer, output => new
+                {
+                    Images = Programs.NeededImages.Parse(output, Samples.Package().Manifest),
+                    Flags = Programs.Questions.OfKubeletFiles(Spec.Version, output).Select(q => new { q.Source, q.Flags }).ToList(),
+                })
+        );
+
+    [Fact]
     public void KubeletFlagsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
         Mutations.Check(
             [

@@ -55,10 +55,16 @@ public sealed class CreateClusterPlanTests
     [Fact]
     public void Build_FirstMaster_DoesNotWaitForOtherHostsButTheyWaitForIt()
     {
-        var stages = CreateClusterPlan.Build(Samples.Input()).Stages.SkipWhile(s => s.Step != "import-images").Take(4);
+        var stages = CreateClusterPlan.Build(Samples.Input()).Stages.SkipWhile(s => s.Step != "import-images").Take(5);
 
         Assert.Equal(
-            [("import-images", true), ("kubeadm-init", true), ("pod-network", true), ("join-control-plane", false)],
+            [
+                ("import-images", true),
+                ("check-settings", true),
+                ("kubeadm-init", true),
+                ("pod-network", true),
+                ("join-control-plane", false),
+            ],
             stages.Select(s => (s.Step, s.WithPrevious))
         );
     }
@@ -128,6 +134,7 @@ public sealed class CreateClusterPlanTests
         Assert.Equal(
             [
                 "send-package",
+                "check-settings",
                 "kubelet-certificate",
                 "drain-node",
                 "renew-certificates",

@@ -19,6 +19,7 @@ public sealed class UpgradeClusterPlanTests
                 "upgrade-check-host",
                 "send-package",
                 "import-images",
+                "check-settings",
                 "upgrade-check-static-pods",
                 "upgrade-snapshot",
                 "configure-upgrade",

@@ -17,6 +17,7 @@ internal static class PlannedTexts
         "container-runtime",
         "kubernetes-binaries",
         "import-images",
+        "check-settings",
         "kubeadm-init",
         "node-services",
         "clean-host",
@@ -75,6 +76,11 @@ internal static class PlannedTexts
                 Commands = new UpgradeNode().Commands(Samples.Input(), drained.Member, new DrainOptions()),
             }
         );
+
+        // In an upgrade, the settings are in the cluster and in the host's files.
+        var settings = Samples.Stages().First(s => s.Step == "check-settings");
+        var asked = new CheckSettings().Commands(Samples.Input(), settings.Hosts[0].Member, SettingsCheck.Upgrade);
+        yield return ("step.check-settings.h1.upgrade", settings, settings.Hosts[0] with { Commands = asked });
 
         // The sample version removes no API.
         var check = Samples.Stages().First(s => s.Step == "upgrade-check-cluster");

@@ -41,7 +41,7 @@ internal sealed class StepBench
     public StepBench(string step, string host, Func<ClusterSpec, ClusterSpec> change)
         : this(step, host)
     {
-        _input = new PlanInput(Samples.ClusterId, change(_input.Spec), null);
+        _input = new PlanInput(Samples.ClusterId, change(_input.Spec), _input.Package);
         var member = _input.Spec.Members.FirstOrDefault(m => m.HostId == _work.Member.HostId) ?? _work.Member;
         _work = new StageHost(member, AllSteps.Catalog.Find(step).Commands(_input, member));
     }

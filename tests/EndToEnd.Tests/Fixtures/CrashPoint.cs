@@ -17,6 +17,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("container-runtime", "h4", Change, 1),
         ("kubernetes-binaries", "h4", Change, 1),
         ("import-images", "h4", Change, 1),
+        ("check-settings", "h1", Look, 1),
         ("kubeadm-init", "h1", "kubeadm init --config", 3),
         ("pod-network", "h1", Change, 1),
         ("join-control-plane", "h2", "kubeadm join --config", 2),

@@ -1,0 +1,89 @@
+using System.Text;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Runtime;
+
+namespace ClusterPanel.Core.Programs;
+
+/// <summary>Runs the programs of a package on a host that has unpacked it. Only masters have the images of the control plane.</summary>
+internal static class PackagePrograms
+{
+    private const string KubeadmKey = "ask-kubeadm",
+        KubeletKey = "ask-kubelet",
+        ImageKey = "ask-image";
+
+    /// <summary>The commands, for plans.</summary>
+    public static IEnumerable<PlannedCommand> Commands(PlanInput input, ClusterMember target)
+    {
+        var (bin, runtime) = ($"{HostDirectories.Unpacked(input.Package)}/bin", ContainerRuntimes.Of(input.Spec));
+        if (target.Role == NodeRole.ControlPlane)
+        {
+            var images = ShellScript.Text(
+                "needed-images",
+                [
+                    ("KUBEADM", $"{bin}/kubeadm"),
+                    ("VERSION", input.Spec.Version),
+                    ("LIST_IMAGES", runtime.ListImages),
+                    .. MasterConfiguration.Arguments(input.Spec, target),
+                ]
+            );
+            yield return Read(KubeadmKey, ProgramsMessages.AskKubeadm, images, ProgramsMessages.KubeadmInput);
+            var run = ShellScript.Text("ask-image", ("RUN", runtime.RunProgram));
+            yield return Read(ImageKey, ProgramsMessages.AskImage, run, ProgramsMessages.ImageInput);
+        }
+
+        var kubelet = ShellScript.Text("ask-kubelet", ("KUBELET", $"{bin}/kubelet"));
+        yield return Read(KubeletKey, ProgramsMessages.AskKubelet, kubelet, ProgramsMessages.Flags);
+
+        static PlannedCommand Read(string key, string sentence, string script, string gets) =>
+            PlannedCommand.Read(key, sentence, script) with
+            {
+                Input = gets,
+            };
+    }
+
+    /// <summary>Lets kubeadm check a ClusterConfiguration. <see cref="NeededImages"/> parses the output.</summary>
+    public static Task<CommandResult> AskKubeadmAsync(StepContext context, string cluster, CancellationToken cancellationToken) =>
+        context.TryReadAsync(KubeadmKey, cancellationToken, input: Encoding.UTF8.GetBytes(cluster));
+
+    /// <summary>What a program rejects. Null if it accepts the settings, or if it cannot be asked, which is logged.</summary>
+    public static async Task<string?> AskAsync(
+        StepContext context,
+        Question question,
+        NeededImages images,
+        CancellationToken cancellationToken
+    )
+    {
+        var (isKubelet, image) = (question.Program == Question.Kubelet, images.Of(question.Program));
+        if (!isKubelet && image is null)
+        {
+            return null;
+        }
+
+        var result = await RunAsync(question.Flags);
+        if (question.Error(result) is not { } error)
+        {
+            return null;
+        }
+
+        // The settings are not the reason if the time is up, or if the program also fails without them.
+        if (result.ExitCode is 124 or 137 || question.Error(await RunAsync([])) is not null)
+        {
+            await context.SayAsync(ProgramsMessages.NotAsked(question, error), cancellationToken);
+            return null;
+        }
+
+        return ProgramsMessages.Rejects(question.Program, context.Spec.Version, question.Source, error);
+
+        Task<CommandResult> RunAsync(IEnumerable<string> flags)
+        {
+            var lines = (isKubelet ? flags : flags.Prepend($"{image} {question.Program}")).Concat(question.Ending);
+            var input = Encoding.UTF8.GetBytes(string.Concat(lines.Select(l => l + "\n")));
+            return context.TryReadAsync(isKubelet ? KubeletKey : ImageKey, cancellationToken, input: input);
+        }
+    }
+}

@@ -1,0 +1,113 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Core.Programs;
+
+/// <summary>What the programs of a package are asked. There are no questions for a cluster that only has the panel's settings.</summary>
+internal static partial class Questions
+{
+    private const string ApiServer = "kube-apiserver";
+    private const string KubeadmFlags = "/var/lib/kubelet/kubeadm-flags.env";
+    private const int MaximumFlags = 300;
+    private const int MaximumLength = 4096;
+
+    private static readonly string[] OfPanel =
+    [
+        "cluster-signing-duration",
+        "experimental-cluster-signing-duration",
+        "quota-backend-bytes",
+        "node-ip",
+    ];
+
+    private static readonly (string Program, string Field)[] StaticPods =
+    [
+        (ApiServer, "apiServer.extraArgs"),
+        ("kube-controller-manager", "controllerManager.extraArgs"),
+        ("kube-scheduler", "scheduler.extraArgs"),
+        ("etcd", "etcd.local.extraArgs"),
+    ];
+
+    /// <summary>For the documents that all nodes share. If they are no YAML, exceptions have several types.</summary>
+    public static IReadOnlyList<Question> OfCluster(string configuration, ClusterMember master)
+    {
+        var documents = ConfigurationText.Read(configuration);
+        var cluster = Document(ConfigurationFields.Cluster);
+        // The programs check flags and feature gates before they print their version.
+        var pods = StaticPods
+            .Select(p => new Question(p.Program, p.Field, Flags(cluster?.Find(p.Field))) { Ending = ["--version"] })
+            .ToList();
+        return WithFlags([
+            .. pods,
+            // The API server checks plugins later, together with etcd's address, without which it never starts.
+            pods[0] with
+            {
+                Flags = [.. pods[0].Flags.Where(f => f.Split('=')[0] is "--enable-admission-plugins" or "--disable-admission-plugins")],
+                Ending = [$"--advertise-address={master.Address}", "--cert-dir=/tmp"],
+                OnlyError = PluginError(),
+            },
+            OfGates(Question.Kubelet, ConfigurationFields.Kubelet),
+            OfGates("kube-proxy", ConfigurationFields.KubeProxy) with
+            {
+                Ending = ["--write-config-to=/dev/null"],
+            },
+        ]);
+
+        ConfigurationNode? Document(string kind) => documents.Find(d => d.Find("kind")?.Value == kind);
+
+        Question OfGates(string program, string kind)
+        {
+            var gates = string.Join(',', Document(kind)?.Find("featureGates")?.Pairs.Select(g => $"{g.Name}={IsOn(g.Value)}") ?? []);
+            return new(program, $"{kind}.featureGates", gates.Length == 0 ? [] : [Flag("feature-gates", gates)]);
+        }
+    }
+
+    /// <summary>For the flags that kubelet gets on a new node.</summary>
+    public static IReadOnlyList<Question> OfNewNode(ClusterSpec spec, ClusterMember node)
+    {
+        const string Field = "nodeRegistration.kubeletExtraArgs";
+        var kind = node.Role == NodeRole.ControlPlane ? ConfigurationFields.Init : ConfigurationFields.Join;
+        var flags = Flags(ConfigurationText.Read(JoinConfiguration.Text(spec, node))[0].Find(Field));
+        return WithFlags([new(Question.Kubelet, $"{kind}.{Field}", flags)]);
+    }
+
+    /// <summary>For the flags that kubelet keeps in an upgrade, from the output of <c>kubelet-arguments.sh</c>.</summary>
+    /// <exception cref="FormatException">There are too many, or a file's name is impossible.</exception>
+    public static IReadOnlyList<Question> OfKubeletFiles(KubernetesVersion version, string output) =>
+        HostAnswer.List(
+            ProgramsMessages.Flags,
+            from file in HostAnswer.Lines(output)
+            let source = HostAnswer.Text(ProgramsMessages.File, file.Key, MaximumLength)
+            from flag in file.Select(f => HostAnswer.Text(ProgramsMessages.Flags, f, MaximumLength)).Except(OfPanel)
+            // The upgrade removes these from kubeadm's file.
+            where source != KubeadmFlags || !version.Release.HasRemovedFlag(flag)
+            select flag.Contains('=', StringComparison.Ordinal)
+                ? new Question(Question.Kubelet, source, [$"--{flag}"])
+                : new Question(Question.Kubelet, source, [$"--{flag}="]) { OnlyError = UnknownFlag() },
+            MaximumFlags
+        );
+
+    // Only the pod has the variables that a value names.
+    private static List<string> Flags(ConfigurationNode? arguments) =>
+        [
+            .. (arguments?.Pairs ?? [])
+                .Where(a => !OfPanel.Contains(a.Name) && !a.Value.Contains("$(", StringComparison.Ordinal))
+                .Select(a => Flag(a.Name, a.Value)),
+        ];
+
+    // Hosts get one on each line.
+    private static string Flag(string name, string value) => $"--{name}={value}".TrimEnd().ReplaceLineEndings(" ");
+
+    // Kubernetes reads YAML 1.1.
+    private static string IsOn(string value) => value.ToUpperInvariant() is "TRUE" or "YES" or "Y" or "ON" ? "true" : "false";
+
+    private static List<Question> WithFlags(List<Question> questions) => questions.FindAll(q => q.Flags.Count > 0);
+
+    [GeneratedRegex(@"(?:en|dis)able-admission-plugins [^,\]]*", RegexOptions.CultureInvariant)]
+    private static partial Regex PluginError();
+
+    [GeneratedRegex(@"unknown flag: [\w-]*", RegexOptions.CultureInvariant)]
+    private static partial Regex UnknownFlag();
+}
