@@ -29,7 +29,12 @@ internal static class AccessMessages
     public const string DeletingAccount = "Deleting an account";
 
     public const string PersonRequired =
-        "API tokens cannot change accounts, passwords, two-factor authentication or tokens. Sign in to the panel with a browser.";
+        "API tokens cannot create tokens or change their permissions. Sign in to the panel with a browser.";
+
+    public const string PermissionMissing =
+        "This token lacks the permission Manage accounts. An administrator can grant it on the page Tokens.";
+
+    public const string GrantingPermission = "Granting the permission Manage accounts";
 
     public const string TokenNameInvalid = "Enter a name of 1 to 64 characters that says what the token is for.";
 
@@ -58,7 +63,10 @@ internal static class AccessMessages
     public static string AuditedToken(ApiToken token) => $"token {token.Name} of {token.Owner}";
 
     public static string TokenRights(ApiToken token) =>
-        string.Create(CultureInfo.InvariantCulture, $"{token.Role}, until {token.ExpiresAt:yyyy-MM-dd}");
+        string.Create(CultureInfo.InvariantCulture, $"{token.Role}, until {token.ExpiresAt:yyyy-MM-dd}")
+        + (token.ManagesAccounts ? $", {TokenPermission(true)}" : "");
+
+    public static string TokenPermission(bool managesAccounts) => managesAccounts ? "Manage accounts" : "none";
 
     public static string AuditedEntries(AuditQuery query)
     {

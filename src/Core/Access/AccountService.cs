@@ -1,7 +1,7 @@
 namespace ClusterPanel.Core.Access;
 
 /// <summary>
-/// Accounts, for administrators in a browser. At least one administrator always has a password and is not blocked, so that somebody can
+/// Accounts, for administrators. At least one administrator always has a password and is not blocked, so that somebody can
 /// sign in while the identity provider is unreachable.
 /// </summary>
 public sealed class AccountService(IAccess access, IAccountStore store)
@@ -20,7 +20,7 @@ public sealed class AccountService(IAccess access, IAccountStore store)
     public async Task AddAsync(string name, string password, Role role, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        actor.RequirePerson();
+        actor.RequireAccountManagement();
         CheckRole(role);
         InvalidInputException.ThrowIfAny(AccountRules.Check(name, password));
         await access.ConfirmAsync(actor, AccessMessages.AddingAccount, cancellationToken);
@@ -42,7 +42,7 @@ public sealed class AccountService(IAccess access, IAccountStore store)
     public async Task ChangeAsync(string id, Role role, bool blocked, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        actor.RequirePerson();
+        actor.RequireAccountManagement();
         CheckRole(role);
         var account = await FindAsync(id, cancellationToken);
         await access.ConfirmAsync(actor, AccessMessages.ChangingAccount, cancellationToken);
@@ -62,7 +62,8 @@ public sealed class AccountService(IAccess access, IAccountStore store)
 
     /// <summary>
     /// For people who lost their password or their second device, perhaps to somebody else: sets a new password, disables two-factor
-    /// authentication, signs the account out everywhere and revokes its tokens.
+    /// authentication, signs the account out everywhere and revokes its tokens. If a program sets the password, the tokens stay: programs
+    /// that rotate passwords rely on that.
     /// </summary>
     /// <exception cref="InvalidInputException">The password is too short or too long.</exception>
     /// <exception cref="ConflictException">The account no longer exists, or it signs in through an identity provider.</exception>
@@ -70,13 +71,14 @@ public sealed class AccountService(IAccess access, IAccountStore store)
     public async Task SetPasswordAsync(string id, string password, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        actor.RequirePerson();
+        actor.RequireAccountManagement();
         InvalidInputException.ThrowIfAny(AccountRules.CheckPassword(password));
         var account = await FindAsync(id, cancellationToken);
         await access.ConfirmAsync(actor, AccessMessages.SettingPassword, cancellationToken);
         await store.SetPasswordAsync(
             id,
             password,
+            revokeTokens: actor.Token is null,
             actor.Did("account.password", AccessMessages.AuditedAccount(account.Name)),
             cancellationToken
         );
@@ -95,7 +97,7 @@ public sealed class AccountService(IAccess access, IAccountStore store)
             actor = await access.RequireAsync(Role.Administrator, cancellationToken);
         }
 
-        actor.RequirePerson();
+        actor.RequireAccountManagement();
         var account = await FindAsync(id, cancellationToken);
         await store.SignOutEverywhereAsync(
             id,
@@ -112,7 +114,7 @@ public sealed class AccountService(IAccess access, IAccountStore store)
     public async Task DeleteAsync(string id, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        actor.RequirePerson();
+        actor.RequireAccountManagement();
         var account = await FindAsync(id, cancellationToken);
         await access.ConfirmAsync(actor, AccessMessages.DeletingAccount, cancellationToken);
         await store.DeleteAsync(

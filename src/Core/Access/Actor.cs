@@ -11,7 +11,20 @@ public sealed record Actor(string Id, string Name, Role Role, string? From, stri
     /// <summary>The panel itself, for changes that its settings request.</summary>
     public static Actor Panel { get; } = new("", "panel", Role.Administrator, null, null);
 
-    /// <summary>Refuses API tokens: a stolen token must not be able to set a password or create another token.</summary>
+    /// <summary>True if the token that was used has the permission Manage accounts.</summary>
+    public bool TokenManagesAccounts { get; init; }
+
+    /// <summary>Refuses API tokens without the permission Manage accounts: a thief could create access that outlives them.</summary>
+    /// <exception cref="AccessDeniedException">The caller used such a token.</exception>
+    public void RequireAccountManagement()
+    {
+        if (Token is not null && !TokenManagesAccounts)
+        {
+            throw new AccessDeniedException(true, AccessMessages.PermissionMissing);
+        }
+    }
+
+    /// <summary>Refuses API tokens: a stolen token must not be able to create another token or grant a permission.</summary>
     /// <exception cref="AccessDeniedException">The caller used a token.</exception>
     public void RequirePerson()
     {

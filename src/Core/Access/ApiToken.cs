@@ -18,6 +18,9 @@ public sealed class ApiToken
     /// <summary>The maximum role of the token. If its owner has a lower role, that one applies.</summary>
     public required Role Role { get; init; }
 
+    /// <summary>The permission Manage accounts: the token may change accounts and revoke tokens, as far as its role allows.</summary>
+    public bool ManagesAccounts { get; set; }
+
     /// <summary>When the owner created the token.</summary>
     public required DateTimeOffset CreatedAt { get; init; }
 

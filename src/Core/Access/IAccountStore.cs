@@ -16,12 +16,12 @@ public interface IAccountStore
     /// </exception>
     Task ChangeAsync(string id, Role role, bool blocked, AuditEntry entry, CancellationToken cancellationToken);
 
-    /// <summary>Sets another password, disables two-factor authentication and revokes the account's tokens.</summary>
+    /// <summary>Sets another password, disables two-factor authentication, and revokes the account's tokens if requested.</summary>
     /// <exception cref="InvalidInputException">Field "password" is invalid.</exception>
     /// <exception cref="ConflictException">
     /// The account no longer exists, or it has no password because it signs in through an identity provider.
     /// </exception>
-    Task SetPasswordAsync(string id, string password, AuditEntry entry, CancellationToken cancellationToken);
+    Task SetPasswordAsync(string id, string password, bool revokeTokens, AuditEntry entry, CancellationToken cancellationToken);
 
     /// <summary>Signs an account out everywhere and revokes its tokens.</summary>
     /// <exception cref="ConflictException">The account no longer exists.</exception>

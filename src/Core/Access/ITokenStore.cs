@@ -13,6 +13,10 @@ public interface ITokenStore
     /// <exception cref="ConflictException">The owner already has a token with this name.</exception>
     Task AddAsync(ApiToken token, AuditEntry entry, CancellationToken cancellationToken);
 
+    /// <summary>Grants or removes the permission Manage accounts.</summary>
+    /// <exception cref="ConflictException">The token no longer exists.</exception>
+    Task SetManagesAccountsAsync(Guid id, bool allowed, AuditEntry entry, CancellationToken cancellationToken);
+
     /// <summary>Deletes a token.</summary>
     Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken);
 }

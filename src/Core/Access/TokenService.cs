@@ -55,7 +55,7 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
 
         InvalidInputException.ThrowIfAny(errors);
         await access.ConfirmAsync(actor, AccessMessages.CreatingToken, cancellationToken);
-        return await IssueAsync(actor, name.Trim(), role, days, store, time, cancellationToken);
+        return await IssueAsync(actor, name.Trim(), role, days, managesAccounts: false, store, time, cancellationToken);
     }
 
     /// <summary>Creates a token for a user whose identity was already checked: the first administrator, who has the setup code.</summary>
@@ -64,6 +64,7 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
         string name,
         Role role,
         int days,
+        bool managesAccounts,
         ITokenStore store,
         TimeProvider time,
         CancellationToken cancellationToken
@@ -78,6 +79,7 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
             Owner = actor.Name,
             Name = name,
             Role = role,
+            ManagesAccounts = managesAccounts,
             CreatedAt = now,
             ExpiresAt = now.AddDays(days),
             Hash = HashOf(secret),
@@ -92,17 +94,41 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
 
     /// <summary>Revokes one of the caller's tokens. An administrator can revoke any.</summary>
     /// <exception cref="ConflictException">The token does not exist.</exception>
-    /// <exception cref="AccessDeniedException">Nobody is signed in, or the caller used a token.</exception>
+    /// <exception cref="AccessDeniedException">Nobody is signed in, or the caller used a token without the permission.</exception>
     public async Task RevokeAsync(Guid id, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Viewer, cancellationToken);
-        actor.RequirePerson();
-        var token = (await store.ListAsync(actor.Role == Role.Administrator ? null : actor.Id, cancellationToken)).FirstOrDefault(t =>
-            t.Id == id
-        ) ?? throw new ConflictException(AccessMessages.TokenMissing);
+        actor.RequireAccountManagement();
+        var token = await FindAsync(actor, id, cancellationToken);
         await store.DeleteAsync(id, actor.Did("token.revoke", AccessMessages.AuditedToken(token)), cancellationToken);
+    }
+
+    /// <summary>Grants the permission Manage accounts, which only an administrator can, or removes it, which the owner can too.</summary>
+    /// <exception cref="ConflictException">The token does not exist.</exception>
+    /// <exception cref="AccessDeniedException">The caller lacks the role, used a token, or did not enter the password.</exception>
+    public async Task SetManagesAccountsAsync(Guid id, bool allowed, CancellationToken cancellationToken)
+    {
+        var actor = await access.RequireAsync(allowed ? Role.Administrator : Role.Viewer, cancellationToken);
+        actor.RequirePerson();
+        var token = await FindAsync(actor, id, cancellationToken);
+        if (allowed)
+        {
+            await access.ConfirmAsync(actor, AccessMessages.GrantingPermission, cancellationToken);
+        }
+
+        var entry = actor.Did(
+            "token.permission",
+            AccessMessages.AuditedToken(token),
+            AccessMessages.TokenPermission(token.ManagesAccounts),
+            AccessMessages.TokenPermission(allowed)
+        );
+        await store.SetManagesAccountsAsync(id, allowed, entry, cancellationToken);
     }
 
     /// <summary>The hash that the panel stores.</summary>
     public static string HashOf(string secret) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(secret)));
+
+    private async Task<ApiToken> FindAsync(Actor actor, Guid id, CancellationToken cancellationToken) =>
+        (await store.ListAsync(actor.Role == Role.Administrator ? null : actor.Id, cancellationToken)).FirstOrDefault(t => t.Id == id)
+        ?? throw new ConflictException(AccessMessages.TokenMissing);
 }

@@ -60,7 +60,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
             cancellationToken
         );
 
-    public Task SetPasswordAsync(string id, string password, AuditEntry entry, CancellationToken cancellationToken) =>
+    public Task SetPasswordAsync(string id, string password, bool revokeTokens, AuditEntry entry, CancellationToken cancellationToken) =>
         ChangeAsync(
             entry,
             async (db, users) =>
@@ -77,8 +77,11 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
                 Check(await users.ResetAuthenticatorKeyAsync(user));
                 Check(await users.SetLockoutEndDateAsync(user, null));
 
-                // Anybody who knew the old password may have created tokens.
-                await db.ApiTokens.Where(t => t.UserId == id).ExecuteDeleteAsync(cancellationToken);
+                if (revokeTokens)
+                {
+                    // Anybody who knew the old password may have created tokens.
+                    await db.ApiTokens.Where(t => t.UserId == id).ExecuteDeleteAsync(cancellationToken);
+                }
             },
             cancellationToken
         );

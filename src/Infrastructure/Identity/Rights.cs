@@ -36,6 +36,11 @@ internal sealed class Rights(IDbContextFactory<AppDbContext> factory, TimeProvid
         var token = await db
             .ApiTokens.AsNoTracking()
             .SingleOrDefaultAsync(t => t.Id == tokenId && t.UserId == userId && t.ExpiresAt > now, cancellationToken);
-        return token is null ? null : new Actor(userId, user.UserName ?? "", token.Role < role ? token.Role : role, null, token.Name);
+        return token is null
+            ? null
+            : new Actor(userId, user.UserName ?? "", token.Role < role ? token.Role : role, null, token.Name)
+            {
+                TokenManagesAccounts = token.ManagesAccounts,
+            };
     }
 }

@@ -56,6 +56,13 @@ internal sealed class DatabaseStart(
             );
         }
 
+        // Up to this schema, every token could manage accounts. The migration TokenPermission reads and deletes the note, which is stored
+        // because the panel can stop between two migrations.
+        if (applied is [.., var last] && last.EndsWith("_RepeatedRequests", StringComparison.Ordinal))
+        {
+            await settings.SaveAsync("tokens-managed-accounts", "yes", cancellationToken);
+        }
+
         var pending = known.Except(applied).ToList();
         foreach (var migration in pending)
         {

@@ -43,6 +43,23 @@ internal sealed class TokenStore(IDbContextFactory<AppDbContext> factory, TimePr
         }
     }
 
+    public async Task SetManagesAccountsAsync(Guid id, bool allowed, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        const string Revoked = "This token was revoked in the meantime.";
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        var token = await db.ApiTokens.FindAsync([id], cancellationToken) ?? throw new ConflictException(Revoked);
+        token.ManagesAccounts = allowed;
+        db.Note(entry, time);
+        try
+        {
+            await db.SaveChangesAsync(cancellationToken);
+        }
+        catch (DbUpdateConcurrencyException e)
+        {
+            throw new ConflictException(Revoked, e);
+        }
+    }
+
     public async Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

@@ -62,7 +62,7 @@ internal sealed class CurrentAccess(
 
     public async Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken)
     {
-        // A program has no password. Its token never allows changes of accounts.
+        // A program has no password. For changes of accounts, its token needs a permission instead.
         if (actor.Token is not null || confirmed.IsConfirmed(await UserAsync()))
         {
             return;

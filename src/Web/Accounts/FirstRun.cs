@@ -54,6 +54,7 @@ internal sealed class FirstRun(
             "setup",
             account.Role,
             Days,
+            managesAccounts: true,
             tokens,
             time,
             cancellationToken

@@ -1,32 +1,39 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Web.Api.Contracts;
 using Microsoft.AspNetCore.Http.HttpResults;
+using Role = ClusterPanel.Core.Access.Role;
 
 namespace ClusterPanel.Web.Api;
 
-/// <summary>
-/// Accounts and their roles, read-only. Changes are refused, because a stolen token must not create access that outlives it.
-/// </summary>
+/// <summary>Accounts and their roles.</summary>
 internal static class AccountsApi
 {
-    private const string Refusal = "Always refused with 403: accounts can only be changed in the browser";
-
     public static void Map(RouteGroupBuilder group)
     {
         group.MapGet("", ListAsync).WithSummary("List accounts, by name");
-        group.MapPost("", RefuseAsync).WithSummary(Refusal);
-        group.MapPut("/{id}", RefuseAsync).WithSummary(Refusal);
-        group.MapPost("/{id}/password", RefuseAsync).WithSummary(Refusal);
-        group.MapPost("/{id}/sign-out-everywhere", RefuseAsync).WithSummary(Refusal);
-        group.MapDelete("/{id}", RefuseAsync).WithSummary(Refusal);
+        group.MapPost("", AddAsync).ManagesAccounts("Add an account");
+        group.MapPut("/{id}", ChangeAsync).ManagesAccounts("Change the role of an account, and block or unblock it");
+        group.MapPost("/{id}/password", SetPasswordAsync).ManagesAccounts("Set a password and disable two-factor authentication");
+        group
+            .MapPost("/{id}/sign-out-everywhere", SignOutAsync)
+            .ManagesAccounts("Sign an account out everywhere and revoke its tokens")
+            .WithMetadata(new NeedsRole(Role.Viewer));
+        group.MapDelete("/{id}", DeleteAsync).ManagesAccounts("Delete an account");
     }
 
-    /// <summary>Rejects the request of a token.</summary>
-    /// <exception cref="AccessDeniedException">Always, because the API accepts only tokens.</exception>
-    public static async Task<NoContent> RefuseAsync(IAccess access, CancellationToken stop)
-    {
-        (await access.RequireAsync(Role.Viewer, stop)).RequirePerson();
-        throw new InvalidOperationException("The API was called without a token.");
-    }
+    /// <summary>Checks the token's permission before the handler checks the fields. The services check again.</summary>
+    public static RouteHandlerBuilder ManagesAccounts(this RouteHandlerBuilder route, string summary) =>
+        route
+            .WithSummary($"{summary}; requires the permission Manage accounts")
+            .AddEndpointFilter(
+                async (context, next) =>
+                {
+                    var access = context.HttpContext.RequestServices.GetRequiredService<IAccess>();
+                    (await access.RequireAsync(Role.Viewer, context.HttpContext.RequestAborted)).RequireAccountManagement();
+                    return await next(context);
+                }
+            );
 
     private static async Task<Page<Contracts.UserAccount>> ListAsync(
         int? skip,
@@ -34,4 +41,39 @@ internal static class AccountsApi
         AccountService accounts,
         CancellationToken stop
     ) => Page<Contracts.UserAccount>.Of(await accounts.ListAsync(stop), skip, take, Contracts.UserAccount.Of);
+
+    private static async Task<Created> AddAsync(AddAccount body, AccountService accounts, CancellationToken stop)
+    {
+        await accounts.AddAsync(body.UserName ?? "", body.Password ?? "", RoleOf(body.Role), stop);
+        return TypedResults.Created($"{ApiRoutes.Root}/accounts");
+    }
+
+    private static async Task<NoContent> ChangeAsync(string id, ChangeAccount body, AccountService accounts, CancellationToken stop)
+    {
+        var blocked = body.Blocked ?? throw new InvalidInputException("blocked", "Say whether the account is blocked: true or false.");
+        await accounts.ChangeAsync(id, RoleOf(body.Role), blocked, stop);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> SetPasswordAsync(string id, NewPassword body, AccountService accounts, CancellationToken stop)
+    {
+        await accounts.SetPasswordAsync(id, body.Password ?? "", stop);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> SignOutAsync(string id, AccountService accounts, CancellationToken stop)
+    {
+        await accounts.SignOutEverywhereAsync(id, stop);
+        return TypedResults.NoContent();
+    }
+
+    private static async Task<NoContent> DeleteAsync(string id, AccountService accounts, CancellationToken stop)
+    {
+        await accounts.DeleteAsync(id, stop);
+        return TypedResults.NoContent();
+    }
+
+    // There is no default, because it would take somebody's role away.
+    private static Role RoleOf(Contracts.Role? role) =>
+        role?.ToCore() ?? throw new InvalidInputException("role", $"Choose a role: {string.Join(", ", Enum.GetNames<Contracts.Role>())}.");
 }

@@ -1,23 +1,25 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Web.Api.Contracts;
+using Microsoft.AspNetCore.Http.HttpResults;
 using Role = ClusterPanel.Core.Access.Role;
 
 namespace ClusterPanel.Web.Api;
 
-/// <summary>
-/// Tokens. They are created and revoked in the browser: a stolen token must not create others, nor revoke its replacement.
-/// </summary>
+/// <summary>Tokens. They are created only in the browser: a stolen token must not create others.</summary>
 internal static class TokensApi
 {
     public static void Map(RouteGroupBuilder group)
     {
         group.MapGet("", ListAsync).WithSummary("List your tokens; administrators see all tokens");
-        group
-            .MapDelete("/{id:guid}", AccountsApi.RefuseAsync)
-            .WithSummary("Always refused with 403: tokens can only be revoked in the browser")
-            .WithMetadata(new NeedsRole(Role.Viewer));
+        group.MapDelete("/{id:guid}", RevokeAsync).ManagesAccounts("Revoke a token").WithMetadata(new NeedsRole(Role.Viewer));
     }
 
     private static async Task<Page<TokenAnswer>> ListAsync(int? skip, int? take, TokenService tokens, CancellationToken stop) =>
         Page<TokenAnswer>.Of(await tokens.ListAsync(stop), skip, take, TokenAnswer.Of);
+
+    private static async Task<NoContent> RevokeAsync(Guid id, TokenService tokens, CancellationToken stop)
+    {
+        await tokens.RevokeAsync(id, stop);
+        return TypedResults.NoContent();
+    }
 }

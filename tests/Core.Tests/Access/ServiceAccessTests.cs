@@ -17,6 +17,7 @@ public sealed class ServiceAccessTests
         ["AccountService.DeleteAsync"] = Role.Administrator,
         ["TokenService.ListAsync"] = Role.Viewer,
         ["TokenService.CreateAsync"] = Role.Viewer,
+        ["TokenService.SetManagesAccountsAsync"] = Role.Viewer,
         ["TokenService.RevokeAsync"] = Role.Viewer,
         ["AuditService.ReadAsync"] = Role.Administrator,
         ["HostService.ListAsync"] = Role.Viewer,

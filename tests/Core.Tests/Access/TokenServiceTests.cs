@@ -73,12 +73,48 @@ public sealed class TokenServiceTests
         Assert.Equal("token.revoke", _store.Entry!.Action);
     }
 
+    [Fact]
+    public async Task SetManagesAccountsAsync_Granting_NeedsAnAdministratorWithThePassword()
+    {
+        var (token, _) = await Service(Role.Administrator).CreateAsync("ci", Role.Administrator, 1, Stop);
+        foreach (
+            var caller in new IAccess[]
+            {
+                new FakeAccess(Role.Operator),
+                new FakeAccess { NoPassword = true },
+                new ByToken(),
+            }
+        )
+        {
+            var service = new TokenService(caller, _store, TimeProvider.System);
+            await Assert.ThrowsAsync<AccessDeniedException>(() => service.SetManagesAccountsAsync(token.Id, true, Stop));
+        }
+
+        Assert.False(token.ManagesAccounts);
+        await Service(Role.Administrator).SetManagesAccountsAsync(token.Id, true, Stop);
+
+        Assert.True(token.ManagesAccounts);
+        Assert.Equal(("token.permission", "none", "Manage accounts"), (_store.Entry!.Action, _store.Entry.Before, _store.Entry.After));
+    }
+
+    [Fact]
+    public async Task SetManagesAccountsAsync_OwnerRemovesIt_NeedsNoPassword()
+    {
+        var (token, _) = await Service(Role.Viewer).CreateAsync("ci", Role.Viewer, 1, Stop);
+        token.ManagesAccounts = true;
+        var service = new TokenService(new FakeAccess(Role.Viewer) { NoPassword = true }, _store, TimeProvider.System);
+
+        await service.SetManagesAccountsAsync(token.Id, false, Stop);
+
+        Assert.False(token.ManagesAccounts);
+    }
+
     private TokenService Service(Role role) => new(new FakeAccess(role), _store, new FakeTimeProvider(Samples.Now));
 
     private sealed class ByToken : IAccess
     {
         public Task<Actor> RequireAsync(Role role, CancellationToken cancellationToken) =>
-            Task.FromResult(new Actor("1", "olga", Role.Administrator, null, "ci"));
+            Task.FromResult(new Actor("1", "olga", Role.Administrator, null, "ci") { TokenManagesAccounts = true });
 
         public Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken) => Task.CompletedTask;
     }
@@ -99,6 +135,13 @@ public sealed class TokenServiceTests
         {
             Entry = entry;
             All.Add(token);
+            return Task.CompletedTask;
+        }
+
+        public Task SetManagesAccountsAsync(Guid id, bool allowed, AuditEntry entry, CancellationToken cancellationToken)
+        {
+            Entry = entry;
+            All.Single(t => t.Id == id).ManagesAccounts = allowed;
             return Task.CompletedTask;
         }
 

@@ -45,7 +45,7 @@ public abstract class AccessTests(IDatabases databases) : DatabaseTests(database
             change switch
             {
                 "block" => Accounts.ChangeAsync(igor.Id, Role.Administrator, true, TestPanel.Seeded, Stop),
-                "password" => Accounts.SetPasswordAsync(igor.Id, "another long password", TestPanel.Seeded, Stop),
+                "password" => Accounts.SetPasswordAsync(igor.Id, "another long password", revokeTokens: true, TestPanel.Seeded, Stop),
                 "sign-out" => Accounts.SignOutEverywhereAsync(igor.Id, TestPanel.Seeded, Stop),
                 _ => Accounts.DeleteAsync(igor.Id, TestPanel.Seeded, Stop),
             }
@@ -78,7 +78,7 @@ public abstract class AccessTests(IDatabases databases) : DatabaseTests(database
         var igor = await AddAsync("igor", Role.Administrator);
         var token = await IssueAsync(igor, Role.Administrator, 1);
 
-        await Accounts.SetPasswordAsync(igor.Id, "another long password", TestPanel.Seeded, Stop);
+        await Accounts.SetPasswordAsync(igor.Id, "another long password", revokeTokens: true, TestPanel.Seeded, Stop);
 
         Assert.Null(await Rights.FindAsync(igor.Id, null, token.Id, Stop));
         Assert.Empty(await Panel.Get<ITokenStore>().ListAsync(igor.Id, Stop));
@@ -268,6 +268,7 @@ public abstract class AccessTests(IDatabases databases) : DatabaseTests(database
                 $"t{Guid.NewGuid():N}",
                 role,
                 days,
+                managesAccounts: false,
                 Panel.Get<ITokenStore>(),
                 TimeProvider.System,
                 Stop

@@ -109,7 +109,9 @@ public abstract class ExternalAccountsTests(IDatabases databases) : DatabaseTest
     {
         var igor = await SignInAsync("1", "igor", Role.Operator);
 
-        await Assert.ThrowsAsync<ConflictException>(() => Accounts.SetPasswordAsync(igor.AccountId!, Password, TestPanel.Seeded, Stop));
+        await Assert.ThrowsAsync<ConflictException>(() =>
+            Accounts.SetPasswordAsync(igor.AccountId!, Password, revokeTokens: true, TestPanel.Seeded, Stop)
+        );
 
         using var scope = Panel.CreateScope();
         var users = scope.ServiceProvider.GetRequiredService<UserManager<AppUser>>();

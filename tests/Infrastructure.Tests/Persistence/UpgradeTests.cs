@@ -10,6 +10,8 @@ using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
@@ -20,7 +22,8 @@ namespace ClusterPanel.Infrastructure.Tests.Persistence;
 /// </summary>
 /// <param name="databases">Creates the database.</param>
 /// <param name="tables">The file with the tables.</param>
-public abstract class UpgradeTests(IDatabases databases, string tables) : IAsyncLifetime
+/// <param name="through4534669">True if that release has migrated the database in the meantime.</param>
+public abstract class UpgradeTests(IDatabases databases, string tables, bool through4534669 = false) : IAsyncLifetime
 {
     private const string Olga = "3f0c1f5e-5f0b-4d0e-9a3e-0c3f6f5c1a01";
     private const string AuthenticatorKey = "JBSWY3DPEHPK3PXPJBSWY3DPEHPK3PXP";
@@ -55,6 +58,21 @@ public abstract class UpgradeTests(IDatabases databases, string tables) : IAsync
         {
             await databases.DropAsync(_settings);
         }
+    }
+
+    [Fact]
+    public async Task Start_EarlierDatabase_LetsAdministratorsTokensManageAccountsOnlyIfTheyCould()
+    {
+        var store = Panel.Get<ITokenStore>();
+        var tokens = await store.ListAsync(null, Stop);
+        Assert.Equal(
+            [("accounts", !through4534669), ("of a former administrator", false), ("pipeline", !through4534669)],
+            tokens.Select(t => (t.Name, t.ManagesAccounts))
+        );
+
+        await store.SetManagesAccountsAsync(tokens[0].Id, false, TestPanel.Seeded, Stop);
+        await using var restarted = await TestPanel.StartAsync(_settings!);
+        Assert.False((await restarted.Get<ITokenStore>().ListAsync(null, Stop))[0].ManagesAccounts);
     }
 
     [Fact]
@@ -315,6 +333,10 @@ public abstract class UpgradeTests(IDatabases databases, string tables) : IAsync
         }
 
         await command.ExecuteNonQueryAsync(Stop);
+        if (through4534669)
+        {
+            await db.GetService<IMigrator>().MigrateAsync("HostLabelsAndBastions", Stop);
+        }
     }
 
     private static string Read(string name, [CallerFilePath] string file = "") =>

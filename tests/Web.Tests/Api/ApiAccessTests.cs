@@ -106,8 +106,8 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["GET /audit/export.jsonl"] = Role.Administrator,
     };
 
-    // No token may do this, whatever its role: it could get itself a password or another token.
-    private static readonly string[] ForPeople =
+    // The tokens of this test lack the permission Manage accounts.
+    private static readonly string[] NeedPermission =
     [
         "POST /accounts",
         "PUT /accounts/{id}",
@@ -151,7 +151,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
                 var (status, answer) = await client.SendAsync(new HttpMethod(words[0]), path, body);
 
                 var expected =
-                    needed is null || (role >= needed && !ForPeople.Contains(endpoint)) ? "in"
+                    needed is null || (role >= needed && !NeedPermission.Contains(endpoint)) ? "in"
                     : role is null ? "401"
                     : "403";
                 Assert.True(
@@ -237,6 +237,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
             "ci",
             Role.Operator,
             1,
+            managesAccounts: false,
             own.Services.GetRequiredService<ITokenStore>(),
             TimeProvider.System,
             stop
@@ -253,7 +254,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
     }
 
     [Fact]
-    public async Task Token_OfAnAdministrator_ChangesNoAccount()
+    public async Task Token_OfAnAdministratorWithoutThePermission_ChangesNoAccount()
     {
         using var administrator = await ApiClient.OfAsync(host, Role.Administrator);
 
@@ -269,7 +270,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
 
         Assert.Equal(403, status);
         Assert.Equal(
-            "API tokens cannot change accounts, passwords, two-factor authentication or tokens. Sign in to the panel with a browser.",
+            "This token lacks the permission Manage accounts. An administrator can grant it on the page Tokens.",
             body.GetProperty("detail").GetString()
         );
         Assert.Equal(1, (await administrator.GetAsync("/accounts")).Body.GetProperty("total").GetInt32());

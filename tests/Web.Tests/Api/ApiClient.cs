@@ -26,6 +26,7 @@ internal sealed class ApiClient(HttpClient http) : IDisposable
                 $"test {Guid.NewGuid()}",
                 r,
                 1,
+                managesAccounts: false,
                 store,
                 TimeProvider.System,
                 Token

@@ -16,6 +16,15 @@ internal sealed class ApiContract(JsonElement document)
                     .SelectMany(operation => Operation($"{operation.Name.ToUpperInvariant()} {path.Name}", operation.Value))
             );
 
+    /// <summary>The same with a line for each value of an enumeration, so that a new value changes no line.</summary>
+    public IEnumerable<string> Promises() =>
+        Lines()
+            .SelectMany(line =>
+                line.TrimEnd(')').Split(" (") is [var field, var values]
+                    ? values.Split(", ").Select(value => $"{field} = {value}").Prepend(field)
+                    : [line]
+            );
+
     private IEnumerable<string> Operation(string name, JsonElement operation)
     {
         yield return name;

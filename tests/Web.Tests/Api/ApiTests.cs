@@ -109,6 +109,7 @@ public sealed class ApiTests(PanelHost host) : IClassFixture<PanelHost>
             "ci",
             Role.Operator,
             1,
+            managesAccounts: false,
             own.Services.GetRequiredService<ITokenStore>(),
             TimeProvider.System,
             Token

@@ -110,6 +110,7 @@ public sealed class HubAccessTests(PanelHost host) : IClassFixture<PanelHost>
                 $"hub {Guid.NewGuid()}",
                 role,
                 1,
+                managesAccounts: false,
                 host.Services.GetRequiredService<ITokenStore>(),
                 TimeProvider.System,
                 Token

@@ -10,6 +10,9 @@ public sealed class GoodInputTests(SeededPanel panel) : IClassFixture<SeededPane
             ApiRequest.Post("/hosts", """{"credentialId":"{credential}","list":"Servers\r\nIP;Name;Rack\r\n10.0.1.51;fresh51;4\r\n"}"""),
             201
         ),
+        ["add an account"] = (BadAccounts.Add, 201),
+        ["change an account"] = (BadAccounts.Change, 204),
+        ["set a password"] = (BadAccounts.Password, 204),
         ["scan a network"] = (BadHosts.Scan, 200),
         ["change a host"] = (BadHosts.Change, 200),
         ["label hosts"] = (BadHosts.Label, 204),

@@ -81,6 +81,7 @@ public class InputPanel : PanelHost, IAsyncLifetime
                 "inputs",
                 Role.Administrator,
                 1,
+                managesAccounts: true,
                 Services.GetRequiredService<ITokenStore>(),
                 TimeProvider.System,
                 stop

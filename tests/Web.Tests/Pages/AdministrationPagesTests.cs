@@ -70,6 +70,22 @@ public sealed class AdministrationPagesTests : WebTestContext
         Assert.DoesNotContain(secret, page.Markup + dialogs.Markup, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(false, "Grant", "Yes")]
+    [InlineData(true, "Remove", "No")]
+    public async Task Token_PermissionIsChanged_ShowsIt(bool before, string button, string shown)
+    {
+        await TokenService.IssueAsync(Actor.Panel, "ci", Role.Administrator, 1, before, _tokens, Time, CancellationToken.None);
+        var dialogs = RenderDialogs();
+        var page = Render<TokensPage>();
+
+        await page.InvokeAsync(() => page.Find($"button[aria-label^='{button} Manage accounts']").Click());
+        await ClickAsync(dialogs, $"{button} permission");
+
+        await UntilAsync(() => Assert.Equal(shown, page.Find("td:nth-child(4) > :first-child").TextContent));
+        Assert.Equal(!before, _tokens.All[0].ManagesAccounts);
+    }
+
     [Fact]
     public void Audit_Entries_AreShownWithUserAndAction()
     {
@@ -133,8 +149,13 @@ public sealed class AdministrationPagesTests : WebTestContext
         public Task ChangeAsync(string id, Role role, bool blocked, AuditEntry entry, CancellationToken cancellationToken) =>
             throw new ConflictException("This is the last administrator: make another one first.");
 
-        public Task SetPasswordAsync(string id, string password, AuditEntry entry, CancellationToken cancellationToken) =>
-            throw new NotSupportedException();
+        public Task SetPasswordAsync(
+            string id,
+            string password,
+            bool revokeTokens,
+            AuditEntry entry,
+            CancellationToken cancellationToken
+        ) => throw new NotSupportedException();
 
         public Task SignOutEverywhereAsync(string id, AuditEntry entry, CancellationToken cancellationToken) =>
             throw new NotSupportedException();
@@ -155,6 +176,12 @@ public sealed class AdministrationPagesTests : WebTestContext
         public Task AddAsync(ApiToken token, AuditEntry entry, CancellationToken cancellationToken)
         {
             All.Add(token);
+            return Task.CompletedTask;
+        }
+
+        public Task SetManagesAccountsAsync(Guid id, bool allowed, AuditEntry entry, CancellationToken cancellationToken)
+        {
+            All.Single(t => t.Id == id).ManagesAccounts = allowed;
             return Task.CompletedTask;
         }
 

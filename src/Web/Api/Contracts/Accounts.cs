@@ -12,6 +12,27 @@ internal sealed record UserAccount(string Id, string Name, Role Role, bool Block
         new(account.Id, account.Name, account.Role.ToContract(), account.Blocked, account.TwoFactor);
 }
 
+/// <summary>A new account.</summary>
+/// <param name="UserName">User name.</param>
+/// <param name="Password">Password, 12 to 256 characters.</param>
+/// <param name="Role">Role of the user.</param>
+internal sealed record AddAccount(string? UserName, string? Password, Role? Role)
+{
+    public override string ToString() => nameof(AddAccount);
+}
+
+/// <summary>The rights of an account. Both fields are required.</summary>
+/// <param name="Role">Role of the user.</param>
+/// <param name="Blocked">True to block the account.</param>
+internal sealed record ChangeAccount(Role? Role, bool? Blocked);
+
+/// <summary>A new password.</summary>
+/// <param name="Password">Password, 12 to 256 characters.</param>
+internal sealed record NewPassword(string? Password)
+{
+    public override string ToString() => nameof(NewPassword);
+}
+
 /// <summary>A token, without its secret.</summary>
 /// <param name="Id">ID.</param>
 /// <param name="Owner">User who owns the token.</param>
@@ -19,10 +40,19 @@ internal sealed record UserAccount(string Id, string Name, Role Role, bool Block
 /// <param name="Role">Highest role that the token can use.</param>
 /// <param name="CreatedAt">When it was created.</param>
 /// <param name="ExpiresAt">When it expires.</param>
-internal sealed record TokenAnswer(Guid Id, string Owner, string Name, Role Role, DateTimeOffset CreatedAt, DateTimeOffset ExpiresAt)
+/// <param name="ManagesAccounts">True if it has the permission Manage accounts.</param>
+internal sealed record TokenAnswer(
+    Guid Id,
+    string Owner,
+    string Name,
+    Role Role,
+    DateTimeOffset CreatedAt,
+    DateTimeOffset ExpiresAt,
+    bool ManagesAccounts
+)
 {
     public static TokenAnswer Of(Core.Access.ApiToken token) =>
-        new(token.Id, token.Owner, token.Name, token.Role.ToContract(), token.CreatedAt, token.ExpiresAt);
+        new(token.Id, token.Owner, token.Name, token.Role.ToContract(), token.CreatedAt, token.ExpiresAt, token.ManagesAccounts);
 }
 
 /// <summary>The first token.</summary>

@@ -15,6 +15,15 @@ internal static class EnumMapping
             _ => throw new ArgumentOutOfRangeException(nameof(role)),
         };
 
+    public static Core.Access.Role ToCore(this Role role) =>
+        role switch
+        {
+            Role.Viewer => Core.Access.Role.Viewer,
+            Role.Operator => Core.Access.Role.Operator,
+            Role.Administrator => Core.Access.Role.Administrator,
+            _ => throw new ArgumentOutOfRangeException(nameof(role)),
+        };
+
     public static ClusterStatus ToContract(this Core.Clusters.ClusterStatus status) =>
         status switch
         {

@@ -16,7 +16,9 @@ INSERT INTO "AspNetUserTokens" ("UserId", "LoginProvider", "Name", "Value") VALU
   ('3f0c1f5e-5f0b-4d0e-9a3e-0c3f6f5c1a01', '[AspNetUserStore]', 'AuthenticatorKey', @authenticator_key);
 
 INSERT INTO "ApiTokens" ("Id", "UserId", "Name", "Role", "CreatedAt", "ExpiresAt", "Hash") VALUES
-  ('F47AC10B-58CC-4372-A567-0E02B2C3D479', '3f0c1f5e-5f0b-4d0e-9a3e-0c3f6f5c1a01', 'pipeline', 'Operator', 1795770300000000, 1827392700000000, '0d52225f6fa5587c19ec71e2b67468d87ff80b40e155db0bda9f383a79269b55');
+  ('F47AC10B-58CC-4372-A567-0E02B2C3D479', '3f0c1f5e-5f0b-4d0e-9a3e-0c3f6f5c1a01', 'pipeline', 'Operator', 1795770300000000, 1827392700000000, '0d52225f6fa5587c19ec71e2b67468d87ff80b40e155db0bda9f383a79269b55'),
+  ('F47AC10B-58CC-4372-A567-0E02B2C3D480', '7b1d2a64-2c1e-4a53-8a52-5d2f0e9b7c02', 'of a former administrator', 'Administrator', 1795770301000000, 1827392700000000, '1111111111111111111111111111111111111111111111111111111111111111'),
+  ('F47AC10B-58CC-4372-A567-0E02B2C3D481', '3f0c1f5e-5f0b-4d0e-9a3e-0c3f6f5c1a01', 'accounts', 'Administrator', 1795770302000000, 1827392700000000, '2222222222222222222222222222222222222222222222222222222222222222');
 
 INSERT INTO "RepeatedRequests" ("UserId", "Key", "RequestHash", "At", "Status", "ContentType", "Location", "Body") VALUES
   ('3f0c1f5e-5f0b-4d0e-9a3e-0c3f6f5c1a01', 'create-blue', @request_hash, @now, 201, 'application/json; charset=utf-8', '/api/v1/deployments/cccccccc-0000-4000-8000-000000000003', @response_body);
