@@ -89,7 +89,7 @@ internal static partial class JoinCommands
         await context.ForgetBackgroundAsync("join", cancellationToken);
     }
 
-    /// <summary>Runs kubeadm. Without <c>--v=1</c>, it tries to reach the cluster for five minutes and does not say why it cannot.</summary>
+    /// <summary>Runs kubeadm. Without <c>--v=1</c>, it does not say for five minutes why it cannot reach the cluster.</summary>
     public static string Kubeadm =>
         $$"""
             {{RejectedConfiguration.Function}}
