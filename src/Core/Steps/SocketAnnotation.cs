@@ -25,8 +25,16 @@ internal static class SocketAnnotation
             ("NODES", string.Join(' ', members.Select(m => m.NodeName)))
         );
         var annotation = "kubeadm.alpha.kubernetes.io/cri-socket=" + ContainerRuntimes.Of(spec).Socket(spec.Version);
-        var check = $"{find}\necho \"${{nodes:+the annotation is missing on $nodes}}\"";
-        var change = $"{find}\nfor node in $nodes; do\n  {KubeadmText.Kubectl} annotate --overwrite node \"$node\" {annotation}\ndone";
+        var check = $$"""
+            {{find}}
+            echo "${nodes:+the annotation is missing on $nodes}"
+            """;
+        var change = $"""
+            {find}
+            for node in $nodes; do
+              {KubeadmText.Kubectl} annotate --overwrite node "$node" {annotation}
+            done
+            """;
         return
         [
             PlannedCommand.Read(CheckKey, NodeStepMessages.CheckSocket, check) with
