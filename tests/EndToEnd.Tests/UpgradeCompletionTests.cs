@@ -21,7 +21,7 @@ public sealed class UpgradeCompletionTests
         var upgrade = new UpgradeCluster(id, [next.Id]);
         var plan = (await scenario.Backend.Changes.PreviewAsync(upgrade, CancellationToken.None)).Plan;
         var masters = plan.Stages.Where(s => s.Step == "upgrade-control-plane").Select(s => s.Hosts[0].Member).ToList();
-        await scenario.Lab.SetFaultAsync(masters[1].HostName, "kube-scheduler: exit=v1.31.0");
+        await scenario.Lab.SetFaultAsync(masters[1].HostName, "upgrade: fail-after=preflight");
         await scenario.EndsAsync(await scenario.StartAsync(upgrade), DeploymentStatus.Failed, Limit);
         await scenario.DoAsync(new RemoveNodes(id, [masters[1].HostId], [], [], new DrainOptions()), Limit);
         Assert.EndsWith(":v1.30.0", await ProxyAsync(), StringComparison.Ordinal);
