@@ -24,6 +24,9 @@ public sealed class UpgradeCompletionTests
         await scenario.Lab.SetFaultAsync(masters[1].HostName, "upgrade: fail-after=preflight");
         await scenario.EndsAsync(await scenario.StartAsync(upgrade), DeploymentStatus.Failed, Limit);
         await scenario.DoAsync(new RemoveNodes(id, [masters[1].HostId], [], [], new DrainOptions()), Limit);
+        // kubeadm counts the removed master until Kubernetes has deleted its pods.
+        var gone = $"! {Life.Kubectl} -n kube-system get pod kube-apiserver-{masters[1].NodeName}";
+        await scenario.UntilHostAsync(masters[0].HostName, gone, Limit);
         Assert.EndsWith(":v1.30.0", await ProxyAsync(), StringComparison.Ordinal);
 
         await scenario.DoAsync(upgrade, Limit);
