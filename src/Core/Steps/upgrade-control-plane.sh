@@ -3,6 +3,7 @@
 . etcd-leads-function.sh
 . kept-manifests-functions.sh
 . watched-function.sh
+. hurry-function.sh
 mkdir -p /var/lib/clusterpanel/kubeadm
 [ "$(cat "$begun" 2>/dev/null)" = @VERSION@ ] || echo @VERSION@ > "$begun"
 # An interrupted kubeadm can leave static pods without a manifest or with one that does not work. It would not start again then.
@@ -25,6 +26,9 @@ rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd*
 image=$(@KUBEADM@ config images list --kubernetes-version @VERSION@ 2>/dev/null | grep '/etcd:') || image=
 set --
 if [ "$image" ] && [ "$image" = "$(sed -n 's/^ *image: //p' "$manifests/etcd.yaml")" ]; then set -- --etcd-upgrade=false; fi
+hurry >/dev/null 2>&1 9>&- &
+hurrying=$!
+trap 'kill "$hurrying" 2>/dev/null || :' EXIT
 code=0
 watched @KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
 if [ "$code" = 0 ]; then
