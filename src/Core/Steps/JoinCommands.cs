@@ -93,6 +93,7 @@ internal static partial class JoinCommands
     public static string Kubeadm =>
         $$"""
             {{RejectedConfiguration.Function}}
+            {{ShellScript.Text("quiet-kubeadm")}}
             watched kubeadm join --config {{ConfigFile}} --v=1
             """;
 

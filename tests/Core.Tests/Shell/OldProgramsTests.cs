@@ -25,7 +25,7 @@ public sealed partial class OldProgramsTests
         sysctl enpqw
         pgrep Paflnox
         grep ABCEFHLacefhilmnoqrsvwx
-        sed Eeinr
+        sed Eeinru
         tar COTcfprtvxz exclude no-same-owner strip-components wildcards
         xargs 0IPnr
         base64 dw

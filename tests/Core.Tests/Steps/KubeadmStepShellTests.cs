@@ -58,6 +58,17 @@ public sealed class KubeadmStepShellTests : IDisposable
         Assert.False(Joined);
     }
 
+    [Fact]
+    public async Task JoinWorker_VerboseKubeadm_LogsOnlyWhyItTriesAgain()
+    {
+        const string Why = "I1227 06:19:45.895742 1844 token.go:250] [discovery] Retrying due to error: connection refused";
+        _box.Folder.Program("kubeadm", $"echo 'I1227 06:19:45.547579 1844 checks.go:514] running all checks' >&2; echo '{Why}' >&2\n");
+
+        var result = await _box.RunPlannedAsync("join-worker", "h4", "join", $"{Token}\nc0ffee\n");
+
+        Assert.Equal((0, Why + "\n"), (result.ExitCode, result.Error));
+    }
+
     // Every other run of kubeadm would have to find the cluster again, while the next master waits.
     [Theory]
     [InlineData(Samples.OldVersion, " --experimental-patches /var/lib/clusterpanel/kubeadm/patches")]
