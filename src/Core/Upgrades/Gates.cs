@@ -11,7 +11,7 @@ internal static class Gates
     public static readonly Gate EtcdVersion = new("etcd-version", "etcd version", UpgradesMessages.WhyEtcdVersion);
     public static readonly Gate Configuration = new("kubeadm-configuration", "kubeadm configuration", UpgradesMessages.WhyConfiguration);
     public static readonly Gate Settings = new("removed-settings", "Removed settings", UpgradesMessages.WhySettings);
-    public static readonly Gate StaticPods = new("edited-static-pods", "Edited static pods", UpgradesMessages.WhyStaticPods);
+    public static readonly Gate StaticPods = new("edited-static-pods", UpgradesMessages.EditedStaticPods, UpgradesMessages.WhyStaticPods);
     public static readonly Gate Objects = new("removed-apis", "Removed APIs", UpgradesMessages.WhyObjects);
     public static readonly Gate Pods = new("drain", "Immovable pods", UpgradesMessages.WhyPods);
     public static readonly Gate PodNetwork = new("pod-network", "Pod network", UpgradesMessages.WhyPodNetwork);

@@ -184,6 +184,11 @@ internal static partial class HostGates
     /// <exception cref="FormatException">A size is impossible.</exception>
     internal static GateFinding OfDisk(PlanInput input, HostFacts facts, ILookup<string, string> used)
     {
+        if (used["mounted"].Contains("noexec"))
+        {
+            return new(Gates.Disk, "noexec") { Blocks = true, Fix = UpgradesMessages.AllowPrograms(HostDirectories.Root) };
+        }
+
         // The host has the archive and the files at the same time. The container runtime stores the images again.
         var unpacked = RoundedUp(input.Package.Manifest.UnpackedSize);
         var etcd = MiBOf("etcd");

@@ -19,6 +19,7 @@ internal static class UpgradesMessages
     public const string WhyConfiguration =
         "kubeadm reads the cluster's configuration, and later versions of it no longer know old formats.";
     public const string WhySettings = "A component does not start with a flag or feature gate that its version no longer has.";
+    public const string EditedStaticPods = "Edited static pods";
     public const string WhyStaticPods = "kubeadm writes the manifests of the masters again, from the ConfigMap kubeadm-config alone.";
     public const string WhyObjects =
         "The objects stay, but their manifests can no longer be applied, and programs that use the old API version fail.";
@@ -223,6 +224,9 @@ internal static class UpgradesMessages
         mebibytes < 1024
             ? string.Create(CultureInfo.InvariantCulture, $"{mebibytes} MiB free")
             : string.Create(CultureInfo.InvariantCulture, $"{mebibytes / 1024.0:0.0} GiB free");
+
+    public static string AllowPrograms(string path) =>
+        $"The upgrade runs the new kubeadm in {path}. Mount its file system without noexec until the upgrade has ended.";
 
     public static string FreeDisk(string path) => $"Free disk space at {path}.";
 

@@ -2,6 +2,7 @@
 @MISSING@
 if @UNPACKED@; then echo "package unpacked"; fi
 if [ -z "$(missing)" ]; then echo "images imported"; fi
+if findmnt -n -o OPTIONS -T /var/lib/clusterpanel 2>/dev/null | tail -n 1 | grep -qw noexec; then echo "mounted noexec"; fi
 # An upgrade of a master saves a snapshot of etcd, and kubeadm copies its data. Before that, the copies of earlier upgrades are deleted.
 if [ -d /var/lib/etcd/member ]; then
   echo "etcd $(du -sk /var/lib/etcd | cut -f 1)"

@@ -149,7 +149,7 @@ public sealed class CreateClusterPlanTests
             read.Select(s => s.Step)
         );
         Assert.Equal(stages.Select(s => s.Arguments!.Value.GetRawText()), read.Select(s => s.Arguments!.Value.GetRawText()));
-        Assert.Equal("""{"minutes":5,"force":false}""", read[2].Arguments!.Value.GetRawText());
+        Assert.Equal("""{"minutes":5,"force":false}""", read.Single(s => s.Step == "drain-node").Arguments!.Value.GetRawText());
     }
 
     [Fact]

@@ -134,6 +134,15 @@ public sealed class HostGatesTests
         Assert.Equal(blocks, Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: unpackedMiB)).Blocks);
     }
 
+    [Fact]
+    public async Task CheckAsync_PackagesFolderIsMountedNoexec_BlocksAndSaysHowToGoOn()
+    {
+        var disk = Find("disk", await CheckAsync("v1.31.0", Facts, used: "mounted noexec\n"));
+
+        Assert.True(disk.Blocks);
+        Assert.Contains("without noexec", disk.Fix, StringComparison.Ordinal);
+    }
+
     // The host has 5,859 MiB. Without the package, it needs 5,600 of them for files and images.
     [Theory]
     [InlineData(2800, "", false)]
