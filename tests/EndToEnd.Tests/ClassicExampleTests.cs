@@ -50,7 +50,7 @@ public sealed class ClassicExampleTests
 
         await use(scenario, browser);
 
-        await browser.Page.GotoAsync(browser.Page.Url + "/reset");
+        await browser.Link("Reset cluster").ClickAsync();
         await browser.ConfirmAsync("classic", "Reset cluster");
         await browser.FinishedAsync();
         Assert.Empty(before.Zip(await SnapshotsAsync()).SelectMany(host => HostSnapshot.Compare(host.First, host.Second)));

@@ -65,7 +65,7 @@ internal static class BrowserSteps
     /// <summary>Adds nodes, which are given as addresses, ranges or names.</summary>
     public static async Task AddNodesAsync(this Browser browser, string roles, string addresses)
     {
-        await browser.Link("Add nodes").ClickAsync();
+        await browser.Link("Add nodes").First.ClickAsync();
         await browser.Page.GetByLabel("Addresses, ranges or names").FillAsync(addresses);
         await browser.Button($"Use as {roles}").ClickAsync();
         await browser.Button("Run preflight").ClickAsync();
@@ -76,7 +76,7 @@ internal static class BrowserSteps
 
     public static async Task RemoveNodesAsync(this Browser browser, string cluster, string[] hosts, bool poweredOff = false)
     {
-        await browser.Link("Remove nodes").ClickAsync();
+        await browser.Link("Remove nodes").First.ClickAsync();
         foreach (var host in hosts)
         {
             await browser.Page.GetByLabel($"Remove {host}").And(browser.Page.GetByRole(AriaRole.Checkbox)).CheckAsync();
@@ -86,6 +86,7 @@ internal static class BrowserSteps
             }
         }
 
+        await Assertions.Expect(browser.Page.GetByText("reachable, will be cleaned")).ToHaveCountAsync(poweredOff ? 0 : hosts.Length);
         await browser.ConfirmAsync(cluster, "Remove nodes");
         await browser.OpenClusterWhenFinishedAsync();
     }
