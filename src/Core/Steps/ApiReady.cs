@@ -32,6 +32,24 @@ public static class ApiReady
             Timeout = TimeSpan.FromSeconds(15),
         };
 
+    /// <summary>Waits until the target's own API server has been ready for some time without an interruption.</summary>
+    public static Task UntilApiStaysReadyAsync(this StepContext context, TimeSpan time, CancellationToken cancellationToken)
+    {
+        long? since = null;
+        return context.UntilAsync(
+            ForOwn,
+            async token =>
+            {
+                var result = await context.TryReadAsync(Key, token);
+                since = result.Succeeded ? since ?? context.Time.GetTimestamp() : null;
+                return since is null ? result.LastLine
+                    : context.Time.GetElapsedTime(since.Value) < time ? HostStepMessages.ApiServerMustStayReady
+                    : null;
+            },
+            cancellationToken
+        );
+    }
+
     /// <summary>
     /// Finds a master whose own API server is ready, other than the target. All masters are equal. The plan must contain <see
     /// cref="Command"/>.

@@ -131,6 +131,7 @@ internal static class HostStepMessages
     public const string HealthyMaster = "a healthy master";
     public const string NoMasterIsHealthy = "the masters are unreachable, or their API servers are still starting";
     public const string OwnApiServer = "this master's own API server";
+    public const string ApiServerMustStayReady = "it is ready, but could still restart";
     public const string OwnApiServerStartsSlowly = "its container is starting, or etcd on this host is still synchronizing";
 
     public const string CheckConnections = "Check for connections from this master to another master's API server";

@@ -95,7 +95,8 @@ public sealed class UpgradeNode : IStep<DrainOptions>
 
         if (context.Target.Role == NodeRole.ControlPlane)
         {
-            await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
+            // A new kubelet can restart the static pods some seconds after it has reported its version, as that of 1.24 does.
+            await context.UntilApiStaysReadyAsync(TimeSpan.FromSeconds(10), cancellationToken);
             await EtcdCommands.HealthyAsync(context, cancellationToken);
         }
 

@@ -114,6 +114,19 @@ public sealed class UpgradeNodeTests
     }
 
     [Fact]
+    public void RunAsync_NewKubeletStopsTheApiServerAfterItWasReady_DoesNotGoOn()
+    {
+        var bench = new StepBench("upgrade-node", "h1")
+            .On("h2", "api-ready", "")
+            .On("h1", "api-ready", FakeSessions.Ok(""), FakeSessions.Ok(""), FakeSessions.Result(1, "", "connection refused\n"))
+            .On("h2", "version", Right)
+            .On("h1", "members", Etcdctl.Members("h1", "h2", "h3"));
+
+        Assert.Contains("connection refused", bench.RunFails().Message, StringComparison.Ordinal);
+        Assert.Empty(bench.Changes);
+    }
+
+    [Fact]
     public void Commands_OnlyNode_IsNotDrained()
     {
         var keys = new UpgradeNode()
