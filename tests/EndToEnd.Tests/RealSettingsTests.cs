@@ -123,10 +123,10 @@ public sealed class RealSettingsTests
         Assert.Equal(Verdict.Failed, edits.Verdict);
 
         await scenario.Lab.RunAsync("h1", "echo 'KUBELET_EXTRA_ARGS=--max-pods=90 --no-such-flag' > /etc/default/kubelet");
-        await ConfigureAsync("s/dns: {}/dns: {imageTag: v0.1}/");
+        await ConfigureAsync("s/dns: {}/dns: {imageRepository: 127.0.0.1, imageTag: v0.1}/");
         var upgrade = await scenario.StartAsync(new UpgradeCluster(id, [next.Id]));
         await FailsAsync(scenario, upgrade, "coredns:v0.1");
-        await RetryAsync("s/dns: {imageTag: v0.1}/dns: {}/");
+        await RetryAsync("s/dns: {imageRepository: 127.0.0.1, imageTag: v0.1}/dns: {}/");
         await FailsAsync(scenario, upgrade, "NodeSwap to false, feature is locked", "/etc/default/kubelet: unknown flag: --no-such-flag");
         await scenario.Lab.RunAsync("h1", "sed -i 's/ --no-such-flag//' /etc/default/kubelet");
         await RetryAsync("s/NodeSwap=false/NodeSwap=true/");

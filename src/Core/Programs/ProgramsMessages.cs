@@ -25,9 +25,12 @@ internal static class ProgramsMessages
     public static string NotAsked(Question question, string error) =>
         $"{question.Source} is not checked, because {question.Program} did not run: {error}";
 
+    public const string ImageNames = "the names of the images";
+    public const string PullImages = "Download the images that kubeadm needs, only if neither the package nor the host has them";
+
     public static string ImagesMissing(IEnumerable<string> images) =>
         $"kubeadm needs images that the package lacks: {string.Join(", ", images)}. "
-        + "Use a package that has them, or import them on the hosts and retry.";
+        + "The host cannot download them. Use a package that has them, or import them on the hosts and retry.";
 
     public static string ImagesDownloaded(IEnumerable<string> images) =>
         $"kubeadm must download images that the package lacks: {string.Join(", ", images)}.";

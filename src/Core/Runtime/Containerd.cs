@@ -28,6 +28,9 @@ internal sealed class Containerd : IContainerRuntime
     // All new images in that namespace, because only Kubernetes uses it.
     public string ClusterImages => $"{ListImages} | sort | comm -23 - {HostDirectories.ImagesBefore}";
 
+    // Unlike ctr, crictl uses the mirrors in containerd's configuration.
+    public string PullImage => "crictl pull";
+
     public string RemoveImage => "ctr -n k8s.io images rm";
 
     public string RunProgram => "ctr -n k8s.io run --rm \"$image\" \"clusterpanel-$$\" \"$program\"";

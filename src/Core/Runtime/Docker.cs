@@ -24,6 +24,8 @@ internal sealed class Docker : IContainerRuntime
     // Docker has no namespaces for images, so those that the host's owner has built or pulled must stay.
     public string ClusterImages => $"sort -u {HostDirectories.ImportedImages} 2>/dev/null";
 
+    public string PullImage => "docker pull";
+
     public string RemoveImage => "docker rmi";
 
     public string RunProgram => "docker run --rm --network none --entrypoint \"$program\" \"$image\"";

@@ -76,6 +76,9 @@ internal interface IContainerRuntime
     /// </summary>
     string UsePauseImage(PackageManifest package);
 
+    /// <summary>A command that downloads the image whose name follows it.</summary>
+    string PullImage { get; }
+
     /// <summary>A command that removes the image whose name follows it.</summary>
     string RemoveImage { get; }
 

@@ -1,3 +1,4 @@
+using System.Text;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -5,18 +6,20 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Programs;
+using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Asks the package's own programs which images they need, and whether they accept the cluster's flags, feature gates and admission
-/// plugins. Unlike the panel's tables, they know this for every version. Changes nothing.
+/// plugins. Unlike the panel's tables, they know this for every version. Does not change the cluster.
 /// </summary>
 public sealed class CheckSettings : IStep<SettingsCheck>
 {
     private const string ConfigurationKey = "configuration",
-        FlagsKey = "kubelet-flags";
+        FlagsKey = "kubelet-flags",
+        PullKey = "pull-images";
 
     /// <inheritdoc/>
     public string Key => "check-settings";
@@ -43,7 +46,18 @@ public sealed class CheckSettings : IStep<SettingsCheck>
             commands.Add(PlannedCommand.Read(FlagsKey, UpgradesMessages.ReadKubeletFlags, ShellScript.Text("kubelet-arguments")));
         }
 
-        return [.. commands, .. PackagePrograms.Commands(input, target)];
+        commands.AddRange(PackagePrograms.Commands(input, target));
+        if (target.Role == NodeRole.ControlPlane && arguments != SettingsCheck.Join)
+        {
+            var pull = PlannedCommand.Change(
+                PullKey,
+                ProgramsMessages.PullImages,
+                $"xargs -n 1 {ContainerRuntimes.Of(input.Spec).PullImage}"
+            );
+            commands.Add(pull with { Input = ProgramsMessages.ImageNames, Timeout = TimeSpan.FromMinutes(15) });
+        }
+
+        return commands;
     }
 
     /// <inheritdoc/>
@@ -142,7 +156,7 @@ public sealed class CheckSettings : IStep<SettingsCheck>
         {
             if (check != SettingsCheck.Join)
             {
-                throw Failure(context, ProgramsMessages.ImagesMissing(images.Missing));
+                return await PullAsync(context, images, cancellationToken);
             }
 
             // The other masters have got them somehow. If this one cannot, kubeadm gives up before it changes the cluster.
@@ -150,6 +164,20 @@ public sealed class CheckSettings : IStep<SettingsCheck>
         }
 
         return images;
+    }
+
+    // Hosts with a registry need no complete package. Without one, the deployment must end before kubeadm changes anything.
+    private static async Task<NeededImages> PullAsync(StepContext context, NeededImages images, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await context.ChangeAsync(PullKey, cancellationToken, input: Encoding.UTF8.GetBytes(string.Join('\n', images.Missing)));
+            return new([.. images.Present, .. images.Missing], []);
+        }
+        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent)
+        {
+            throw Failure(context, ProgramsMessages.ImagesMissing(images.Missing));
+        }
     }
 
     private static string WayOut(SettingsCheck check) =>

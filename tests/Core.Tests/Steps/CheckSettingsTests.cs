@@ -81,9 +81,19 @@ public sealed class CheckSettingsTests
         const string Answer = "needs a.example/etcd:3.6.5-0\nhas a.example/etcd:3.6.4-0\n";
 
         Bench("", SettingsCheck.Join).On("h1", "ask-kubeadm", Answer).Run();
-        var e = Bench("").On("h1", "ask-kubeadm", Answer).RunFails();
+        var e = Bench("").On("h1", "ask-kubeadm", Answer).On("h1", "pull-images", Fails("no such host")).RunFails();
 
         Assert.Contains("lacks: a.example/etcd:3.6.5-0.", e.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Image_IsMissingButCanBeDownloaded_PreventsNothing()
+    {
+        var bench = new StepBench(Step, "h1").On("h1", "ask-kubeadm", "needs a.example/etcd:3.6.5-0\n").On("h1", "pull-images", "");
+
+        bench.Run();
+
+        Assert.Equal(["h1 ask-kubeadm", "h1 pull-images"], bench.Did);
     }
 
     [Fact]
