@@ -74,6 +74,7 @@ internal static partial class Questions
     }
 
     /// <summary>For the flags that kubelet keeps in an upgrade, from the output of <c>kubelet-arguments.sh</c>.</summary>
+    /// <remarks>The upgrade deletes flags that it knows as removed from kubeadm's file, so nothing is asked about those.</remarks>
     /// <exception cref="FormatException">There are too many, or a file's name is impossible.</exception>
     public static IReadOnlyList<Question> OfKubeletFiles(KubernetesVersion version, string output) =>
         HostAnswer.List(
@@ -81,7 +82,6 @@ internal static partial class Questions
             from file in HostAnswer.Lines(output)
             let source = HostAnswer.Text(ProgramsMessages.File, file.Key, MaximumLength)
             from flag in file.Select(f => HostAnswer.Text(ProgramsMessages.Flags, f, MaximumLength)).Except(OfPanel)
-            // The upgrade removes these from kubeadm's file.
             where source != KubeadmFlags || !version.Release.HasRemovedFlag(flag)
             select flag.Contains('=', StringComparison.Ordinal)
                 ? new Question(Question.Kubelet, source, [$"--{flag}"])

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 
 namespace ClusterPanel.Web.Tests.Inputs;
@@ -58,7 +59,8 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         Assert.True(text.Length <= LongestAnswer, $"{text.Length}: {Start(text)}");
         Assert.All(NeverSaid, word => Assert.DoesNotContain(word, text, StringComparison.OrdinalIgnoreCase));
         CheckProblem(row, JsonDocument.Parse(text).RootElement);
-        Assert.Equal(before, panel.Known);
+        var connections = int.Parse(before[InputPanel.Connections], CultureInfo.InvariantCulture) + row.Connections;
+        Assert.Equal(new Dictionary<string, string>(before) { [InputPanel.Connections] = $"{connections}" }, panel.Known.ToDictionary());
     }
 
     [Fact]

@@ -22,6 +22,9 @@ namespace ClusterPanel.Web.Tests.Inputs;
 /// </summary>
 public class InputPanel : PanelHost, IAsyncLifetime
 {
+    /// <summary>The key of their number in <see cref="StateAsync"/>.</summary>
+    public const string Connections = "(connections to hosts)";
+
     public InputPanel()
     {
         Sessions = new WatchedSessions(Hosts);
@@ -98,7 +101,7 @@ public class InputPanel : PanelHost, IAsyncLifetime
             StringComparer.Ordinal
         )
         {
-            ["(connections to hosts)"] = $"{Sessions.Count}",
+            [Connections] = $"{Sessions.Count}",
             ["(cordoned nodes)"] = string.Join(' ', ClusterApi.Cordoned),
         };
 
