@@ -17,6 +17,7 @@ internal static partial class HostGates
         CertificatesKey = "certificates",
         DiskKey = "used-disk";
 
+    private const string DefaultImageThreshold = "85";
     private const int MaximumFlagLength = 1024;
     private const int ShownItems = 100;
     private const long MiB = 1 << 20;
@@ -192,10 +193,14 @@ internal static partial class HostGates
         // The host has the archive and the files at the same time. The container runtime stores the images again.
         var unpacked = RoundedUp(input.Package.Manifest.UnpackedSize);
         var etcd = MiBOf("etcd");
+        // No pod uses the new images yet, so kubelet deletes them on a disk that is fuller than this.
+        var threshold = HostAnswer.NumberOrZero("threshold", used["threshold"].FirstOrDefault() ?? DefaultImageThreshold, 100);
+        var images = ContainerRuntimes.Of(input.Spec).Data;
+        var reserve = facts.SizeMiB.GetValueOrDefault(images) * (100 - threshold) / 100;
         var tightest = new[]
         {
             (Path: HostDirectories.Root, Needed: used.Contains("package") ? 0 : RoundedUp(input.Package.Size) + unpacked),
-            (Path: ContainerRuntimes.Of(input.Spec).Data, Needed: used.Contains("images") ? 0 : unpacked),
+            (Path: images, Needed: reserve + (used.Contains("images") ? 0 : unpacked)),
             // The snapshot, and kubeadm's copy.
             (Path: "/var/lib/etcd", Needed: etcd),
             (Path: "/etc/kubernetes", Needed: Math.Max(0, etcd - MiBOf("copies"))),
@@ -203,13 +208,14 @@ internal static partial class HostGates
             .Where(n => n.Needed > 0 || n.Path == HostDirectories.Root)
             // Directories with equal numbers are on the same disk.
             .GroupBy(n => (Free: facts.FreeMiB.GetValueOrDefault(n.Path), Size: facts.SizeMiB.GetValueOrDefault(n.Path)))
-            .Select(g => (g.Key.Free, Needed: g.Sum(n => n.Needed), g.First().Path))
+            .Select(g => (g.Key.Free, Needed: g.Sum(n => n.Needed), g.First().Path, HasImages: g.Any(n => n.Path == images)))
             .MinBy(d => d.Free - d.Needed);
         var found = new GateFinding(Gates.Disk, UpgradesMessages.DiskFree(tightest.Free))
         {
             Limit = UpgradesMessages.DiskFree(tightest.Needed),
         };
-        return tightest.Free >= tightest.Needed ? found : found with { Blocks = true, Fix = UpgradesMessages.FreeDisk(tightest.Path) };
+        var fix = UpgradesMessages.FreeDisk(tightest.Path, tightest.HasImages && reserve > 0 ? threshold : null);
+        return tightest.Free >= tightest.Needed ? found : found with { Blocks = true, Fix = fix };
 
         static long RoundedUp(long bytes) => (bytes + MiB - 1) / MiB;
 

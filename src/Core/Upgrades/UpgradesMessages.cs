@@ -228,7 +228,9 @@ internal static class UpgradesMessages
     public static string AllowPrograms(string path) =>
         $"The upgrade runs the new kubeadm in {path}. Mount its file system without noexec until the upgrade has ended.";
 
-    public static string FreeDisk(string path) => $"Free disk space at {path}.";
+    public static string FreeDisk(string path, long? threshold) =>
+        $"Free disk space at {path}."
+        + (threshold is null ? "" : $" kubelet deletes the new images if {threshold} % of the disk are used (imageGCHighThresholdPercent).");
 
     public static string ValidUntil(DateTimeOffset end) => string.Create(CultureInfo.InvariantCulture, $"until {end:yyyy-MM-dd}");
 

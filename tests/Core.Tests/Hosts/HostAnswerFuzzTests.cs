@@ -290,7 +290,7 @@ public sealed class HostAnswerFuzzTests
     {
         var input = Samples.Input();
         var facts = HostFactsScript.Parse("h1", FakeSessions.Ok(Upgrades.HostGatesTests.Facts), Samples.Now);
-        Mutations.Check(["package unpacked\nimages imported\netcd 512000\ncopies 1024\n"], answer =>
+        Mutations.Check(["package unpacked\nimages imported\netcd 512000\ncopies 1024\nthreshold 90\n"], answer =>
             HostAnswer.Read("h1", "The used disk", answer, output => HostGates.OfDisk(input, facts, HostAnswer.Lines(output)))
         );
     }

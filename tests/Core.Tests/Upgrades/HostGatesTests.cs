@@ -24,6 +24,8 @@ public sealed class HostGatesTests
         end ok
         """;
 
+    private const string KeepsImages = "threshold 100\n";
+
     private static readonly string[] None = [];
 
     [Fact]
@@ -131,7 +133,23 @@ public sealed class HostGatesTests
     {
         var facts = Facts.Replace("60000000", "6000000", StringComparison.Ordinal);
 
-        Assert.Equal(blocks, Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: unpackedMiB)).Blocks);
+        Assert.Equal(blocks, Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: unpackedMiB, used: KeepsImages)).Blocks);
+    }
+
+    // 16.7 % of the disk are free, and the package takes 1.9 %.
+    [Theory]
+    [InlineData("", "85 %")]
+    [InlineData("threshold 90\n", null)]
+    [InlineData("package unpacked\nimages imported\n", null)]
+    [InlineData("package unpacked\nimages imported\nthreshold 80\n", "80 %")]
+    public async Task CheckAsync_KubeletWouldDeleteTheNewImages_BlocksAndNamesItsThreshold(string used, string? threshold)
+    {
+        var facts = Facts.Replace("60000000", "15000000", StringComparison.Ordinal);
+
+        var disk = Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: 700, used: used));
+
+        Assert.Equal(threshold is not null, disk.Blocks);
+        Assert.Matches(threshold ?? "^$", disk.Fix ?? "");
     }
 
     [Fact]
@@ -156,7 +174,7 @@ public sealed class HostGatesTests
     {
         var facts = Facts.Replace("60000000", "6000000", StringComparison.Ordinal);
 
-        Assert.Equal(blocks, Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: unpackedMiB, used: used)).Blocks);
+        Assert.Equal(blocks, Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: unpackedMiB, used: KeepsImages + used)).Blocks);
     }
 
     // The archive has 250 MiB. All directories are on one disk.
@@ -164,7 +182,7 @@ public sealed class HostGatesTests
     [InlineData(10, "270 MiB free")]
     [InlineData(700, "1.6 GiB free")]
     public async Task CheckAsync_NeededSpace_HasAUnitThatShowsANumber(int unpackedMiB, string limit) =>
-        Assert.Equal(limit, Find("disk", await CheckAsync("v1.31.0", Facts, unpackedMiB: unpackedMiB)).Limit);
+        Assert.Equal(limit, Find("disk", await CheckAsync("v1.31.0", Facts, unpackedMiB: unpackedMiB, used: KeepsImages)).Limit);
 
     [Theory]
     [InlineData(-1, true, true)]
