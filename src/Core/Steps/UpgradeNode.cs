@@ -95,7 +95,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
 
         if (context.Target.Role == NodeRole.ControlPlane)
         {
-            // A new kubelet can restart the static pods some seconds after it has reported its version, as that of 1.24 does.
+            // A new kubelet can restart the static pods some seconds after it has reported its version, as those of 1.24 and 1.34 do.
             await context.UntilApiStaysReadyAsync(TimeSpan.FromSeconds(10), cancellationToken);
             await EtcdCommands.HealthyAsync(context, cancellationToken);
         }

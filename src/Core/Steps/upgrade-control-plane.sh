@@ -31,6 +31,8 @@ hurrying=$!
 trap 'kill "$hurrying" 2>/dev/null || :' EXIT
 code=0
 watched @KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
+kill "$hurrying" 2>/dev/null || :
+trap - EXIT
 if [ "$code" = 0 ]; then
   for component in $components; do
     works_soon "$component" || { echo "$component does not respond" >&2; code=1; }
