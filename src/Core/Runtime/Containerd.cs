@@ -128,11 +128,13 @@ internal sealed class Containerd : IContainerRuntime
             ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i)))))
         );
 
-    public string Import(PackageManifest package, string archive) =>
+    // A worker never runs the control plane's images. containerd unpacks the others when a pod first needs them.
+    public string Import(PackageManifest package, string archive, NodeRole role) =>
         ShellScript.Text(
             "import-images",
             ("ARCHITECTURE", package.Architecture),
             ("ARCHIVE", archive),
+            ("IMPORT", role == NodeRole.Worker ? "import --no-unpack" : "import"),
             ("PAUSE", ShellText.Quote(ImageName.Full(PackageImages.Pause(package))))
         );
 

@@ -92,7 +92,7 @@ internal sealed class Docker : IContainerRuntime
             """;
 
     // By the package's own names: if the import runs again, the owner may have built or pulled other images meanwhile.
-    public string Import(PackageManifest package, string archive) =>
+    public string Import(PackageManifest package, string archive, NodeRole role) =>
         $"""
             printf '%s\n' {string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Familiar(i))))} |
               sort | comm -13 {HostDirectories.ImagesBefore} - > {HostDirectories.ImportedImages}

@@ -68,7 +68,8 @@ internal interface IContainerRuntime
     /// <summary>A script that imports the package's images.</summary>
     /// <param name="package">The package.</param>
     /// <param name="archive">Path of the archive on the host.</param>
-    string Import(PackageManifest package, string archive);
+    /// <param name="role">The host's role.</param>
+    string Import(PackageManifest package, string archive, NodeRole role);
 
     /// <summary>
     /// A script for a runtime that stays during an upgrade. It lets the runtime use the package's pause image, unless others may need its

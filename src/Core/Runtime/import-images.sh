@@ -18,7 +18,7 @@ show_progress() {
 import_archive() {
   {
     failed=0
-    ctr -n k8s.io images import "$@" @ARCHIVE@ 2> import.errors || failed=$?
+    ctr -n k8s.io images @IMPORT@ "$@" @ARCHIVE@ 2> import.errors || failed=$?
     echo "$failed" > import.code
   } | show_progress
   code=

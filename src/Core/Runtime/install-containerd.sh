@@ -8,7 +8,8 @@
 files=@KUBE@/containerd/files
 rm -rf "$files"
 mkdir -p "$files"
-tar -C "$files" --no-same-owner -xzf @BUNDLE@
+tar -C "$files" --no-same-owner -xvzf @BUNDLE@ > "$files.txt"
+mv -f "$files.txt" @BUNDLE@.txt
 # A node keeps the containerd that works until the new one is known to run.
 if [ -e /etc/kubernetes/kubelet.conf ]; then
   chmod -R u+x "$files/usr/local"

@@ -41,7 +41,7 @@ public sealed class ImportImages : IStep
                   {{runtime.ListImages}} | sort > {{HostDirectories.ImagesBefore}}.new
                   mv -f {{HostDirectories.ImagesBefore}}.new {{HostDirectories.ImagesBefore}}
                 fi
-                {{runtime.Import(input.Package.Manifest, $"{HostDirectories.Unpacked(input.Package)}/images/images.tar")}}
+                {{runtime.Import(input.Package.Manifest, $"{HostDirectories.Unpacked(input.Package)}/images/images.tar", target.Role)}}
                 """,
                 30
             ),

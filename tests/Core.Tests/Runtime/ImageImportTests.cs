@@ -37,6 +37,17 @@ public sealed class ImageImportTests : IDisposable
         );
     }
 
+    [Fact]
+    public async Task Import_Worker_LeavesTheUnpackingToItsPods()
+    {
+        _box.Containerd("");
+        _box.Folder.Program("ctr", $"echo \"$*\" >> {_box.Folder.Path}/calls\n");
+
+        Assert.Equal(0, (await _box.RunPlannedAsync("import-images", "h4", "import")).ExitCode);
+
+        Assert.Contains("-n k8s.io images import --no-unpack ", _box.Folder.Read("calls"), StringComparison.Ordinal);
+    }
+
     // Like ctr 2.1 without a terminal: for each image, a table of all.
     [Fact]
     public async Task Import_TableForEveryImage_IsOneLineThatChanges()
