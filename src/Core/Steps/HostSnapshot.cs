@@ -61,11 +61,12 @@ internal static class HostSnapshot
     // Units that the panel replaces or disables.
     private static readonly string[] Units = ["kubelet", .. ContainerRuntimes.All.Select(r => r.Unit)];
 
-    /// <summary>Empty folders that kubelet creates because the control plane's static pods mount them. Removed only while empty.</summary>
+    /// <summary>Folders that kubelet creates for static pods to mount, and kubectl for its cache. Removed only while empty.</summary>
     private static readonly string[] EmptyFolders =
     [
         "/etc/ca-certificates",
         "/etc/pki",
+        "/root/.kube",
         "/usr/share/ca-certificates",
         "/usr/local/share/ca-certificates",
     ];

@@ -230,7 +230,7 @@ internal static class UpgradesMessages
 
     public static string FreeDisk(string path, long? threshold) =>
         $"Free disk space at {path}."
-        + (threshold is null ? "" : $" kubelet deletes the new images if {threshold} % of the disk are used (imageGCHighThresholdPercent).");
+        + (threshold is null ? "" : $" kubelet deletes new images on a disk that is {threshold} % full (imageGCHighThresholdPercent).");
 
     public static string ValidUntil(DateTimeOffset end) => string.Create(CultureInfo.InvariantCulture, $"until {end:yyyy-MM-dd}");
 

@@ -107,6 +107,15 @@ public sealed class HostRestoreShellTests : IDisposable
         Assert.Equal($"{_box.Folder.Path}/var/lib/etcd/member\n", result.Output);
     }
 
+    // On the first master, kubectl creates it before the panel writes root's kubeconfig.
+    [Fact]
+    public async Task Claim_HostWithoutKubectlsFolder_RecordsItForTheCleaning()
+    {
+        Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
+
+        Assert.Contains($"{_box.Folder.Path}/root/.kube\n", _box.Folder.Read("var/lib/clusterpanel/before/made"), StringComparison.Ordinal);
+    }
+
     // A pod network adds its plugins there. Records of earlier versions do not say what the folder contained.
     [Fact]
     public async Task NewIn_CniFolderIsALinkToThatOfTheDistribution_NamesOnlyWhatWasAdded()
