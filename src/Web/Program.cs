@@ -10,6 +10,7 @@ using ClusterPanel.Infrastructure.Secrets;
 using ClusterPanel.Infrastructure.Ssh;
 using ClusterPanel.Web;
 using ClusterPanel.Web.Accounts;
+using ClusterPanel.Web.Commands;
 using ClusterPanel.Web.Hosting;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
@@ -17,9 +18,9 @@ using Microsoft.Extensions.Options;
 // The composition root: the only file that uses Infrastructure. Errors in settings are reported in one sentence.
 try
 {
-    if (PanelCommand.Read(args) is { } command)
+    if (CommandLine.NameOf(args) is not null)
     {
-        return await RunAsync(command);
+        return await CommandLine.RunAsync(args, RunAsync, new PackageReader(TimeProvider.System), Console.Out, Console.Error);
     }
 
     var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = ContentRoot.Of(args) });
@@ -80,14 +81,14 @@ try
 }
 catch (Exception e) when (e is StartRefusedException or WrongSettingException or OptionsValidationException)
 {
-    return await StartMessage.RefuseAsync(e.Message, PanelCommand.NameOf(args));
+    return await StartMessage.RefuseAsync(e.Message, CommandLine.NameOf(args));
 }
 catch (Exception e) when (e is InvalidDataException or UnauthorizedAccessException or FileNotFoundException)
 {
     // A settings file that is not JSON, or cannot be read. The inner exception has the line.
     return await StartMessage.RefuseAsync(
         e.InnerException is null ? e.Message : $"{e.Message} {e.GetBaseException().Message}",
-        PanelCommand.NameOf(args)
+        CommandLine.NameOf(args)
     );
 }
 catch (CryptographicException e)
@@ -100,19 +101,13 @@ catch (IOException e) when (e.InnerException is Microsoft.AspNetCore.Connections
 {
     return await StartMessage.RefuseAsync($"The setting Panel:Listen names an address that cannot be used: {e.Message.TrimEnd('.')}.");
 }
-catch (IOException e) when (PanelCommand.NameOf(args) is { } name)
+catch (IOException e) when (CommandLine.NameOf(args) is { } name)
 {
     return await StartMessage.RefuseAsync(e.Message, name);
 }
 
 static async Task<int> RunAsync(PanelCommand command)
 {
-    if (command.Name is PanelCommand.Version or PanelCommand.Help)
-    {
-        await Console.Out.WriteLineAsync(command.Name == PanelCommand.Version ? PanelVersion.Current : PanelCommand.Usage);
-        return 0;
-    }
-
     var builder = WebApplication.CreateBuilder(
         new WebApplicationOptions { Args = command.Settings, ContentRootPath = ContentRoot.Of(command.Settings) }
     );

@@ -53,7 +53,8 @@ public sealed partial class ArchitectureTests
             "Changes",
         ],
         ["Infrastructure"] = ["Secrets", "Packages", "Persistence", "Identity", "Auditing", "Deployments", "Ssh", "Clusters"],
-        ["Web"] = ["Accounts", "Feeds", "Api", "Endpoints", "Hubs", "Components", "Hosting"],
+        ["Web"] = ["Accounts", "Feeds", "Api", "Endpoints", "Hubs", "Components", "Hosting", "Commands"],
+        ["Builder"] = ["Sources", "Parts", "Archives"],
     };
 
     private static readonly string[] Anonymous = ["/login", "/login/code", "/setup"];
@@ -91,6 +92,7 @@ public sealed partial class ArchitectureTests
     }
 
     [Theory]
+    [InlineData("Builder")]
     [InlineData("Core")]
     [InlineData("Infrastructure")]
     [InlineData("Web")]
@@ -350,7 +352,7 @@ public sealed partial class ArchitectureTests
     }
 
     [GeneratedRegex(
-        @"(?<![\w.])(?<root>ClusterPanel\.)?(?:(?<project>Core|Infrastructure|Web)\.)?(?<folder>[A-Z]\w+)(?<rest>(?:\.[A-Z]\w+)*)",
+        @"(?<![\w.])(?<root>ClusterPanel\.)?(?:(?<project>Builder|Core|Infrastructure|Web)\.)?(?<folder>[A-Z]\w+)(?<rest>(?:\.[A-Z]\w+)*)",
         RegexOptions.CultureInvariant
     )]
     private static partial Regex NamePattern();
@@ -361,8 +363,8 @@ public sealed partial class ArchitectureTests
     [GeneratedRegex("""\$*"{3}[\s\S]*?"{3}""", RegexOptions.CultureInvariant)]
     private static partial Regex RawStringPattern();
 
-    // The beginnings of systemd units, YAML, tables (also of fields) and the help text.
-    [GeneratedRegex("""^\$*"{3}\s+(?:\[Unit\]|apiVersion:|[0-9]+ |panel |Usage:)""", RegexOptions.CultureInvariant)]
+    // The beginnings of systemd units, YAML and tables (also of fields).
+    [GeneratedRegex("""^\$*"{3}\s+(?:\[Unit\]|apiVersion:|[0-9]+ |panel )""", RegexOptions.CultureInvariant)]
     private static partial Regex OtherTextPattern();
 
     [GeneratedRegex(@"Title\b", RegexOptions.CultureInvariant)]

@@ -5,7 +5,7 @@ using ClusterPanel.Core.Packages;
 namespace ClusterPanel.Infrastructure.Packages;
 
 /// <inheritdoc/>
-internal sealed class PackageReader(TimeProvider time) : IPackageReader
+public sealed class PackageReader(TimeProvider time) : IPackageReader
 {
     public Task<OfflinePackage> ReadAsync(string path, CancellationToken cancellationToken) =>
         // Unpacking keeps a processor busy for seconds, so it runs on a thread of its own.

@@ -1,7 +1,9 @@
+using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Packages.Sources;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Options;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -17,7 +19,9 @@ public static class PackageServices
         services.AddSingleton<IIncomingPackages>(provider => provider.GetRequiredService<IncomingFolder>());
         services.AddSingleton<PackageIntake>();
         services.AddScoped<IncomingPackageService>();
-        services.AddSingleton<SourceClient>();
+        services.AddSingleton(provider => new SourceClient(
+            provider.GetRequiredService<IOptions<PanelOptions>>().Value.LocalPackageServers
+        ));
         services.AddSingleton<PackageDownload>();
         services.AddHostedService<PackageDownloads>();
         services.AddHostedService<IncomingUpkeep>();

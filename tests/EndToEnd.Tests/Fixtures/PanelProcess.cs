@@ -84,6 +84,10 @@ internal sealed class PanelProcess : IAsyncDisposable
         arguments.Contains(Program, StringComparison.Ordinal)
         || (Packaged is not null && arguments.Contains(Packaged, StringComparison.Ordinal));
 
+    /// <summary>Runs a command of the program, and returns its output.</summary>
+    public static Task<string> RunCommandAsync(params string[] arguments) =>
+        Shell.RunAsync(Packaged ?? "dotnet", Packaged is null ? [Program, .. arguments] : arguments, TimeSpan.FromMinutes(10));
+
     public async Task StartAsync(params string[] settings)
     {
         var start = new ProcessStartInfo(

@@ -1,6 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json;
 using System.Threading.Channels;
+using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Secrets;

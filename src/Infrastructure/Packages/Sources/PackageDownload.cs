@@ -1,6 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using System.Security.Cryptography;
+using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Packages;

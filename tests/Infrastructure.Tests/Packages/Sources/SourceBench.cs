@@ -1,4 +1,5 @@
 using System.Security.Cryptography;
+using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Packages;
@@ -53,7 +54,7 @@ internal sealed class SourceBench : IDisposable
 
     public PackageDownload NewDownload(TimeSpan? checksumLimit = null)
     {
-        _clients.Add(new SourceClient(Options.Create(_options)));
+        _clients.Add(new SourceClient(_options.LocalPackageServers));
         return new PackageDownload(Folder, _clients[^1], Intake, Audit, TimeProvider.System, NullLogger<PackageDownload>.Instance)
         {
             ChecksumLimit = checksumLimit ?? TimeSpan.FromMinutes(1),

@@ -2,7 +2,7 @@ using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
 
-namespace ClusterPanel.Infrastructure.Packages.Sources;
+namespace ClusterPanel.Builder.Sources;
 
 /// <summary>
 /// Blocks downloads from the panel's own server, its link-local network and the metadata services of clouds. Otherwise a package's URL

@@ -2,17 +2,17 @@ using System.Net;
 using System.Net.Http.Headers;
 using System.Net.Sockets;
 using System.Security.Authentication;
+using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Microsoft.Extensions.Options;
 
-namespace ClusterPanel.Infrastructure.Packages.Sources;
+namespace ClusterPanel.Builder.Sources;
 
 /// <summary>
 /// Sends requests to package servers: verifies their certificates, uses the proxy that the environment names, and follows at most five
 /// redirects. It checks each address that it connects to, so no name and no redirect can lead to an address that
 /// <see cref="AddressGuard"/> blocks.
 /// </summary>
-internal sealed class SourceClient : IDisposable
+public sealed class SourceClient : IDisposable
 {
     private const int MaxRedirects = 5;
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
@@ -21,11 +21,13 @@ internal sealed class SourceClient : IDisposable
     private readonly HttpClient _direct;
     private readonly HttpClient _proxied;
 
-    public SourceClient(IOptions<PanelOptions> options)
+    /// <param name="localServers">Servers that are allowed, whatever their address is.</param>
+    /// <param name="authorities">CAs that are trusted beside those of the system.</param>
+    public SourceClient(IEnumerable<string> localServers, X509Certificate2Collection? authorities = null)
     {
-        _guard = new AddressGuard(options.Value.LocalPackageServers);
-        _direct = Client(new SocketsHttpHandler { UseProxy = false, ConnectCallback = ConnectAsync });
-        _proxied = Client(new SocketsHttpHandler());
+        _guard = new AddressGuard(localServers);
+        _direct = Client(new SocketsHttpHandler { UseProxy = false, ConnectCallback = ConnectAsync }, authorities);
+        _proxied = Client(new SocketsHttpHandler(), authorities);
     }
 
     /// <summary>Requests a file, or the part of it that is still missing.</summary>
@@ -35,28 +37,47 @@ internal sealed class SourceClient : IDisposable
     /// <param name="cancellationToken">Cancels the request.</param>
     /// <returns>The response, whose content was not read yet.</returns>
     /// <exception cref="SourceException">There was no response.</exception>
-    public async Task<HttpResponseMessage> GetAsync(Uri address, long from, string? tag, CancellationToken cancellationToken)
+    public Task<HttpResponseMessage> GetAsync(Uri address, long from, string? tag, CancellationToken cancellationToken)
+    {
+        return GetAsync(address, SetHeaders, cancellationToken);
+
+        void SetHeaders(HttpRequestHeaders headers)
+        {
+            if (from > 0 && tag is not null)
+            {
+                headers.Range = new RangeHeaderValue(from, null);
+                headers.TryAddWithoutValidation("If-Range", tag);
+            }
+
+            if (address.UserInfo.Length > 0)
+            {
+                headers.Authorization = new(
+                    "Basic",
+                    Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo)))
+                );
+            }
+        }
+    }
+
+    internal static bool IsSameServer(Uri? one, Uri other) =>
+        Uri.Compare(one, other, UriComponents.SchemeAndServer, UriFormat.Unescaped, StringComparison.OrdinalIgnoreCase) == 0;
+
+    internal async Task<HttpResponseMessage> GetAsync(
+        Uri address,
+        Action<HttpRequestHeaders> setHeaders,
+        CancellationToken cancellationToken
+    )
     {
         var uri = address;
         for (var redirects = 0; ; redirects++)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, new UriBuilder(uri) { UserName = "", Password = "" }.Uri);
-            if (from > 0 && tag is not null)
-            {
-                request.Headers.Range = new RangeHeaderValue(from, null);
-                request.Headers.TryAddWithoutValidation("If-Range", tag);
-            }
+            setHeaders(request.Headers);
 
             // The credentials are only for the server they were entered for.
-            if (
-                address.UserInfo.Length > 0
-                && Uri.Compare(uri, address, UriComponents.SchemeAndServer, UriFormat.Unescaped, StringComparison.OrdinalIgnoreCase) == 0
-            )
+            if (!IsSameServer(uri, address))
             {
-                request.Headers.Authorization = new AuthenticationHeaderValue(
-                    "Basic",
-                    Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo)))
-                );
+                request.Headers.Authorization = null;
             }
 
             var response = await SendAsync(request, cancellationToken);
@@ -90,8 +111,21 @@ internal sealed class SourceClient : IDisposable
         _proxied.Dispose();
     }
 
-    private static HttpClient Client(SocketsHttpHandler handler)
+    private static HttpClient Client(SocketsHttpHandler handler, X509Certificate2Collection? authorities)
     {
+        if (authorities is { Count: > 0 })
+        {
+            using var system = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
+            var policy = new X509ChainPolicy
+            {
+                TrustMode = X509ChainTrustMode.CustomRootTrust,
+                RevocationMode = X509RevocationMode.NoCheck,
+            };
+            policy.CustomTrustStore.AddRange(system.Certificates);
+            policy.CustomTrustStore.AddRange(authorities);
+            handler.SslOptions.CertificateChainPolicy = policy;
+        }
+
         handler.AllowAutoRedirect = false;
         handler.UseCookies = false;
         handler.ConnectTimeout = ConnectTimeout;
@@ -130,7 +164,7 @@ internal sealed class SourceClient : IDisposable
         {
             throw new SourceException(
                 $"The certificate of {uri.Host} cannot be trusted: {Reason(e)} "
-                    + "Add the certificate of its CA to the trusted certificates of the panel's server.",
+                    + "Add the certificate of its CA to the trusted certificates of the panel's server, or name it with --ca in a build.",
                 passes: false,
                 e
             );

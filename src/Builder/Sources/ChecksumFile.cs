@@ -1,7 +1,7 @@
-namespace ClusterPanel.Infrastructure.Packages.Sources;
+namespace ClusterPanel.Builder.Sources;
 
 /// <summary>A file in the format of <c>sha256sum</c>: lines with a checksum, two spaces and a file name.</summary>
-internal static class ChecksumFile
+public static class ChecksumFile
 {
     private const int MaxLength = 64 * 1024;
     private const int Digits = 64;

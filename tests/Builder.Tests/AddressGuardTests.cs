@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.NetworkInformation;
-using ClusterPanel.Infrastructure.Packages.Sources;
+using ClusterPanel.Builder.Sources;
 
-namespace ClusterPanel.Infrastructure.Tests.Packages.Sources;
+namespace ClusterPanel.Builder.Tests;
 
 /// <summary>Addresses as numbers, without connections.</summary>
 public sealed class AddressGuardTests

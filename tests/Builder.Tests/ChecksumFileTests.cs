@@ -1,6 +1,6 @@
-using ClusterPanel.Infrastructure.Packages.Sources;
+using ClusterPanel.Builder.Sources;
 
-namespace ClusterPanel.Infrastructure.Tests.Packages.Sources;
+namespace ClusterPanel.Builder.Tests;
 
 public sealed class ChecksumFileTests
 {

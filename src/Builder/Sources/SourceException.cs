@@ -1,10 +1,13 @@
-namespace ClusterPanel.Infrastructure.Packages.Sources;
+namespace ClusterPanel.Builder.Sources;
 
 /// <summary>Why a package could not be downloaded, as a sentence for the operator.</summary>
 /// <param name="message">What failed, and what to do next.</param>
 /// <param name="passes">True if the fault may be temporary. The panel then retries.</param>
 /// <param name="inner">The cause.</param>
-internal sealed class SourceException(string message, bool passes, Exception? inner = null) : Exception(message, inner)
+public sealed class SourceException(string message, bool passes, Exception? inner = null) : Exception(message, inner)
 {
     public bool Passes => passes;
+
+    /// <summary>How long the server wants to be left alone, or null.</summary>
+    public TimeSpan? RetryAfter { get; init; }
 }

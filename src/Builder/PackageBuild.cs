@@ -1,0 +1,83 @@
+using ClusterPanel.Builder.Archives;
+using ClusterPanel.Builder.Parts;
+using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Builder;
+
+/// <summary>
+/// Builds an offline package in three steps: find its parts, fetch them, and pack them. A step throws <see cref="InvalidInputException"/>
+/// for a mistake in the request, and <see cref="SourceException"/> for a fault of a source.
+/// </summary>
+public sealed class PackageBuild
+{
+    private const int DownloadsAtOnce = 4;
+
+    private readonly Cache _cache;
+    private readonly PartFetcher _fetcher;
+    private readonly PartFinder _finder;
+
+    public PackageBuild(SourceClient client, Mirrors mirrors, Logins logins, string cacheFolder, TimeProvider time, Action<Transfer> report)
+    {
+        var downloader = new Downloader(new SignedInClient(client, logins), time, report);
+        _cache = new(cacheFolder, downloader);
+        _fetcher = new(mirrors, downloader, _cache);
+        _finder = new(mirrors, downloader, _fetcher, _cache);
+    }
+
+    public Task<PartList> FindAsync(BuildRequest request, CancellationToken cancellationToken) =>
+        _finder.FindAsync(request, cancellationToken);
+
+    /// <summary>Downloads what the cache lacks, and returns the parts with their checksums.</summary>
+    public async Task<PartList> FetchAsync(PartList list, CancellationToken cancellationToken)
+    {
+        var parts = list.Parts.ToArray();
+        await Parallel.ForAsync(
+            0,
+            parts.Length,
+            new ParallelOptions { MaxDegreeOfParallelism = DownloadsAtOnce, CancellationToken = cancellationToken },
+            async (i, token) => parts[i] = await _fetcher.FetchAsync(parts[i], list.Architecture, token)
+        );
+        return list with { Parts = parts };
+    }
+
+    /// <summary>Packs fetched parts. The file gets its name only after <paramref name="reader"/> has accepted it.</summary>
+    public async Task<(string Path, IReadOnlyList<string> Notes)> PackAsync(
+        PartList list,
+        string folder,
+        IPackageReader reader,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = $"kube{list.Kubernetes.ToString()[1..]}-{list.Architecture}.tar.gz";
+        var path = Path.Combine(Directory.CreateDirectory(folder).FullName, name);
+        var draft = $"{path}.part";
+        using var held = await FileLock.TakeAsync(path, cancellationToken);
+        try
+        {
+            await new PackageWriter(list, _cache, draft, cancellationToken).WriteAsync();
+            var package = await reader.ReadAsync(draft, cancellationToken);
+
+            // A panel may have registered the existing file, and would refuse a replaced one.
+            var existing = await Cache.HashAsync(path, cancellationToken);
+            if (existing is not null && existing != package.Sha256)
+            {
+                throw new InvalidInputException("output", $"{path} exists with other contents. Delete it, or choose another folder.");
+            }
+
+            await File.WriteAllTextAsync($"{path}.manifest.json", list.ToJson(), cancellationToken);
+            await File.WriteAllTextAsync($"{path}.sha256", $"{package.Sha256}  {name}\n", cancellationToken);
+            if (existing is null)
+            {
+                File.Move(draft, path);
+            }
+
+            return (path, package.Manifest.Notes);
+        }
+        finally
+        {
+            File.Delete(draft);
+        }
+    }
+}

@@ -1,0 +1,120 @@
+using System.Text;
+using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Builder.Parts;
+
+/// <summary>Finds the parts for a request. It downloads only the few texts that name them.</summary>
+internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFetcher fetcher, Cache cache)
+{
+    public async Task<PartList> FindAsync(BuildRequest request, CancellationToken cancellationToken)
+    {
+        // All mistakes in the request show before the first download.
+        var architecture = Architecture(request.Architecture);
+        var (minor, patch) = Version(request.Version.Trim());
+        var versions = Upstream.Versions(minor, request.Versions);
+        var own = request.Programs.Select(Program).Concat(OwnNetwork(request.PodNetwork)).ToList();
+        var more = request.Images.Select(i => Image(i, "image")).ToList();
+
+        var version = patch
+            ?? await ReadAsync(
+                $"Kubernetes 1.{minor}",
+                Upstream.NewestPatch(minor),
+                text => KubernetesVersion.TryParse(text.Trim(), out var newest) && newest.Minor == minor ? newest : null,
+                cancellationToken
+            );
+        var wanted = await ReadAsync(
+            $"Kubernetes {version}",
+            Upstream.Constants(version),
+            text => KubeadmImages.Read(text, version),
+            cancellationToken
+        );
+        List<Part> parts =
+        [
+            .. Upstream.Files(version, architecture, request.PodNetwork, versions),
+            .. own,
+            .. wanted.Select(i => Image(i, "version")),
+        ];
+        if (parts.FindIndex(p => p.Kind == PartKind.PodNetwork) is >= 0 and var network)
+        {
+            parts[network] = await fetcher.FetchAsync(parts[network], architecture, cancellationToken);
+            parts.AddRange(await ImagesOfAsync(parts[network], cancellationToken));
+        }
+
+        return new(version, architecture, [.. parts.Concat(more).GroupBy(p => (p.Name, p.Kind == PartKind.PodNetwork)).Select(One)]);
+    }
+
+    private async Task<T> ReadAsync<T>(string name, string url, Func<string, T?> parse, CancellationToken cancellationToken)
+        where T : class
+    {
+        var address = mirrors.OfFile(url) ?? new Uri(url);
+        return parse(Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken)))
+            ?? throw new SourceException(
+                $"{address} does not describe {name}. Use another mirror, or a newer ClusterPanel.",
+                passes: false
+            );
+    }
+
+    private async Task<IEnumerable<Part>> ImagesOfAsync(Part network, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return PodImages
+                .Read(await File.ReadAllTextAsync(cache.PathOf(network.Sha256!), cancellationToken))
+                .Select(i => Image(i, "pod-network"));
+        }
+        catch (FormatException e)
+        {
+            throw new InvalidInputException("pod-network", $"{network.Source} {e.Message}. Take a manifest that kubectl can apply.");
+        }
+    }
+
+    private static string Architecture(string name) =>
+        name switch
+        {
+            "amd64" or "x86_64" => "amd64",
+            "arm64" or "aarch64" => "arm64",
+            _ => throw new InvalidInputException("arch", $"\"{name}\" is neither amd64 nor arm64."),
+        };
+
+    private static (int Minor, KubernetesVersion? Patch) Version(string text)
+    {
+        var isMinor = text.Count(c => c == '.') == 1;
+        return
+            Ascii.IsValid(text)
+            && KubernetesVersion.TryParse(isMinor ? $"{text}.0" : text, out var version)
+            && version is { Major: 1, Minor: >= Upstream.OldestMinor }
+            ? (version.Minor, isMinor ? null : version)
+            : throw new InvalidInputException(
+                "version",
+                $"\"{text}\" is no Kubernetes from 1.{Upstream.OldestMinor} on, such as 1.34 or 1.34.3."
+            );
+    }
+
+    private static Part Program(string path) =>
+        File.Exists(path) && PartList.IsFileName(Path.GetFileName(path))
+            ? new(PartKind.Program, Path.GetFileName(path), "", Path.GetFullPath(path))
+            : throw new InvalidInputException("include", $"\"{path}\" is no file whose name has only letters, digits and . _ + -");
+
+    private static Part[] OwnNetwork(string network) =>
+        network is BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork ? []
+        : File.Exists(network) ? [new(PartKind.PodNetwork, "cni", "", Path.GetFullPath(network))]
+        : throw new InvalidInputException("pod-network", $"\"{network}\" is not calico, flannel, none or an existing file.");
+
+    private static Part Image(string name, string field) =>
+        ImageReference.Parse(name)
+        ?? throw new InvalidInputException(field, $"\"{name}\" is no image with a tag, such as docker.io/library/busybox:1.37.");
+
+    // Of several parts with one name.
+    private static Part One(IEnumerable<Part> parts) =>
+        parts.Where(p => p.Kind != PartKind.Image || p.Sha256 is not null).DistinctBy(p => p.Sha256 ?? p.Source).ToList() switch
+        {
+            [] => parts.First(),
+            [var only] => only,
+            [var one, var other, ..] => throw new InvalidInputException(
+                one.Kind == PartKind.Image ? "image" : "include",
+                $"A package has only one {one.Name}. Choose {one.Source} or {other.Source}."
+            ),
+        };
+}

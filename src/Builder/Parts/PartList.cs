@@ -1,0 +1,92 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.RegularExpressions;
+using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Builder.Parts;
+
+/// <summary>The parts of a package: its <c>manifest.json</c>.</summary>
+public sealed partial record PartList(KubernetesVersion Kubernetes, string Architecture, IReadOnlyList<Part> Parts)
+{
+    private const int CurrentFormat = 1;
+    private static readonly PartKind[] Once = [PartKind.Crictl, PartKind.Containerd, PartKind.Runc, PartKind.CniPlugins];
+
+    private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
+    {
+        WriteIndented = true,
+        DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.KebabCaseLower, allowIntegerValues: false) },
+    };
+
+    [JsonPropertyOrder(-1)]
+    public int Format { get; init; } = CurrentFormat;
+
+    /// <summary>Every URL and image that a build needs, by upstream's names.</summary>
+    public IEnumerable<string> Needs() =>
+        Parts
+            .Where(p => p.IsDownload || p.Kind == PartKind.Image)
+            .SelectMany(p => new[] { p.Source, p.ChecksumUrl })
+            .OfType<string>()
+            .Prepend(Upstream.Constants(Kubernetes))
+            .Prepend(Upstream.NewestPatch(Kubernetes.Minor));
+
+    /// <summary>Reads the list of an earlier build. The owner's own files are in the cache, or in <paramref name="folder"/>.</summary>
+    /// <exception cref="InvalidInputException">The text is no such list.</exception>
+    public static PartList Parse(string json, string folder)
+    {
+        PartList? list;
+        try
+        {
+            list = JsonSerializer.Deserialize<PartList>(json, Json);
+        }
+        catch (Exception e) when (e is JsonException or FormatException or ArgumentException)
+        {
+            throw Invalid(e is JsonException { LineNumber: { } line } ? $"line {line + 1}" : "\"kubernetes\"");
+        }
+
+        return list switch
+        {
+            not { Format: CurrentFormat } => throw Invalid("\"format\""),
+            not { Architecture: "amd64" or "arm64" } => throw Invalid("\"architecture\""),
+            _ when list.Parts.ToList().FindIndex(p => !IsValid(p)) is >= 0 and var index => throw Invalid($"part {index + 1}"),
+            _ when Once.Any(k => list.Parts.Count(p => p.Kind == k) != 1) => throw Invalid("\"parts\""),
+            _ => list.WithOwnFilesIn(folder),
+        };
+    }
+
+    // The folders of the computer that built it concern nobody else.
+    internal string ToJson() => JsonSerializer.Serialize(WithOwnFilesIn(""), Json) + "\n";
+
+    internal static bool IsFileName(string name) => FileNamePattern().IsMatch(name);
+
+    private PartList WithOwnFilesIn(string folder) =>
+        this with
+        {
+            Parts =
+            [
+                .. Parts.Select(p =>
+                    p.IsDownload || p.Kind == PartKind.Image ? p : p with { Source = Path.Combine(folder, Path.GetFileName(p.Source)) }
+                ),
+            ],
+        };
+
+    private static bool IsValid(Part? part) =>
+        part is not null
+        && Cache.IsSha256(part.Sha256)
+        && !part.Source.Any(char.IsControl)
+        && (!part.IsDownload || Uri.IsWellFormedUriString(part.Source, UriKind.Absolute))
+        && (part.Kind == PartKind.Image ? ImageReference.Parse(part.Name)?.Name == part.Name : IsFileName(part.Name));
+
+    private static InvalidInputException Invalid(string where) =>
+        new(
+            "from",
+            $"The file cannot be used because of {where}. Take the unchanged manifest.json of a build by this or an earlier version."
+        );
+
+    [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._+-]{0,63}\z", RegexOptions.CultureInvariant)]
+    private static partial Regex FileNamePattern();
+}

@@ -1,0 +1,111 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Builder.Parts;
+
+/// <summary>Where the projects publish their files, and which of their versions fit a version of Kubernetes.</summary>
+internal static partial class Upstream
+{
+    public const int OldestMinor = 28;
+
+    private const string Raw = "https://raw.githubusercontent.com";
+    private const int NewestCrictl = 36;
+    private static readonly string[] Programs = ["kubeadm", "kubelet", "kubectl"];
+
+    public static string NewestPatch(int minor) => $"https://dl.k8s.io/release/stable-1.{minor}.txt";
+
+    public static string Constants(KubernetesVersion version) =>
+        $"{Raw}/kubernetes/kubernetes/{version}/cmd/kubeadm/app/constants/constants.go";
+
+    public static IEnumerable<Part> Files(KubernetesVersion kubernetes, string arch, string network, Dictionary<string, string> versions)
+    {
+        foreach (var name in Programs)
+        {
+            var url = $"https://dl.k8s.io/release/{kubernetes}/bin/linux/{arch}/{name}";
+            yield return new(PartKind.Program, name, kubernetes.ToString()[1..], url) { ChecksumUrl = $"{url}.sha256" };
+        }
+
+        yield return Release(
+            PartKind.Crictl,
+            "crictl",
+            "kubernetes-sigs/cri-tools",
+            v => $"crictl-v{v}-linux-{arch}.tar.gz",
+            f => $"{f}.sha256"
+        );
+        // The other build needs a recent glibc.
+        yield return Release(
+            PartKind.Containerd,
+            "containerd",
+            "containerd/containerd",
+            v => $"containerd-static-{v}-linux-{arch}.tar.gz",
+            f => $"{f}.sha256sum"
+        );
+        yield return Release(PartKind.Runc, "runc", "opencontainers/runc", _ => $"runc.{arch}", _ => "runc.sha256sum");
+        yield return Release(
+            PartKind.CniPlugins,
+            "cni-plugins",
+            "containernetworking/plugins",
+            v => $"cni-plugins-linux-{arch}-v{v}.tgz",
+            f => $"{f}.sha256"
+        );
+        if (network == BuildRequest.Calico)
+        {
+            yield return new(
+                PartKind.PodNetwork,
+                network,
+                versions[network],
+                $"{Raw}/projectcalico/calico/v{versions[network]}/manifests/calico.yaml"
+            );
+        }
+        else if (network == BuildRequest.Flannel)
+        {
+            yield return Release(PartKind.PodNetwork, network, "flannel-io/flannel", _ => "kube-flannel.yml", null);
+        }
+
+        Part Release(PartKind kind, string name, string project, Func<string, string> fileOf, Func<string, string>? checksumOf)
+        {
+            var (folder, file) = ($"https://github.com/{project}/releases/download/v{versions[name]}/", fileOf(versions[name]));
+            return new(kind, name, versions[name], folder + file) { ChecksumUrl = checksumOf is null ? null : folder + checksumOf(file) };
+        }
+    }
+
+    /// <summary>The versions for a minor version of Kubernetes, unless the owner has chosen others.</summary>
+    /// <exception cref="InvalidInputException">A choice is invalid.</exception>
+    public static Dictionary<string, string> Versions(int minor, IEnumerable<string> choices)
+    {
+        // containerd's lines with long-term support, each with the runc that it tests.
+        var (containerd, runc) = minor >= 34 ? ("2.3.4", "1.4.3") : ("1.7.34", "1.3.6");
+        var versions = new Dictionary<string, string>(StringComparer.Ordinal)
+        {
+            ["containerd"] = containerd,
+            ["runc"] = runc,
+            ["cni-plugins"] = "1.9.1",
+            ["crictl"] = $"1.{Math.Min(minor, NewestCrictl)}.0",
+            [BuildRequest.Flannel] = "0.28.9",
+            [BuildRequest.Calico] = minor switch
+            {
+                >= 34 => "3.32.3",
+                >= 32 => "3.31.7",
+                31 => "3.30.7",
+                >= 29 => "3.29.7",
+                _ => "3.28.5",
+            },
+        };
+        foreach (var choice in choices)
+        {
+            var match = ChoicePattern().Match(choice);
+            versions[match.Groups[1].Value] = versions.ContainsKey(match.Groups[1].Value)
+                ? match.Groups[2].Value
+                : throw new InvalidInputException(
+                    "with",
+                    $"\"{choice}\" is not like runc={runc}. The names are {string.Join(", ", versions.Keys)}."
+                );
+        }
+
+        return versions;
+    }
+
+    [GeneratedRegex(@"^([a-z-]+)=v?(\d+\.\d+\.\d+(?:-[a-z0-9.]+)?)\z", RegexOptions.ECMAScript)]
+    private static partial Regex ChoicePattern();
+}

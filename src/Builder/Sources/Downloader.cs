@@ -1,0 +1,163 @@
+using System.Net;
+
+namespace ClusterPanel.Builder.Sources;
+
+/// <summary>Downloads from servers and folders. It resumes after a cut connection, and waits when a server asks for that.</summary>
+internal sealed class Downloader(SignedInClient client, TimeProvider time, Action<Transfer> report)
+{
+    /// <summary>The most bytes of a file that is read into memory.</summary>
+    public const int LongestText = 16 << 20;
+
+    private const int Tries = 6;
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(30);
+
+    /// <summary>How long a server can send nothing. Tests shorten it.</summary>
+    public TimeSpan Silence { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Downloads a small file that has no checksum.</summary>
+    public async Task<byte[]> ReadAsync(string name, Uri address, CancellationToken cancellationToken)
+    {
+        using var content = new MemoryStream();
+        await RetryAsync(
+            name,
+            content,
+            () =>
+            {
+                // Nothing would reveal that the file has changed between two parts.
+                content.SetLength(0);
+                return ReceiveAsync(name, address, content, LongestText, null, cancellationToken);
+            },
+            cancellationToken
+        );
+        var bytes = content.ToArray();
+        return bytes.AsSpan().TrimStart(" \t\r\n"u8) is [(byte)'<', ..] ? throw WebPage(name, address) : bytes;
+    }
+
+    /// <summary>Appends to <paramref name="content"/> what it lacks of a file.</summary>
+    public Task CompleteAsync(string name, Uri address, Stream content, long limit, CancellationToken cancellationToken) =>
+        RetryAsync(name, content, () => ReceiveAsync(name, address, content, limit, report, cancellationToken), cancellationToken);
+
+    public static SourceException WebPage(string name, Uri address) =>
+        new($"{Mirrors.NameOf(address)} sent a web page instead of {name}. Check the proxy, or use another mirror.", passes: false);
+
+    private async Task RetryAsync(string name, Stream content, Func<Task> receive, CancellationToken cancellationToken)
+    {
+        for (var (failures, most) = (0, content.Length); ; )
+        {
+            try
+            {
+                await receive();
+                return;
+            }
+            catch (SourceException e) when (e.Passes)
+            {
+                (failures, most) = content.Length > most ? (1, content.Length) : (failures + 1, most);
+                var pause = e.RetryAfter > TimeSpan.Zero ? e.RetryAfter.Value : TimeSpan.FromSeconds(1 << (failures - 1));
+                if (failures == Tries || pause > LongestWait)
+                {
+                    throw new SourceException($"{e.Message} Build again later, which resumes, or use another mirror.", passes: false, e);
+                }
+
+                report(new(name, content.Length, null, 0, $"{e.Message} Trying again in {pause.TotalSeconds:0} s."));
+                await Task.Delay(pause, time, cancellationToken);
+            }
+        }
+    }
+
+    private async Task ReceiveAsync(
+        string name,
+        Uri address,
+        Stream content,
+        long limit,
+        Action<Transfer>? show,
+        CancellationToken cancellationToken
+    )
+    {
+        using var silence = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var (server, start) = (Mirrors.NameOf(address), time.GetTimestamp());
+        using var response = address.IsFile
+            ? Open(address)
+            : await FromServerAsync(() => client.GetAsync(address, content.Length, silence.Token));
+        var from = content.Position = Accept(name, address, response, content);
+        var size = from + response.Content.Headers.ContentLength;
+        await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
+        var buffer = new byte[64 << 10];
+        while (await FromServerAsync(() => body.ReadAsync(buffer, silence.Token).AsTask()) is > 0 and var count)
+        {
+            if (content.Position + count > limit)
+            {
+                throw new SourceException(
+                    $"{server} sends more than the {limit} bytes that {name} can have. Use another mirror.",
+                    passes: false
+                );
+            }
+
+            await content.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
+            Show(size);
+        }
+
+        if (size is null)
+        {
+            Show(content.Position);
+        }
+
+        void Show(long? all) =>
+            show?.Invoke(
+                new(name, content.Position, all, (content.Position - from) / Math.Max(0.001, time.GetElapsedTime(start).TotalSeconds))
+            );
+
+        // Errors of the own disk are not among these.
+        async Task<T> FromServerAsync<T>(Func<Task<T>> read)
+        {
+            try
+            {
+                silence.CancelAfter(Silence);
+                return await read();
+            }
+            catch (Exception e) when (e is IOException or HttpRequestException or OperationCanceledException)
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                throw new SourceException($"{server} stopped sending {name}.", passes: true, e);
+            }
+        }
+    }
+
+    // Returns where the response's content belongs.
+    private long Accept(string name, Uri address, HttpResponseMessage response, Stream content)
+    {
+        var (server, code) = (Mirrors.NameOf(address), (int)response.StatusCode);
+        switch (code)
+        {
+            case 206 when response.Content.Headers.ContentRange?.From == content.Length:
+                return content.Length;
+            case 200:
+                content.SetLength(0);
+                return 0;
+            case 206 or 416:
+                content.SetLength(0);
+                throw new SourceException($"{server} cannot send the rest of {name}.", passes: true);
+            case 429:
+                var wait = response.Headers.RetryAfter;
+                throw new SourceException($"{server} has had too many requests (429).", passes: true)
+                {
+                    RetryAfter = wait?.Delta ?? wait?.Date - time.GetUtcNow() ?? UsualWait,
+                };
+            case 408 or >= 500:
+                throw new SourceException($"{server} failed to send {name} ({code}).", passes: true);
+            case 404:
+                throw new SourceException(
+                    $"{name} is not at {address}. Check the version and the architecture, or use another mirror.",
+                    passes: false
+                );
+            default:
+                throw new SourceException(
+                    $"{server} refuses {name} ({code}). Check the name and your login, or use another mirror.",
+                    passes: false
+                );
+        }
+    }
+
+    private static HttpResponseMessage Open(Uri file) =>
+        File.Exists(file.LocalPath) ? new() { Content = new StreamContent(File.OpenRead(file.LocalPath)) } : new(HttpStatusCode.NotFound);
+}

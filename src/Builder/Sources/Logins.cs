@@ -1,0 +1,52 @@
+using System.Buffers.Text;
+using System.Net.Http.Headers;
+using System.Text.Json;
+using ClusterPanel.Core;
+
+namespace ClusterPanel.Builder.Sources;
+
+/// <summary>User names and passwords for servers.</summary>
+public sealed class Logins
+{
+    private readonly Dictionary<string, string> _byServer = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Reads the file that <c>docker login</c> and <c>skopeo login</c> write.</summary>
+    /// <exception cref="InvalidInputException">The text has no login.</exception>
+    public static Logins Parse(string json)
+    {
+        var logins = new Logins();
+        try
+        {
+            foreach (var (server, entry) in JsonSerializer.Deserialize<AuthFile>(json, JsonSerializerOptions.Web)?.Auths ?? [])
+            {
+                if (entry?.Auth is { Length: > 0 } auth && Base64.IsValid(auth))
+                {
+                    var name = server.Split("://")[^1].Split('/')[0];
+                    logins._byServer[name is "docker.io" or "index.docker.io" ? Repository.DockerHub : name] =
+                        // The command base64 breaks long lines, which a header cannot have.
+                        Convert.ToBase64String(Convert.FromBase64String(auth));
+                }
+            }
+        }
+        catch (Exception e) when (e is JsonException or ArgumentException)
+        {
+            // Its message could quote a password.
+        }
+
+        return logins._byServer.Count > 0
+            ? logins
+            : throw new InvalidInputException(
+                "auth-file",
+                """The file has no login. It needs {"auths": {"SERVER": {"auth": "USER:PASSWORD in Base64"}}}, not a credential helper."""
+            );
+    }
+
+    internal AuthenticationHeaderValue? For(Uri address) =>
+        _byServer.TryGetValue($"{address.Host}:{address.Port}", out var auth) || _byServer.TryGetValue(address.Authority, out auth)
+            ? new("Basic", auth)
+            : null;
+
+    private sealed record AuthFile(Dictionary<string, Entry?>? Auths);
+
+    private sealed record Entry(string? Auth);
+}

@@ -1,0 +1,201 @@
+using System.CommandLine;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using ClusterPanel.Builder;
+using ClusterPanel.Builder.Parts;
+using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary><c>clusterpanel package build</c>. It reads none of the panel's files, so it needs no installation and no root.</summary>
+internal sealed class BuildCommand(IPackageReader reader, string[] settings)
+{
+    // ENOSPC and EDQUOT
+    private static readonly int[] DiskFull = [28, 122];
+
+    private readonly Option<string> _version = New<string>(
+        "--version",
+        "VERSION",
+        "Kubernetes 1.28 or later: 1.34.3, or 1.34 for its newest patch"
+    );
+    private readonly Option<string> _arch = New("--arch", "amd64|arm64", "The hosts' architecture", "amd64");
+    private readonly Option<string> _network = New(
+        "--pod-network",
+        "NAME",
+        "calico, flannel, none, or a manifest's file",
+        BuildRequest.Calico
+    );
+    private readonly Option<string[]> _with = New<string[]>("--with", "NAME=VERSION", "Another version of a part, such as runc=1.4.3");
+    private readonly Option<string[]> _images = New<string[]>("--image", "NAME:TAG", "One more image");
+    private readonly Option<string[]> _programs = New<string[]>("--include", "FILE", "One more program for hosts, such as conntrack");
+    private readonly Option<FileInfo> _from = Existing("--from", "Take exactly the parts in this manifest.json");
+    private readonly Option<string> _output = New("--output", "DIR", "The folder for the package", ".");
+    private readonly Option<string> _cache = New("--cache", "DIR", "The folder for downloads", DefaultCache);
+    private readonly Option<string[]> _mirrors = New<string[]>(
+        "--mirror",
+        "FROM=TO",
+        "china, or a rule such as images=harbor.example.org/k8s"
+    );
+    private readonly Option<FileInfo> _logins = Existing("--auth-file", "Logins for servers, as \"docker login\" stores them");
+    private readonly Option<FileInfo> _authorities = Existing("--ca", "More CAs to trust, in PEM");
+    private readonly Option<bool> _list = new("--list") { Description = "Only print every URL and image that the build needs" };
+
+    private static string DefaultCache =>
+        Path.Combine(
+            Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } folder
+                ? folder
+                : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
+            "clusterpanel"
+        );
+
+    public Command Create()
+    {
+        Option[] contents = [_version, _arch, _network, _with, _images, _programs];
+        var command = new Command("build", "Download a version of Kubernetes, pack it, and print the package's path");
+        Array.ForEach([.. contents, _from, _output, _cache, _mirrors, _logins, _authorities, _list], command.Add);
+        command.Validators.Add(result =>
+        {
+            if (result.GetResult(_from) is null && result.GetResult(_version) is null)
+            {
+                result.AddError("Name a version, such as --version 1.34, or an earlier build with --from.");
+            }
+            else if (
+                result.GetResult(_from) is not null
+                && contents.FirstOrDefault(o => result.GetResult(o) is { Implicit: false }) is { } other
+            )
+            {
+                result.AddError($"--from names all parts. Leave out {other.Name}.");
+            }
+        });
+        command.SetAction(RunAsync);
+        return command;
+    }
+
+    private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await BuildAsync(line, cancellationToken);
+            return 0;
+        }
+        catch (Exception e) when (Explain(e) is { } reason)
+        {
+            await line.InvocationConfiguration.Error.WriteLineAsync($"package build stopped: {reason}");
+            return e is OperationCanceledException ? 130 : 1;
+        }
+    }
+
+    private async Task BuildAsync(ParseResult line, CancellationToken cancellationToken)
+    {
+        var (output, error) = (line.InvocationConfiguration.Output, line.InvocationConfiguration.Error);
+        var mirrors = new Mirrors(line.GetValue(_mirrors) ?? []);
+        var logins = line.GetValue(_logins) is { } file
+            ? Logins.Parse(await File.ReadAllTextAsync(file.FullName, cancellationToken))
+            : new();
+        var local = new ConfigurationBuilder().AddCommandLine(settings).Build().GetSection("Panel:LocalPackageServers").Get<string[]>();
+
+        // Whoever types a mirror on loopback can reach it anyway. The servers that it names in turn are checked.
+        using var client = new SourceClient([.. mirrors.LocalServers, .. local ?? []], Authorities(line.GetValue(_authorities)));
+        var build = new PackageBuild(
+            client,
+            mirrors,
+            logins,
+            Folder(line, _cache),
+            TimeProvider.System,
+            new TransferLines(error, TimeProvider.System).Show
+        );
+        var parts = line.GetValue(_from) is { } from
+            ? PartList.Parse(await File.ReadAllTextAsync(from.FullName, cancellationToken), from.DirectoryName!)
+            : await build.FindAsync(Request(line), cancellationToken);
+        if (line.GetValue(_list))
+        {
+            await output.WriteLineAsync(string.Join('\n', parts.Needs()));
+            return;
+        }
+
+        var folder = Folder(line, _output);
+        await error.WriteLineAsync($"Fetching {parts.Parts.Count} parts of Kubernetes {parts.Kubernetes} for {parts.Architecture}…");
+        parts = await build.FetchAsync(parts, cancellationToken);
+        await error.WriteLineAsync("Packing and checking…");
+        var (path, notes) = await build.PackAsync(parts, folder, reader, cancellationToken);
+        foreach (var note in notes)
+        {
+            await error.WriteLineAsync($"Note: {note}");
+        }
+
+        if (parts.Parts.Count(p => p.Mirror is not null) is > 0 and var count)
+        {
+            await error.WriteLineAsync(
+                $"Note: Only a mirror vouches for {count} of the checksums. The package's manifest.json names them."
+            );
+        }
+
+        await output.WriteLineAsync(path);
+    }
+
+    private BuildRequest Request(ParseResult line) =>
+        new(line.GetRequiredValue(_version), line.GetRequiredValue(_arch))
+        {
+            PodNetwork = line.GetRequiredValue(_network),
+            Versions = line.GetValue(_with) ?? [],
+            Images = line.GetValue(_images) ?? [],
+            Programs = line.GetValue(_programs) ?? [],
+        };
+
+    private static string? Explain(Exception e) =>
+        e switch
+        {
+            InvalidInputException { Errors: [{ Field: not "path" and var field }] } => $"--{field}: {e.Message}",
+            InvalidInputException or SourceException => e.Message,
+            OperationCanceledException => "It was canceled. The next build resumes.",
+            IOException when DiskFull.Contains(e.HResult) => $"{e.Message}. Free disk space, or choose another --output or --cache.",
+            IOException or UnauthorizedAccessException => e.Message,
+            _ => null,
+        };
+
+    private static string Folder(ParseResult line, Option<string> option)
+    {
+        var path = line.GetRequiredValue(option);
+        try
+        {
+            return Directory.CreateDirectory(path).FullName;
+        }
+        catch (Exception e) when (e is ArgumentException or IOException or UnauthorizedAccessException)
+        {
+            throw new InvalidInputException(option.Name[2..], $"The folder \"{path}\" cannot be created. Choose another one.");
+        }
+    }
+
+    private static X509Certificate2Collection? Authorities(FileInfo? file)
+    {
+        if (file is null)
+        {
+            return null;
+        }
+
+        try
+        {
+            var authorities = new X509Certificate2Collection();
+            authorities.ImportFromPemFile(file.FullName);
+            return authorities.Count > 0 ? authorities : throw new CryptographicException();
+        }
+        catch (CryptographicException)
+        {
+            throw new InvalidInputException("ca", $"{file} has no valid certificate that begins with -----BEGIN CERTIFICATE-----.");
+        }
+    }
+
+    private static Option<FileInfo> Existing(string name, string description) =>
+        New<FileInfo>(name, "FILE", description).AcceptExistingOnly();
+
+    private static Option<T> New<T>(string name, string word, string description, T? usual = null)
+        where T : class =>
+        new(name)
+        {
+            HelpName = word,
+            Description = description,
+            DefaultValueFactory = usual is null ? null : _ => usual,
+        };
+}

@@ -1,0 +1,143 @@
+using System.Collections.Concurrent;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace ClusterPanel.Builder.Tests;
+
+/// <summary>A mirror on loopback with tiny files and images of Kubernetes 1.34.3 for arm64, in upstream's paths and formats.</summary>
+internal sealed class FakeUpstream : IAsyncDisposable
+{
+    public const string Kubelet = "/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet";
+    public const string Plugins = "/github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-arm64-v1.9.1.tgz";
+    public const string Network = "kind: DaemonSet\nspec:\n  containers:\n    - name: node\n      image: quay.io/calico/node:v3.32.3\n";
+    public const string Constants = """
+        const (
+            DefaultEtcdVersion = "3.6.1-0"
+            CoreDNSVersion = "v1.12.1"
+            // PauseVersion = "3.9"
+            PauseVersion = "3.10.1"
+        )
+        var SupportedEtcdVersion = map[uint8]string{
+            33: "3.5.24-0",
+            34: "3.6.5-0",
+        }
+        """;
+
+    public static readonly string[] Images =
+    [
+        "registry.k8s.io/kube-apiserver:v1.34.3",
+        "registry.k8s.io/kube-controller-manager:v1.34.3",
+        "registry.k8s.io/kube-scheduler:v1.34.3",
+        "registry.k8s.io/kube-proxy:v1.34.3",
+        "registry.k8s.io/coredns/coredns:v1.12.1",
+        "registry.k8s.io/pause:3.10.1",
+        "registry.k8s.io/etcd:3.6.5-0",
+        "quay.io/calico/node:v3.32.3",
+    ];
+
+    private readonly WebApplication _app;
+
+    public FakeUpstream()
+    {
+        Add("/dl.k8s.io/release/stable-1.34.txt", "v1.34.3");
+        Add("/raw.githubusercontent.com/kubernetes/kubernetes/v1.34.3/cmd/kubeadm/app/constants/constants.go", Constants);
+        Add("/raw.githubusercontent.com/projectcalico/calico/v3.32.3/manifests/calico.yaml", Network);
+        foreach (var name in new[] { "kubeadm", "kubelet", "kubectl" })
+        {
+            var path = $"/dl.k8s.io/release/v1.34.3/bin/linux/arm64/{name}";
+            Add($"{path}.sha256", Add(path, $"program {name}"));
+        }
+
+        AddArchive(
+            "/github.com/kubernetes-sigs/cri-tools/releases/download/v1.34.0/crictl-v1.34.0-linux-arm64.tar.gz",
+            "sha256",
+            new TarFiles().With("crictl", "c")
+        );
+        AddArchive(
+            "/github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-arm64.tar.gz",
+            "sha256sum",
+            new TarFiles().WithFolder("bin/").With("bin/containerd", "d").With("bin/containerd-stress", "s")
+        );
+        AddArchive(Plugins, "sha256", new TarFiles().WithFolder("./").With("./bridge", "b").With("./LICENSE", "l"));
+        const string Runc = "/github.com/opencontainers/runc/releases/download/v1.4.3/runc";
+        Add(
+            $"{Runc}.sha256sum",
+            $"-----BEGIN PGP SIGNED MESSAGE-----\nHash: SHA512\n\n{Sum([])}  runc.amd64\n{Add($"{Runc}.arm64", "r")}  runc.arm64\n"
+        );
+        Array.ForEach(Images, i => AddImage(i, "unknown", "amd64", "arm64"));
+
+        var builder = WebApplication.CreateEmptyBuilder(new());
+        builder.Services.AddLogging();
+        builder.WebHost.UseKestrelCore().UseUrls("http://127.0.0.1:0");
+        _app = builder.Build();
+        _app.Run(AnswerAsync);
+    }
+
+    public ConcurrentDictionary<string, byte[]> Files { get; } = new();
+
+    public ConcurrentQueue<(string Path, string Range, string Authorization)> Requests { get; } = new();
+
+    /// <summary>Answers a request instead of the server, or returns null.</summary>
+    public Func<HttpContext, Task?> Fault { get; set; } = _ => null;
+
+    public string Url => _app.Urls.Single();
+
+    public static string Sum(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));
+
+    public Task StartAsync() => _app.StartAsync();
+
+    public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    public string Add(string path, string text) => Sum(Files[path] = Encoding.UTF8.GetBytes(text));
+
+    public void AddArchive(string path, string extension, TarFiles files) =>
+        Add($"{path}.{extension}", $"{Sum(Files[path] = files.TarGz())}  {Path.GetFileName(path)}\n");
+
+    /// <summary>With an index if there are several architectures. Returns the digest of the tag.</summary>
+    public string AddImage(string name, params string[] architectures)
+    {
+        var repository = $"/v2/{name.Split(':')[0]}";
+        var manifests = architectures.Select(a =>
+            Store(
+                "manifests",
+                new
+                {
+                    config = Store("blobs", new Platform("linux", a)),
+                    layers = new[] { Store("blobs", "base"), Store("blobs", $"{name} {a}") },
+                }
+            ) with
+            {
+                Platform = new("linux", a),
+            }
+        );
+        var top = architectures.Length == 1 ? manifests.Single() : Store("manifests", new { manifests });
+        Files[$"{repository}/manifests/{name.Split(':')[1]}"] = Files[$"{repository}/manifests/{top.Digest}"];
+        return top.Digest;
+
+        Stored Store(string kind, object value)
+        {
+            var content = JsonSerializer.SerializeToUtf8Bytes(value, JsonSerializerOptions.Web);
+            Files[$"{repository}/{kind}/sha256:{Sum(content)}"] = content;
+            return new($"sha256:{Sum(content)}", content.Length, null);
+        }
+    }
+
+    private Task AnswerAsync(HttpContext context)
+    {
+        var (path, headers) = (context.Request.Path.Value!, context.Request.Headers);
+        Requests.Enqueue((path, headers.Range.ToString(), headers.Authorization.ToString()));
+        return Fault(context)
+            ?? (
+                Files.TryGetValue(path, out var content) ? Results.Bytes(content, enableRangeProcessing: true) : Results.NotFound()
+            ).ExecuteAsync(context);
+    }
+
+    private sealed record Platform(string Os, string Architecture);
+
+    private sealed record Stored(string Digest, int Size, Platform? Platform);
+}
