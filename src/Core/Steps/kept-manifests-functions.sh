@@ -25,6 +25,11 @@ works_soon() {
     sleep 1
   done
 }
+all_work() { for component in $components; do works_soon "$component" || return; done; }
+# A kubelet that has started without its API server deletes no pod, so a pod that was put back would wait for the broken one forever.
+await_returned() {
+  all_work || { systemctl restart kubelet && all_work; } || echo "$component does not respond yet" >&2
+}
 fits() {
   [ -e "$manifests/$2.yaml" ] || return 1
   case $1 in missing) return 0 ;; all) return 1 ;; esac

@@ -4,5 +4,5 @@
 if [ -e "$begun" ]; then
   put_back missing
   put_back broken
-  [ "$returned" ] || echo "every static pod works with its manifest"
+  if [ "$returned" ]; then await_returned; else echo "every static pod works with its manifest"; fi
 fi

@@ -9,8 +9,8 @@ mkdir -p /var/lib/clusterpanel/kubeadm
 # An interrupted kubeadm can leave static pods without a manifest or with one that does not work. It would not start again then.
 put_back missing
 put_back broken
+if [ "$returned" ]; then await_returned; else all_work || :; fi
 returned=
-for component in $components; do works_soon "$component" || :; done
 own=$(etcd endpoint status 2>/dev/null | leads | cut -d ' ' -f 1) || own=
 if [ "$own" ]; then
   # If possible to the master that is upgraded last, so that the leadership moves as rarely as possible.
@@ -33,10 +33,9 @@ code=0
 watched @KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
 kill "$hurrying" 2>/dev/null || :
 trap - EXIT
-if [ "$code" = 0 ]; then
-  for component in $components; do
-    works_soon "$component" || { echo "$component does not respond" >&2; code=1; }
-  done
+if [ "$code" = 0 ] && ! all_work; then
+  echo "$component does not respond" >&2
+  code=1
 fi
 if [ "$code" != 0 ]; then
   # A kubeadm that was stopped could not go back itself.
@@ -44,9 +43,7 @@ if [ "$code" != 0 ]; then
   elif [ -s rejected ]; then returned=yes
   fi
   put_back broken
-  for component in $components; do
-    [ -z "$returned" ] || works_soon "$component" || echo "$component does not respond yet" >&2
-  done
+  [ -z "$returned" ] || await_returned
   crashed=$(awk -F '\t' '$3 != "" && ++starts[$1] == 3 { print $1 " exits again and again: " $3 }' starts)
   if [ "$returned$crashed" ] || [ -s rejected ]; then
     [ -s rejected ] || echo "$crashed" >&2

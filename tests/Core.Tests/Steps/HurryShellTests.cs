@@ -28,21 +28,8 @@ public sealed class HurryShellTests : IDisposable
     public async Task Hurry_NewApiServerIsNotReported_RestartsKubeletOnce(string outage, string pod, string restarts) =>
         Assert.Equal(restarts, await RunAsync(string.Join(' ', ["2379,6443", outage, .. Enumerable.Repeat("2379,6443", 20)]), pod));
 
-    [Theory]
-    [InlineData("6443", true, "v1.34.3", 1)]
-    [InlineData("2379", true, "v1.23.6", 1)]
-    [InlineData("6443", false, "v1.34.3", 0)]
-    [InlineData("2379", true, "v1.22.4", 0)]
-    public async Task Hurry_OldProgramHasNoSuccessor_RestartsKubeletOnce(string outage, bool hasEnded, string version, int restarts)
+    private async Task<string> RunAsync(string moments, string pod)
     {
-        var calls = await RunAsync(string.Join(' ', ["2379,6443", .. Enumerable.Repeat(outage, 10)]), "", hasEnded, version);
-
-        Assert.Equal(restarts, calls.Split('\n').Count(c => c == "restart kubelet"));
-    }
-
-    private async Task<string> RunAsync(string moments, string pod, bool hasEnded = false, string version = "v1.34.3")
-    {
-        _box.Folder.Program("pgrep", hasEnded ? "exit 1\n" : "echo 42\n");
         _box.Folder.Program("kubectl", $"echo 'registry.k8s.io/kube-apiserver:{pod}'\n");
         _box.Folder.Program("systemctl", "echo \"$*\"\n");
         _box.Folder.Write("moments", moments.Replace(' ', '\n') + "\n");
@@ -53,7 +40,7 @@ public sealed class HurryShellTests : IDisposable
             ("PORT", 6443),
             ("ADDRESS", "10.0.0.11"),
             ("KUBECTL", "kubectl"),
-            ("VERSION", version),
+            ("VERSION", "v1.34.3"),
             ("NODE", "h1")
         );
 

@@ -123,6 +123,21 @@ public sealed class UpgradeShellTests : IDisposable
         Assert.All(Components, c => Assert.Contains(":v1.20.1", File.ReadAllText(Manifest(c)), StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task Upgrade_KubeletIgnoresTheManifestThatWasPutBack_IsRestarted()
+    {
+        Master();
+        Kubeadm("touch stuck; exit 1");
+        _box.Folder.Program("curl", "[ -e stuck ] && printf 000 || printf 200\n");
+        _box.Folder.Program("systemctl", $"[ \"$*\" = 'restart kubelet' ] && grep -q v1.20.1 {Manifest("kube-apiserver")} && rm stuck\n");
+
+        var result = await _box.RunPlannedAsync("upgrade-control-plane", "h1", "upgrade");
+
+        Assert.Equal(10, result.ExitCode);
+        Assert.False(File.Exists(_box.Folder["stuck"]));
+        Assert.DoesNotContain("does not respond yet", result.Error, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("etcd", "v1.20.1")]
     [InlineData("kube-scheduler", "v1.20.2")]
