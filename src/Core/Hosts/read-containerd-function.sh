@@ -21,6 +21,8 @@ read_containerd() {
     $1 == "SystemdCgroup" && $3 == "true" { on[table] }
     $1 == "enable_selinux" && $3 == "true" { selinux = 1 }
     $1 == "disabled_plugins" && /cri/ { disabled = 1 }
+    # The image verifiers of containerd 2 have a bin_dir of their own.
+    table ~ /image-verifier/ { next }
     # The CNI plugins of the cluster are in /opt/cni/bin, which is the default. The package of Debian sets another directory.
     $1 ~ /^bin_dirs?$/ && index($0, "/") && $0 !~ "[\"\047]/opt/cni/bin/*[\"\047]" { elsewhere = 1 }
     END {

@@ -20,9 +20,10 @@ command=dump
 case $(containerd --version 2>/dev/null) in *" 2.0."[0-5][!0-9]* | *" v2.0."[0-5][!0-9]*) command=migrate ;; esac
 settings=$(containerd --config "$file.new" config "$command")
 # It lists the files that it has read as imports. Their settings are in its output, and without a listed file, containerd does not start.
+# The image verifiers keep their bin_dir: containerd runs every program in it before a pull.
 printf '%s\n' "$settings" | sed \
   -e 's/^imports = .*/imports = []/' \
-  -e 's#^\( *bin_dir = \)["'\'']/.*#\1"/opt/cni/bin"#' \
+  -e '/^ *\[.*image-verifier/,/^ *\[/!s#^\( *bin_dir = \)["'\'']/.*#\1"/opt/cni/bin"#' \
   -e 's#^\( *bin_dirs = \).*#\1["/opt/cni/bin"]#' \
   -e 's/^\( *enable_selinux = \).*/\1false/' | with_cgroup_driver > "$file.new"
 mv -f "$file.new" "$file"

@@ -27,6 +27,8 @@ public sealed class ContainerdFixTests : IDisposable
             cat <<'TOML'
             enable_selinux = true
               bin_dir = "/usr/lib/cni"
+              [plugins.'io.containerd.image-verifier.v1.bindir']
+                bin_dir = '/opt/verifiers'
               [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
                 SystemdCgroup = false
             TOML
@@ -43,6 +45,7 @@ public sealed class ContainerdFixTests : IDisposable
         Assert.StartsWith("imports = []\n", settings, StringComparison.Ordinal);
         Assert.DoesNotContain("config.toml.new", settings, StringComparison.Ordinal);
         Assert.Contains("\nenable_selinux = false\n  bin_dir = \"/opt/cni/bin\"\n", settings, StringComparison.Ordinal);
+        Assert.Contains("bin_dir = '/opt/verifiers'", settings, StringComparison.Ordinal);
         Assert.EndsWith(".runc.options]\n            SystemdCgroup = true\n", settings, StringComparison.Ordinal);
         Assert.EndsWith("enable -q containerd\nrestart containerd\n", _box.Folder.Read("calls"), StringComparison.Ordinal);
 

@@ -301,6 +301,7 @@ public sealed class ContainerdTests : IDisposable
     [InlineData("SystemdCgroup = true\n  bin_dir = \"/usr/lib/cni\"\n", "", "foreign with another bin_dir")]
     [InlineData("SystemdCgroup = true\n  bin_dir = \"/opt/cni/bin\"\n", "", "right")]
     [InlineData("SystemdCgroup = true\n  bin_dir = ''\n  bin_dirs = ['/opt/cni/bin']\n", "", "right")]
+    [InlineData("SystemdCgroup = true\n[plugins.'io.containerd.image-verifier.v1.bindir']\nbin_dir = '/opt/verifiers'\n", "", "right")]
     public async Task Check_ExistingContainerd_IsJudgedByTheFileIfItDoesNotReportTheValue(string dump, string file, string state)
     {
         _box.Containerd(_box.Localize(dump));
