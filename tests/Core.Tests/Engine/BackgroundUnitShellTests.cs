@@ -158,6 +158,8 @@ public sealed class BackgroundUnitShellTests : IDisposable
         Assert.Equal(3, File.ReadAllLines(looks).Length);
         Assert.Equal($"is-active {Unit.Name}.service\n", _box.Folder.Read("systemctl"));
         await File.WriteAllTextAsync(gate, "go\n", TestContext.Current.CancellationToken);
+        // The unit writes to the folder until it has ended.
+        await FollowAsync();
     }
 
     [Fact]
