@@ -43,7 +43,8 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
 
     private async Task RetryAsync(string name, Stream content, Func<Task> receive, CancellationToken cancellationToken)
     {
-        for (var (failures, most) = (0, content.Length); ; )
+        var (failures, most) = (0, content.Length);
+        while (true)
         {
             try
             {
