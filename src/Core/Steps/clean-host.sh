@@ -64,11 +64,11 @@ fi
 # An interrupted command can have left these files.
 rm -f "$(readlink -f /etc/hosts).clusterpanel" "$(readlink -f /etc/fstab).clusterpanel"
 systemctl daemon-reload
-while read -r u; do systemctl unmask -q "$u" || :; done < "$before/masked-swap" 2>/dev/null || :
+while read -r u; do systemctl unmask -q "$u" || :; done 2>/dev/null < "$before/masked-swap" || :
 tail -n +2 "$before/swaps" 2>/dev/null | while read -r s _; do
   if ! grep -q "^${s}[[:space:]]" /proc/swaps; then swapon "$s" || echo "swap $s could not be turned on" >&2; fi
 done
-while read -r u; do systemctl enable -q "$u" || :; done < "$before/units" 2>/dev/null || :
+while read -r u; do systemctl enable -q "$u" || :; done 2>/dev/null < "$before/units" || :
 . unload-modules.sh
 while IFS= read -r line; do
   k=/proc/sys/$(echo "${line%% = *}" | tr . /)
