@@ -27,11 +27,13 @@ public sealed class RelaxEtcdProbes : IStep
             EtcdCommands.Alarms,
             PlannedCommand.Read(ProbesKey, EtcdStepMessages.CheckProbes, EtcdText.Probes),
             PlannedCommand.Change(RelaxKey, EtcdStepMessages.RelaxProbes, EtcdText.RelaxProbes),
+            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
         ];
 
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
     {
+        var wasServing = false;
         var before = await context.ReadAsync(ProbesKey, cancellationToken);
         if (before.Split(' ')[0] == Relaxed)
         {
@@ -43,6 +45,10 @@ public sealed class RelaxEtcdProbes : IStep
             if (!await EtcdCommands.HasAlarmAsync(context, cancellationToken))
             {
                 await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
+                // Plans of earlier versions lack the command.
+                wasServing =
+                    context.Commands.Any(c => c.Key == ApiReady.Key)
+                    && (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded;
             }
 
             await context.ChangeAsync(RelaxKey, cancellationToken);
@@ -58,6 +64,11 @@ public sealed class RelaxEtcdProbes : IStep
         }
 
         await HealthyAsync(context, cancellationToken);
+        if (wasServing)
+        {
+            // It connects to the new etcd only after a pause, during which the next master must keep serving.
+            await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
+        }
     }
 
     // Without a quorum no member is healthy, and it may need the masters that follow in this stage.
