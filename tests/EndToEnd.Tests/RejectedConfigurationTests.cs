@@ -110,5 +110,7 @@ public sealed class RejectedConfigurationTests
         // kubeadm prints this when it gives up by itself.
         Assert.DoesNotContain("error execution phase", log, StringComparison.Ordinal);
         Assert.DoesNotContain("Checking the host and trying again", log, StringComparison.Ordinal);
+        Assert.DoesNotContain("A disk was full", log, StringComparison.Ordinal);
+        Assert.DoesNotContain("does not respond yet", log, StringComparison.Ordinal);
     }
 }

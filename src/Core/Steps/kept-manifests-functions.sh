@@ -37,10 +37,11 @@ fits() {
   if [ "$returned" ] && [ "$2" != etcd ]; then return 1; fi
   works_soon "$2"
 }
+# Not "head": a unit ignores SIGPIPE, so echo would report the closed pipe in the same words as a full disk.
 kept_manifest() {
   find /etc/kubernetes/tmp -maxdepth 1 -name 'kubeadm-backup-manifests*' -newer "$begun" 2>/dev/null | sort | while read -r kept; do
     [ ! -e "$kept/$1.yaml" ] || echo "$kept/$1.yaml"
-  done | head -n 1
+  done | sed -n 1p
 }
 put_back() {
   for component in $components; do

@@ -43,7 +43,8 @@ if [ "$code" != 0 ]; then
   elif [ -s rejected ]; then returned=yes
   fi
   put_back broken
-  [ -z "$returned" ] || await_returned
+  # Without kubelet, no pod starts.
+  if [ "$returned" ] && ! grep -q '^.ERROR kubelet' rejected; then await_returned; fi
   crashed=$(awk -F '\t' '$3 != "" && ++starts[$1] == 3 { print $1 " exits again and again: " $3 }' starts)
   if [ "$returned$crashed" ] || [ -s rejected ]; then
     [ -s rejected ] || echo "$crashed" >&2
