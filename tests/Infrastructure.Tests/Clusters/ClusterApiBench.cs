@@ -78,14 +78,6 @@ internal sealed class ClusterApiBench : IDisposable
         Sessions.Respond = (_, _, _) => Task.FromResult(result);
     }
 
-    public async Task UntilClosedAsync()
-    {
-        while (Sessions.Open > 0)
-        {
-            await Task.Delay(10, Token);
-        }
-    }
-
     // A host without a port is unreachable.
     private int PortOf(Host host) =>
         Ports.TryGetValue(host.Name, out var port)

@@ -26,10 +26,7 @@ public sealed class ClusterApiConnectionTests : IDisposable
         using var gone = new CancellationTokenSource();
 
         var begun = reader.ReadLabelsAsync(_bench.Cluster, Token);
-        while (stalled.Requests == 0)
-        {
-            await Task.Delay(10, Token);
-        }
+        await Eventually.TrueAsync(() => stalled.Requests > 0);
 
         var canceled = reader.ReadLabelsAsync(_bench.Cluster, gone.Token);
         var waiting = new[] { reader.ReadLabelsAsync(_bench.Cluster, Token), reader.ReadLabelsAsync(_bench.Cluster, Token) };
@@ -68,7 +65,7 @@ public sealed class ClusterApiConnectionTests : IDisposable
         Assert.Equal((1, 2, 3), (_bench.Sessions.Opened, _bench.Sessions.Open, server.Requests));
 
         _bench.Time.Advance(ClusterApi.IdleTimeout);
-        await _bench.UntilClosedAsync();
+        await Eventually.TrueAsync(() => _bench.Sessions.Open == 0);
     }
 
     [Fact]
@@ -143,10 +140,7 @@ public sealed class ClusterApiConnectionTests : IDisposable
         await using var reader = _bench.Reader();
 
         var reading = reader.ReadAsync(_bench.Cluster, Token);
-        while (stalled.Requests == 0)
-        {
-            await Task.Delay(10, Token);
-        }
+        await Eventually.TrueAsync(() => stalled.Requests > 0);
 
         _bench.Time.Advance(TimeSpan.FromSeconds(5));
 

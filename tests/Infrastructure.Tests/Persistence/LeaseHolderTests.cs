@@ -198,7 +198,7 @@ public abstract class LeaseHolderTests(IDatabases databases) : DatabaseTests(dat
                 },
                 Stop
             );
-        await begun.Task.WaitAsync(Stop);
+        await await Task.WhenAny(begun.Task, write);
         return write;
     }
 }

@@ -33,7 +33,7 @@ public sealed class SshForwardTests(SshLab lab)
             Assert.Equal("back"u8.ToArray(), buffer[..4]);
         }
 
-        await RefusedAsync(port);
+        await RefusedAsync(port).WaitAsync(TimeSpan.FromMinutes(1), Token);
         Assert.True((await session.RunAsync(SshLab.Script("true"), Token)).Succeeded);
     }
 

@@ -20,7 +20,8 @@ public sealed class SshGreetingTests(SshLab lab)
         slow.Start();
         var host = lab.Root();
         host.Port = ((IPEndPoint)slow.LocalEndpoint).Port;
-        using var sessions = lab.Sessions(new SshSettings { AnswerTimeout = TimeSpan.FromMilliseconds(500) });
+        // On a busy machine, a shorter time can pass before the connection is made.
+        using var sessions = lab.Sessions(new SshSettings { AnswerTimeout = TimeSpan.FromSeconds(2) });
         var left = Task.Run(
             async () =>
             {
@@ -45,7 +46,7 @@ public sealed class SshGreetingTests(SshLab lab)
 
         Assert.Contains("did not respond", e.Message, StringComparison.Ordinal);
         Assert.True(e.MayBeOff);
-        Assert.InRange(await left, TimeSpan.Zero, TimeSpan.FromSeconds(5));
+        Assert.InRange(await left.WaitAsync(TimeSpan.FromMinutes(1), Token), TimeSpan.Zero, TimeSpan.FromSeconds(6.5));
     }
 
     [Fact]

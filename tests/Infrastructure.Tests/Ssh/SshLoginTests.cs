@@ -246,7 +246,7 @@ public sealed class SshLoginTests(SshLab lab)
             Assert.Equal(("0\n", ""), (result.Output, result.Error));
         }
 
-        await server.WaitForLogAsync("Disconnected from", Token);
+        await Eventually.TrueAsync(server.HasDisconnected);
         Assert.Equal(1, server.Log.Split('\n').Count(l => l.Contains("Starting session: command", StringComparison.Ordinal)));
     }
 
@@ -353,10 +353,10 @@ public sealed class SshLoginTests(SshLab lab)
 
         await first.DisposeAsync();
         Assert.True((await second.RunAsync(SshLab.Script("true"), Token)).Succeeded);
-        Assert.DoesNotContain("Disconnected from", server.Log, StringComparison.Ordinal);
+        Assert.False(server.HasDisconnected());
         await second.DisposeAsync();
 
-        await server.WaitForLogAsync("Disconnected from", Token);
+        await Eventually.TrueAsync(server.HasDisconnected);
         Assert.Equal(1, server.Log.Split('\n').Count(l => l.StartsWith("Accepted publickey", StringComparison.Ordinal)));
     }
 }

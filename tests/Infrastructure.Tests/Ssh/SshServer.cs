@@ -1,12 +1,13 @@
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Text.RegularExpressions;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Infrastructure.Tests.Ssh;
 
 /// <summary>A separate real OpenSSH server, on a loopback port.</summary>
-internal sealed class SshServer : IDisposable
+internal sealed partial class SshServer : IDisposable
 {
     private readonly Process _process;
     private readonly StreamWriter _log;
@@ -99,19 +100,14 @@ internal sealed class SshServer : IDisposable
             TrustedKey = trusted,
         };
 
-    /// <summary>Waits until sshd logs something.</summary>
-    public async Task WaitForLogAsync(string text, CancellationToken cancellationToken)
-    {
-        while (!Log.Contains(text, StringComparison.Ordinal))
-        {
-            await Task.Delay(20, cancellationToken);
-        }
-    }
+    /// <summary>Whether the connection of a login has ended. sshd's words depend on whether a reset overtakes the goodbye.</summary>
+    public bool HasDisconnected() => EndOfLogin().IsMatch(Log);
 
     public void Dispose()
     {
         _process.Kill(entireProcessTree: true);
-        _process.WaitForExit();
+        // Without a limit, this also waits for the end of the log, which an orphaned child of sshd can keep open.
+        _process.WaitForExit(TimeSpan.FromMinutes(1));
         _process.Dispose();
         lock (_log)
         {
@@ -120,6 +116,9 @@ internal sealed class SshServer : IDisposable
 
         System.IO.Directory.Delete(Directory, recursive: true);
     }
+
+    [GeneratedRegex(@"Accepted .* (?<port>port \d+)[\s\S]*(?:Disconnected|closed by|reset by|Read error|ssh_packet_write).* \k<port>\b")]
+    private static partial Regex EndOfLogin();
 
     private async Task WaitAsync(CancellationToken cancellationToken)
     {

@@ -144,16 +144,16 @@ public sealed class SshUploadTests : IDisposable
         Directory.CreateDirectory(Path.GetDirectoryName(Target)!);
         await File.WriteAllBytesAsync(Part, _content[..1_000_000], Token);
         using var hanging = Process.Start(
-            new ProcessStartInfo("sh", ["-c", "echo $$ >\"$1.pid\"; exec cat >>\"$1\"", "sh", Part]) { RedirectStandardInput = true }
+            new ProcessStartInfo("sh", ["-c", "exec >>\"$1\"; (echo $$ >\"$1.pid\"); exec cat", "sh", Part])
+            {
+                RedirectStandardInput = true,
+            }
         )!;
-        while (!File.Exists(Part + ".pid") || (await File.ReadAllTextAsync(Part + ".pid", Token)).Length == 0)
-        {
-            await Task.Delay(10, Token);
-        }
+        await Eventually.TrueAsync(() => new FileInfo(Part + ".pid") is { Exists: true, Length: > 0 });
 
         Assert.True(await session.UploadAsync(_local, Target, _sha256, NoFence.Instance, null, Token));
 
-        await hanging.WaitForExitAsync(Token);
+        await Eventually.TrueAsync(() => hanging.HasExited);
         Assert.Equal(_content, await File.ReadAllBytesAsync(Target, Token));
     }
 

@@ -51,14 +51,14 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         var begun = _bench.BeginFetch(Address);
         using var killed = new CancellationTokenSource();
         var first = _bench.NewDownload().RunAsync(begun.Id, killed.Token);
-        await UntilAsync(() => _bench.Folder.Find(begun.Id)!.Problem is not null);
+        await Eventually.TrueAsync(() => _bench.Folder.Find(begun.Id)!.Problem is not null);
 
         await killed.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
         _bench.Restart();
         using var next = new PackageDownloads(_bench.Folder, _bench.NewDownload(), NullLogger<PackageDownloads>.Instance);
         await next.StartAsync(Stop);
-        await UntilAsync(() => _bench.Folder.Find(begun.Id) is null);
+        await Eventually.TrueAsync(() => _bench.Folder.Find(begun.Id) is null);
 
         await next.StopAsync(Stop);
         Assert.Equal(SourceBench.Sha256, Assert.Single(_bench.Store.Packages).Sha256);
@@ -74,7 +74,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         _bench.Free = 100;
         var run = _bench.NewDownload().RunAsync(begun.Id, Stop);
         string? problem = null;
-        await UntilAsync(() => (problem = _bench.Folder.Find(begun.Id)?.Problem) is not null || run.IsCompleted);
+        await Eventually.TrueAsync(() => (problem = _bench.Folder.Find(begun.Id)?.Problem) is not null || run.IsCompleted);
 
         _bench.Free = 1L << 40;
         await run;
@@ -95,7 +95,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         var begun = _bench.BeginFetch(Address);
         _server.Files[Path] = PackageBuilder.Good().With("kube/images/more", RandomNumberGenerator.GetBytes(500_000)).TarGz();
         var run = _bench.NewDownload().RunAsync(begun.Id, Stop);
-        await UntilAsync(() => !_server.Requests.IsEmpty);
+        await Eventually.TrueAsync(() => !_server.Requests.IsEmpty);
 
         _server.Files[Path] = SourceBench.Package;
         await run;
@@ -228,7 +228,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         using var end = new CancellationTokenSource();
         var fetching = _bench.NewDownload(TimeSpan.FromMilliseconds(100)).RunAsync(begun.Id, end.Token);
 
-        await UntilAsync(() => _bench.Folder.Find(begun.Id)?.Problem?.Contains("no checksum", StringComparison.Ordinal) == true);
+        await Eventually.TrueAsync(() => _bench.Folder.Find(begun.Id)?.Problem?.Contains("no checksum", StringComparison.Ordinal) == true);
 
         _server.StalledPath = null;
         _server.Files.TryRemove(Path + ".sha256", out _);
@@ -245,13 +245,5 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         await _bench.NewDownload().RunAsync(begun.Id, Stop);
 
         Assert.Empty(_bench.Store.Packages);
-    }
-
-    private static async Task UntilAsync(Func<bool> condition)
-    {
-        while (!condition())
-        {
-            await Task.Delay(10, Stop);
-        }
     }
 }
