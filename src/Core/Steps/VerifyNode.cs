@@ -95,6 +95,12 @@ public sealed class VerifyNode : IStep
                         : [];
                     if (words.Length != 2)
                     {
+                        // A new node gets its Lease up to ten seconds after the join. It is then newer than the step without a renewal.
+                        if (result.Error.Contains("(NotFound): leases.", StringComparison.Ordinal))
+                        {
+                            firstRenewal ??= "";
+                        }
+
                         return result.LastLine;
                     }
 

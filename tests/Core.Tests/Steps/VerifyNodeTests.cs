@@ -49,6 +49,18 @@ public sealed class VerifyNodeTests : IAsyncDisposable
         Assert.Equal("abc\n", MachineSnapshot.Read(_worker.Clusters.Records[(Samples.HostId(4), "abc")])["before/machine"]);
     }
 
+    [Theory]
+    [InlineData("Error from server (NotFound): leases.coordination.k8s.io \"h4\" not found", 3)]
+    [InlineData("The connection to the server apiserver.cluster.local:6443 was refused", 4)]
+    public void RunAsync_FirstReadFails_NeedsNoRenewalOnlyIfTheLeaseWasMissing(string error, int reads)
+    {
+        var first = FakeSessions.Ok("True 10:00:00");
+
+        _worker.On("h1", "node", FakeSessions.Result(1, "", error), first, first, FakeSessions.Ok("True 10:00:10")).Run();
+
+        Assert.Equal(reads, _worker.Did.Count(d => d == "h1 node"));
+    }
+
     [Fact]
     public void RunAsync_PlanOfAVersionThatDidNotReadTheMachineId_KeepsTheRecord()
     {
