@@ -197,6 +197,8 @@ public sealed class GuestTests
                 + "| while read -r kind service; do ipvsadm -D $kind $service; done"
         );
         await IsServedAsync(guest, vip, spec.VirtualIp, ours, rules);
+        // Without a change, kube-proxy 1.34.3 restores its services only after an hour (kubernetes#134147).
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create service clusterip change --tcp=80");
         await UntilAsync(guest, $"ipvsadm -Sn | grep -qF '{api}'");
 
         await guest.RebootAsync();
