@@ -61,6 +61,9 @@ public sealed class StepContext
     /// <summary>The target's commands in the plan, in order.</summary>
     public IReadOnlyList<PlannedCommand> Commands => _scope.Commands;
 
+    /// <summary>Whether the stored plan has this command. One of an earlier version can lack it.</summary>
+    public bool HasCommand(string key) => Commands.Any(c => c.Key == key);
+
     /// <summary>The arguments of the step. Null in a plan of an earlier version, whose commands show the same.</summary>
     public T? Arguments<T>()
         where T : class => _scope.Stage.Arguments?.Deserialize<T>(JsonSerializerOptions.Web);

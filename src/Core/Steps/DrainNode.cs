@@ -123,7 +123,7 @@ public sealed class DrainNode : IStep<DrainOptions>
     private static async Task<string> BudgetsAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         // A plan of an earlier version has no arguments. It has this command unless the drain is forced.
-        if (context.Arguments<DrainOptions>()?.Force ?? context.Commands.All(c => c.Key != "budgets"))
+        if (context.Arguments<DrainOptions>()?.Force ?? !context.HasCommand("budgets"))
         {
             return "";
         }

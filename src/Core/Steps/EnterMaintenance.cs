@@ -116,7 +116,7 @@ public sealed class EnterMaintenance : IStep<MaintenanceLimits>
             return result.LastLine;
         }
 
-        if (context.Commands.All(c => c.Key != CordonKey))
+        if (!context.HasCommand(CordonKey))
         {
             return null;
         }

@@ -116,7 +116,7 @@ public sealed class InstallLoadBalancer : IStep
         }
 
         // A plan of an earlier version, or of a panel without the program, has no such commands.
-        if (context.Commands.Any(c => c.Key == "program"))
+        if (context.HasCommand("program"))
         {
             var answer = await context.ReadAsync("program", cancellationToken);
             if (answer != "right" && BalancerProgram.For(answer) is { } program)

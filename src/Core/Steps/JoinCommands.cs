@@ -143,7 +143,7 @@ internal static partial class JoinCommands
         var ca = await ClusterCa.ReadAsync(context, master, cancellationToken);
         var token = await context.SecretChangeAsync("token", Token(), cancellationToken, master);
         // In a plan of an earlier version, the previous command waits until the controller manager has signed.
-        if (context.Commands.Any(c => c.Key == SignKey))
+        if (context.HasCommand(SignKey))
         {
             var info = await context.FetchAsync("cluster-info", cancellationToken, master);
             var signature = JoinMaterial.Signature(token, info.RawOutput.Span);

@@ -110,7 +110,7 @@ public sealed class JoinControlPlane : IStep
         await EtcdCommands.HealthyAsync(context, cancellationToken);
         await context.ChangeAsync("final-line", cancellationToken);
         // A plan of an earlier version has no stage for it.
-        if (context.Commands.Any(c => c.Key == OtherMasters.Key))
+        if (context.HasCommand(OtherMasters.Key))
         {
             await new UseOwnApiServer().RunAsync(context, cancellationToken);
         }

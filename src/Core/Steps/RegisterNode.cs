@@ -73,7 +73,7 @@ public sealed class RegisterNode : IStep
         // kubelet may have registered the Node again before, when an earlier step started it. Stored plans may lack the check.
         if (
             context.Target.Role == NodeRole.ControlPlane
-            && context.Commands.Any(c => c.Key == LabelsKey)
+            && context.HasCommand(LabelsKey)
             && !(await context.ReadAsync(LabelsKey, cancellationToken, master)).Contains(RoleLabel, StringComparison.Ordinal)
         )
         {

@@ -46,9 +46,7 @@ public sealed class RelaxEtcdProbes : IStep
             {
                 await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
                 // Plans of earlier versions lack the command.
-                wasServing =
-                    context.Commands.Any(c => c.Key == ApiReady.Key)
-                    && (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded;
+                wasServing = context.HasCommand(ApiReady.Key) && (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded;
             }
 
             await context.ChangeAsync(RelaxKey, cancellationToken);

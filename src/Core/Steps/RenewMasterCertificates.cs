@@ -281,7 +281,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             await using var forward = await context.ForwardAsync(context.Target, address, port, cancellationToken);
             return await ServedCertificate.ReadAsync(forward, name, context.Time, cancellationToken);
         }
-        catch (ForwardingForbiddenException) when (context.Commands.Any(c => c.Key == Served))
+        catch (ForwardingForbiddenException) when (context.HasCommand(Served))
         {
             var result = await context.TryReadAsync(Served, cancellationToken, input: ServedCertificate.Input(address, port, name));
             return result.Succeeded

@@ -63,7 +63,7 @@ public sealed class SendPackage : IStep<string>
 
         // The package's URL can have changed since the plan was made. A plan of an earlier version has no arguments.
         var package = context.Input.Package;
-        if (context.Arguments<string>() is { } address ? address.Length > 0 : context.Commands.Any(c => c.Key == "fetch"))
+        if (context.Arguments<string>() is { } address ? address.Length > 0 : context.HasCommand("fetch"))
         {
             await FetchAsync(context, cancellationToken);
         }

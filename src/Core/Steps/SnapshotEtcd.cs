@@ -60,7 +60,7 @@ public sealed class SnapshotEtcd : IStep
         await context.ChangeAsync("snapshot", cancellationToken, master);
         // Plans from earlier versions do not have this command.
         if (
-            context.Commands.Any(c => c.Key == DisarmKey)
+            context.HasCommand(DisarmKey)
             && (await EtcdCommands.AlarmsAsync(context, master, cancellationToken)).Any(a => a.Name == EtcdAlarm.Corrupt && a.IsAbout(own))
         )
         {

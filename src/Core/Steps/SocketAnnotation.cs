@@ -52,7 +52,7 @@ internal static class SocketAnnotation
     public static async Task RestoreAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         // Without the first check, the log would call a step up to date that has just changed something else.
-        if (context.Commands.Any(c => c.Key == CheckKey) && await context.ReadAsync(CheckKey, cancellationToken, master) is { Length: > 0 })
+        if (context.HasCommand(CheckKey) && await context.ReadAsync(CheckKey, cancellationToken, master) is { Length: > 0 })
         {
             await CheckChangeVerify.RunAsync(context, CheckKey, "", ChangeKey, cancellationToken, master);
         }

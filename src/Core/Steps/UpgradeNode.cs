@@ -133,7 +133,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
 
     private static async Task DrainAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
-        if (context.Commands.All(c => c.Key != CordonKey))
+        if (!context.HasCommand(CordonKey))
         {
             return;
         }
@@ -190,10 +190,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     private static async Task ThrowIfRejectedAsync(StepContext context, CancellationToken cancellationToken)
     {
         // A plan of an earlier version does not have the command.
-        if (
-            context.Commands.Any(c => c.Key == RejectionKey)
-            && await context.ReadAsync(RejectionKey, cancellationToken) is { Length: > 0 } error
-        )
+        if (context.HasCommand(RejectionKey) && await context.ReadAsync(RejectionKey, cancellationToken) is { Length: > 0 } error)
         {
             throw new CommandFailedException(
                 context.Target.HostName,
@@ -230,5 +227,5 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     }
 
     private static Task UncordonAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken) =>
-        context.Commands.Any(c => c.Key == UncordonKey) ? context.ChangeAsync(UncordonKey, cancellationToken, master) : Task.CompletedTask;
+        context.HasCommand(UncordonKey) ? context.ChangeAsync(UncordonKey, cancellationToken, master) : Task.CompletedTask;
 }

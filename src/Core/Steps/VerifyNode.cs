@@ -173,7 +173,7 @@ public sealed class VerifyNode : IStep
     private static async Task SaveRecordAsync(StepContext context, CancellationToken cancellationToken)
     {
         // Plans from earlier versions do not read the machine ID here. The record from the host's first stage stays as it is.
-        if (context.Commands.All(c => c.Key != HostSnapshot.Machine.Key))
+        if (!context.HasCommand(HostSnapshot.Machine.Key))
         {
             return;
         }
@@ -209,7 +209,7 @@ public sealed class VerifyNode : IStep
     private static async Task WaitForLogsAsync(StepContext context, CancellationToken cancellationToken)
     {
         // Plans from earlier versions do not have these commands.
-        if (context.Commands.All(c => c.Key != LogsKey))
+        if (!context.HasCommand(LogsKey))
         {
             return;
         }
@@ -264,7 +264,7 @@ public sealed class VerifyNode : IStep
             await using var forward = await context.ForwardAsync(context.Target, DnsAddress(context.Spec), 53, cancellationToken);
             return await ClusterDns.LookUpAsync(forward.LocalPort, name, cancellationToken);
         }
-        catch (ForwardingForbiddenException) when (context.Commands.Any(c => c.Key == DnsKey))
+        catch (ForwardingForbiddenException) when (context.HasCommand(DnsKey))
         {
             var result = await context.TryReadAsync(DnsKey, cancellationToken, input: ClusterDns.Question(name));
             return result.Succeeded

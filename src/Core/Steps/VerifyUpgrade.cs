@@ -75,7 +75,7 @@ public sealed class VerifyUpgrade : IStep
             cancellationToken
         );
         // Plans from earlier versions do not have this command.
-        if (context.Commands.Any(c => c.Key == AddOnsKey) && await context.ReadAsync(AddOnsKey, cancellationToken) is { Length: > 0 } image)
+        if (context.HasCommand(AddOnsKey) && await context.ReadAsync(AddOnsKey, cancellationToken) is { Length: > 0 } image)
         {
             throw new CommandFailedException(
                 context.Target.HostName,
@@ -91,7 +91,7 @@ public sealed class VerifyUpgrade : IStep
         {
             var why = await WhyPodsDifferAsync(context, token);
             // Plans from earlier versions do not have this command.
-            if (why is not null && context.Time.GetUtcNow() >= nextRefresh && context.Commands.Any(c => c.Key == RefreshKey))
+            if (why is not null && context.Time.GetUtcNow() >= nextRefresh && context.HasCommand(RefreshKey))
             {
                 nextRefresh = context.Time.GetUtcNow() + RefreshInterval;
                 await context.ChangeAsync(RefreshKey, token);
