@@ -102,9 +102,16 @@ internal static class BrowserSteps
     /// <summary>Waits on a deployment's page for its end, and asserts that it has succeeded.</summary>
     public static async Task FinishedAsync(this Browser browser)
     {
-        var succeeded = browser.Page.GetByText("Finished and verified");
-        await Assertions.Expect(succeeded.Or(browser.Button("Resume")).First).ToBeVisibleAsync(new() { Timeout = 25 * 60_000 });
-        Assert.True(await succeeded.IsVisibleAsync(), await browser.Page.InnerTextAsync("body"));
+        var page = browser.Page;
+        var succeeded = page.GetByText("Finished and verified");
+
+        // A start that was refused, and a deployment that has failed or was stopped.
+        var problem = page.Locator(".notice[role=alert]").Or(browser.Button("Resume")).Or(browser.Button("Retry"));
+        await Assertions.Expect(succeeded.Or(problem).First).ToBeVisibleAsync(new() { Timeout = 15 * 60_000 });
+        Assert.True(
+            await succeeded.IsVisibleAsync(),
+            $"{string.Join('\n', await page.GetByRole(AriaRole.Alert).AllInnerTextsAsync())}\n{await page.InnerTextAsync("body")}"
+        );
     }
 
     public static async Task OpenClusterWhenFinishedAsync(this Browser browser)
