@@ -56,13 +56,11 @@ internal sealed class PackageWriter(PartList list, Cache cache, string path, Can
     private async Task AddFilesAsync(Archive package)
     {
         await package.AddTextAsync("kube/manifest.json", list.ToJson());
-        foreach (var network in Of(PartKind.PodNetwork))
+        foreach (var manifest in list.Parts.Where(p => p.IsManifest))
         {
-            var text = await File.ReadAllTextAsync(PathOf(network), cancellationToken);
-            await package.AddTextAsync(
-                $"kube/conf/net/{network.Name}.yaml",
-                PodImages.WithoutDigests(text).Replace("\r\n", "\n", StringComparison.Ordinal)
-            );
+            var text = await File.ReadAllTextAsync(PathOf(manifest), cancellationToken);
+            var folder = manifest.Kind == PartKind.AddOn ? "addons" : "conf/net";
+            await package.AddTextAsync($"kube/{folder}/{manifest.Name}.yaml", PackedManifest.Of(manifest, text).Text);
         }
 
         foreach (var program in Of(PartKind.Program))

@@ -8,9 +8,14 @@ public sealed record BuildRequest(string Version, string Architecture)
     public const string Calico = "calico";
     public const string Flannel = "flannel";
     public const string NoNetwork = "none";
+    public const string MetricsServer = "metrics-server";
+    public const string LocalPath = "local-path";
 
-    /// <summary>One of the names above, or the path of a manifest.</summary>
+    /// <summary><see cref="Calico"/>, <see cref="Flannel"/>, <see cref="NoNetwork"/>, or the path of a manifest.</summary>
     public string PodNetwork { get; init; } = Calico;
+
+    /// <summary><see cref="MetricsServer"/>, <see cref="LocalPath"/>, or the path of a manifest, whose file names the add-on.</summary>
+    public IReadOnlyList<string> AddOns { get; init; } = [];
 
     /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>.</summary>
     public IReadOnlyList<string> Versions { get; init; } = [];

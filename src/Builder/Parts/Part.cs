@@ -16,6 +16,8 @@ public sealed record Part(PartKind Kind, string Name, string Version, string Sou
     /// <summary>The mirror if only that one vouches for <see cref="Sha256"/>.</summary>
     public string? Mirror { get; init; }
 
+    internal bool IsManifest => Kind is PartKind.PodNetwork or PartKind.AddOn;
+
     internal bool IsDownload => Source.StartsWith("https://", StringComparison.Ordinal);
 }
 
@@ -28,4 +30,5 @@ public enum PartKind
     CniPlugins,
     PodNetwork,
     Image,
+    AddOn,
 }

@@ -14,7 +14,11 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         var architecture = Architecture(request.Architecture);
         var (minor, patch) = Version(request.Version.Trim());
         var versions = Upstream.Versions(minor, request.Versions);
-        var own = request.Programs.Select(Program).Concat(OwnNetwork(request.PodNetwork)).ToList();
+        var own = request
+            .Programs.Select(Program)
+            .Concat(OwnNetwork(request.PodNetwork))
+            .Concat(request.AddOns.SelectMany(OwnAddOn))
+            .ToList();
         var more = request.Images.Select(i => Image(i, "image")).ToList();
 
         var version = patch
@@ -32,17 +36,17 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         );
         List<Part> parts =
         [
-            .. Upstream.Files(version, architecture, request.PodNetwork, versions),
+            .. Upstream.Files(version, architecture, request, versions),
             .. own,
             .. wanted.Select(i => Image(i, "version")),
         ];
-        if (parts.FindIndex(p => p.Kind == PartKind.PodNetwork) is >= 0 and var network)
+        foreach (var (index, manifest) in parts.Index().Where(p => p.Item.IsManifest).ToList())
         {
-            parts[network] = await fetcher.FetchAsync(parts[network], architecture, cancellationToken);
-            parts.AddRange(await ImagesOfAsync(parts[network], cancellationToken));
+            parts[index] = await fetcher.FetchAsync(manifest, architecture, cancellationToken);
+            parts.AddRange(await ImagesOfAsync(parts[index], cancellationToken));
         }
 
-        return new(version, architecture, [.. parts.Concat(more).GroupBy(p => (p.Name, p.Kind == PartKind.PodNetwork)).Select(One)]);
+        return new(version, architecture, [.. parts.Concat(more).GroupBy(p => (p.Name, FieldOf(p))).Select(One)]);
     }
 
     private async Task<T> ReadAsync<T>(string name, string url, Func<string, T?> parse, CancellationToken cancellationToken)
@@ -56,17 +60,16 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             );
     }
 
-    private async Task<IEnumerable<Part>> ImagesOfAsync(Part network, CancellationToken cancellationToken)
+    private async Task<IEnumerable<Part>> ImagesOfAsync(Part manifest, CancellationToken cancellationToken)
     {
         try
         {
-            return PodImages
-                .Read(await File.ReadAllTextAsync(cache.PathOf(network.Sha256!), cancellationToken))
-                .Select(i => Image(i, "pod-network"));
+            var text = await File.ReadAllTextAsync(cache.PathOf(manifest.Sha256!), cancellationToken);
+            return PackedManifest.Of(manifest, text).Images.Select(i => Image(i, FieldOf(manifest)));
         }
         catch (FormatException e)
         {
-            throw new InvalidInputException("pod-network", $"{network.Source} {e.Message}. Take a manifest that kubectl can apply.");
+            throw new InvalidInputException(FieldOf(manifest), $"{manifest.Source} {e.Message}. Take a manifest that kubectl can apply.");
         }
     }
 
@@ -102,6 +105,30 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         : File.Exists(network) ? [new(PartKind.PodNetwork, "cni", "", Path.GetFullPath(network))]
         : throw new InvalidInputException("pod-network", $"\"{network}\" is not calico, flannel, none or an existing file.");
 
+    private static Part[] OwnAddOn(string addOn) =>
+        Path.GetFileNameWithoutExtension(addOn) switch
+        {
+            _ when addOn is BuildRequest.MetricsServer or BuildRequest.LocalPath => [],
+            _ when !File.Exists(addOn) => throw new InvalidInputException(
+                "add-on",
+                $"\"{addOn}\" is not metrics-server, local-path or an existing file."
+            ),
+            var name when PartList.IsFileName(name) => [new(PartKind.AddOn, name, "", Path.GetFullPath(addOn))],
+            var name => throw new InvalidInputException(
+                "add-on",
+                $"\"{name}\" cannot be an add-on's name. Rename the file with up to 64 letters, digits and . _ + -"
+            ),
+        };
+
+    private static string FieldOf(Part part) =>
+        part.Kind switch
+        {
+            PartKind.Image => "image",
+            PartKind.PodNetwork => "pod-network",
+            PartKind.AddOn => "add-on",
+            _ => "include",
+        };
+
     private static Part Image(string name, string field) =>
         ImageReference.Parse(name)
         ?? throw new InvalidInputException(field, $"\"{name}\" is no image with a tag, such as docker.io/library/busybox:1.37.");
@@ -113,7 +140,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             [] => parts.First(),
             [var only] => only,
             [var one, var other, ..] => throw new InvalidInputException(
-                one.Kind == PartKind.Image ? "image" : "include",
+                FieldOf(one),
                 $"A package has only one {one.Name}. Choose {one.Source} or {other.Source}."
             ),
         };

@@ -54,12 +54,6 @@ internal static class PodImages
         }
     }
 
-    /// <summary>The manifest without digests. A pod that names one would pull its image, because hosts know only the tag.</summary>
-    public static string WithoutDigests(string manifest) =>
-        Read(manifest)
-            .Where(i => i.Contains('@'))
-            .Aggregate(manifest, (text, i) => text.Replace(i, i.Split('@')[0], StringComparison.Ordinal));
-
     private static ParsingEvent? Next(Parser parser)
     {
         try

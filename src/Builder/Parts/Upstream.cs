@@ -18,7 +18,12 @@ internal static partial class Upstream
     public static string Constants(KubernetesVersion version) =>
         $"{Raw}/kubernetes/kubernetes/{version}/cmd/kubeadm/app/constants/constants.go";
 
-    public static IEnumerable<Part> Files(KubernetesVersion kubernetes, string arch, string network, Dictionary<string, string> versions)
+    public static IEnumerable<Part> Files(
+        KubernetesVersion kubernetes,
+        string arch,
+        BuildRequest request,
+        Dictionary<string, string> versions
+    )
     {
         foreach (var name in Programs)
         {
@@ -49,6 +54,7 @@ internal static partial class Upstream
             v => $"cni-plugins-linux-{arch}-v{v}.tgz",
             f => $"{f}.sha256"
         );
+        var network = request.PodNetwork;
         if (network == BuildRequest.Calico)
         {
             yield return new(
@@ -61,6 +67,28 @@ internal static partial class Upstream
         else if (network == BuildRequest.Flannel)
         {
             yield return Release(PartKind.PodNetwork, network, "flannel-io/flannel", _ => "kube-flannel.yml", null);
+        }
+
+        if (request.AddOns.Contains(BuildRequest.MetricsServer))
+        {
+            yield return Release(
+                PartKind.AddOn,
+                BuildRequest.MetricsServer,
+                "kubernetes-sigs/metrics-server",
+                _ => "components.yaml",
+                null
+            );
+        }
+
+        if (request.AddOns.Contains(BuildRequest.LocalPath))
+        {
+            var version = versions[BuildRequest.LocalPath];
+            yield return new(
+                PartKind.AddOn,
+                BuildRequest.LocalPath,
+                version,
+                $"{Raw}/rancher/local-path-provisioner/v{version}/deploy/local-path-storage.yaml"
+            );
         }
 
         Part Release(PartKind kind, string name, string project, Func<string, string> fileOf, Func<string, string>? checksumOf)
@@ -90,6 +118,13 @@ internal static partial class Upstream
                 31 => "3.30.7",
                 >= 29 => "3.29.7",
                 _ => "3.28.5",
+            },
+            [BuildRequest.LocalPath] = "0.0.37",
+            [BuildRequest.MetricsServer] = minor switch
+            {
+                >= 34 => "0.9.0",
+                >= 31 => "0.8.1",
+                _ => "0.7.2",
             },
         };
         foreach (var choice in choices)

@@ -27,6 +27,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         "calico, flannel, none, or a manifest's file",
         BuildRequest.Calico
     );
+    private readonly Option<string[]> _addOns = New<string[]>("--add-on", "NAME", "metrics-server, local-path, or a manifest's file");
     private readonly Option<string[]> _with = New<string[]>("--with", "NAME=VERSION", "Another version of a part, such as runc=1.4.3");
     private readonly Option<string[]> _images = New<string[]>("--image", "NAME:TAG", "One more image");
     private readonly Option<string[]> _programs = New<string[]>("--include", "FILE", "One more program for hosts, such as conntrack");
@@ -52,7 +53,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
 
     public Command Create()
     {
-        Option[] contents = [_version, _arch, _network, _with, _images, _programs];
+        Option[] contents = [_version, _arch, _network, _addOns, _with, _images, _programs];
         var command = new Command("build", "Download a version of Kubernetes, pack it, and print the package's path");
         Array.ForEach([.. contents, _from, _output, _cache, _mirrors, _logins, _authorities, _list], command.Add);
         command.Validators.Add(result =>
@@ -139,6 +140,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         new(line.GetRequiredValue(_version), line.GetRequiredValue(_arch))
         {
             PodNetwork = line.GetRequiredValue(_network),
+            AddOns = line.GetValue(_addOns) ?? [],
             Versions = line.GetValue(_with) ?? [],
             Images = line.GetValue(_images) ?? [],
             Programs = line.GetValue(_programs) ?? [],

@@ -1,0 +1,43 @@
+using System.Text.RegularExpressions;
+
+namespace ClusterPanel.Builder.Parts;
+
+/// <summary>The manifest of a pod network or an add-on as the package has it, and the images that it needs.</summary>
+internal sealed partial record PackedManifest(string Text, IReadOnlyList<string> Images)
+{
+    private const string Busybox = "docker.io/library/busybox:1.37.0";
+
+    /// <exception cref="FormatException">The text cannot be used. The message completes a sentence about the file.</exception>
+    public static PackedManifest Of(Part part, string original)
+    {
+        var text = original.Replace("\r\n", "\n", StringComparison.Ordinal);
+        var images = PodImages.Read(text);
+        switch (part)
+        {
+            // With kubeadm, each kubelet signs its own serving certificate.
+            case { IsDownload: true, Name: BuildRequest.MetricsServer }:
+                text = FirstArgumentPattern().IsMatch(text)
+                    ? FirstArgumentPattern().Replace(text, "$1--kubelet-insecure-tls\n$0")
+                    : throw new FormatException("has no list of arguments to which --kubelet-insecure-tls can be added");
+                break;
+
+            // The pod that makes a volume's folder is a text in a ConfigMap, and its image has no tag.
+            case { IsDownload: true, Name: BuildRequest.LocalPath }:
+                text = ImagePattern().Replace(text, m => m.Value.Split('/')[^1] == "busybox" ? Busybox : m.Value);
+                images = [.. images.Union(ImagePattern().Matches(text).Select(m => m.Value))];
+                break;
+        }
+
+        // A pod that names a digest would pull its image, because hosts know only the tag.
+        return new(
+            images.Where(i => i.Contains('@')).Aggregate(text, (t, i) => t.Replace(i, i.Split('@')[0], StringComparison.Ordinal)),
+            images
+        );
+    }
+
+    [GeneratedRegex("^( +- )--cert-dir=", RegexOptions.Multiline)]
+    private static partial Regex FirstArgumentPattern();
+
+    [GeneratedRegex("""(?<=^[ -]+image: ["']?)[^\s"']+""", RegexOptions.Multiline)]
+    private static partial Regex ImagePattern();
+}

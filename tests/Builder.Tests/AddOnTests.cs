@@ -1,0 +1,82 @@
+using System.Text;
+using ClusterPanel.Builder.Parts;
+using ClusterPanel.Core;
+
+namespace ClusterPanel.Builder.Tests;
+
+public sealed class AddOnTests : BuildBench
+{
+    private const string Metrics = "/github.com/kubernetes-sigs/metrics-server/releases/download/v0.9.0/components.yaml";
+    private const string Storage = "/raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml";
+    private const string Pod = "kind: Pod\nspec:\n  containers:\n  - image: quay.io/a/b:1\n    args:\n    - --cert-dir=/tmp\n";
+
+    public AddOnTests() => Server.AddImage("quay.io/a/b:1", "arm64");
+
+    [Fact]
+    public async Task Build_MetricsServer_AcceptsKubeletsOwnCertificate()
+    {
+        Server.Add(Metrics, Pod);
+
+        var path = await BuildAsync(Request with { AddOns = ["metrics-server", "metrics-server"] });
+
+        Assert.EndsWith(
+            "args:\n    - --kubelet-insecure-tls\n    - --cert-dir=/tmp\n",
+            Text(path, "metrics-server"),
+            StringComparison.Ordinal
+        );
+        Assert.Contains("quay.io/a/b:1", PartsOf(path).Needs());
+    }
+
+    [Theory]
+    [InlineData("busybox", "docker.io/library/busybox:1.37.0")]
+    [InlineData("docker.io/library/busybox", "docker.io/library/busybox:1.37.0")]
+    [InlineData("docker.io/library/busybox:2", "docker.io/library/busybox:2")]
+    public async Task Build_LocalPath_PacksTheImageInItsConfigMapWithATag(string named, string packed)
+    {
+        Server.Add(Storage, $"{Pod}---\nkind: ConfigMap\ndata:\n  pod: |-\n    containers:\n    - name: a\n      image: {named}\n");
+        Server.AddImage(packed, "arm64");
+
+        var path = await BuildAsync(Request with { AddOns = ["local-path"] });
+
+        Assert.EndsWith($" image: {packed}\n", Text(path, "local-path"), StringComparison.Ordinal);
+        Assert.Contains(packed, PartsOf(path).Needs());
+    }
+
+    [Theory]
+    [InlineData("metrics-server")]
+    [InlineData("calico")]
+    [InlineData("kubelet")]
+    public async Task Build_OwnManifestNamedLikeAnotherPart_IsPackedUnchangedAndAgainFromTheList(string name)
+    {
+        var first = await BuildAsync(Request with { AddOns = [Write($"{name}.yml", Encoding.UTF8.GetBytes(Pod))] });
+        Directory.Delete($"{Folder}/cache", recursive: true);
+
+        Assert.Equal(Pod, Text(await BuildAsync(from: PartsOf(first), output: "again"), name));
+    }
+
+    [Theory]
+    [InlineData(30, "0.7.2")]
+    [InlineData(31, "0.8.1")]
+    [InlineData(34, "0.9.0")]
+    public void Versions_MinorVersion_HasAMetricsServerThatSupportsIt(int minor, string version) =>
+        Assert.Equal(version, Upstream.Versions(minor, [])["metrics-server"]);
+
+    [Theory]
+    [InlineData("missing.yaml", null, "existing file")]
+    [InlineData("my app.yaml", Pod, "Rename")]
+    [InlineData("values.yaml", "replicas: 2", "no Kubernetes object")]
+    [InlineData("a.yaml", "kind: Pod\ncontainers: [{image: a b}]", "no image")]
+    [InlineData("metrics-server.yaml", Pod, "only one metrics-server")]
+    public async Task Build_UnusableAddOn_NamesTheField(string file, string? text, string reason)
+    {
+        Server.Add(Metrics, $"{Pod}\n");
+        var request = Request with { AddOns = ["metrics-server", text is null ? file : Write(file, Encoding.UTF8.GetBytes(text))] };
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => BuildAsync(request));
+
+        Assert.Equal("add-on", e.Errors[0].Field);
+        Assert.Matches(reason, e.Message);
+    }
+
+    private static string Text(string package, string name) => Encoding.UTF8.GetString(Unpack(package)[$"kube/addons/{name}.yaml"]);
+}
