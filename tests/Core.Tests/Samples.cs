@@ -194,6 +194,9 @@ internal static class Samples
                     )
                     .Stages
             )
+            .Append(
+                PlanStages.On(Input(version, masters), [spec.Members[0]], new ApplyAddOn(), 1, arguments: new AddOnOptions("shop", false))!
+            )
             .Concat(MaintenanceStages(new PlanInput(ClusterId, spec, null), [spec.Members[0], spec.Members[masters]]))
             .Concat(
                 UpgradeClusterPlan

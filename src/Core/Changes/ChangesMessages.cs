@@ -369,4 +369,8 @@ internal static class ChangesMessages
     private static string Names(IEnumerable<Host> hosts) => string.Join(" and ", hosts.Select(h => h.Name));
 
     private static string Name(NodeRole role) => role == NodeRole.ControlPlane ? "master" : "worker";
+
+    /// <summary>The sentences that are not null, or null if all are.</summary>
+    public static string? Together(params string?[] sentences) =>
+        sentences.Any(s => s is not null) ? string.Join(' ', sentences.OfType<string>()) : null;
 }

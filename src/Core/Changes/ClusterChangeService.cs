@@ -108,6 +108,16 @@ public sealed class ClusterChangeService
             ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
     }
 
+    /// <summary>The packages whose add-ons the cluster can get, its own first.</summary>
+    /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
+    /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
+    public async Task<IReadOnlyList<OfflinePackage>> PackagesWithAddOnsAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await _access.RequireAsync(Role.Operator, cancellationToken);
+        var spec = await _services.Running.ReadSpecAsync(await _clusters.RequireAsync(clusterId, cancellationToken), cancellationToken);
+        return [.. (await _services.Joining.FittingPackagesAsync(spec, cancellationToken)).Where(p => p.Manifest.AddOns.Count > 0)];
+    }
+
     /// <summary>Why a member is unreachable, or null if it responds. Removals and replacements check the same.</summary>
     /// <exception cref="ConflictException">The cluster no longer exists, or the host is no longer a member.</exception>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>

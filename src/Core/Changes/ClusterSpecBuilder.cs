@@ -70,6 +70,7 @@ public static class ClusterSpecBuilder
         MemberRules.CheckLabels(request, hosts, errors);
         CheckHosts(request, hosts, 0, errors);
         errors.AddRange(package is null ? [] : PodNetworkRules.Check(request, package, hosts));
+        var addOns = package is null ? [] : AddOnRules.Choose(package, request.AddOns, errors);
         var own = package is null ? null : OwnConfiguration.Read(request.KubeadmConfiguration, package.Manifest.Version, errors);
         List<string> ownNames = [.. (own?.ServerNames ?? []).Except(request.ExtraSans)];
         List<string> sans = [.. request.ExtraSans, .. ownNames];
@@ -109,6 +110,7 @@ public static class ClusterSpecBuilder
             Runtime = package.Manifest.Runtime,
             CgroupDriver = ContainerRuntimes.DriverFor(package.Manifest.Runtime, hosts.Select(h => h.Facts!)),
             AllowsCgroupV1 = request.AllowCgroupV1,
+            AddOns = addOns.Count > 0 ? addOns : null,
             CniManifest = cni,
             PodInterface = request.PodInterface,
             PodMtu = PodNetworkRules.PodMtu(request, package.Manifest, cni, hosts),

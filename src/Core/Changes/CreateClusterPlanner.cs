@@ -39,6 +39,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
                 .. MasterCount.Advice(spec.ControlPlane.Count()) is { } advice ? [advice] : Array.Empty<string>(),
                 .. own?.Notice(spec, input.Package.Manifest) is { } determined ? [determined] : Array.Empty<string>(),
                 .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<string>(),
+                .. AddOnRules.Warnings(spec),
                 .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
             ],
             KubeadmDiff = OwnConfiguration.Diff(spec, input.Package.Manifest),

@@ -52,7 +52,16 @@ internal sealed class JoiningMembers(RunningCluster running, ClusterHealthServic
             ?? matching.FirstOrDefault();
     }
 
-    /// <summary>A warning if new nodes lack plugins or images of the pod network, or null.</summary>
+    /// <summary>The packages from which the cluster's nodes could be installed, its own first.</summary>
+    public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken)
+    {
+        var wanted = (spec.Version, spec.StandIn, spec.Runtime, spec.ArchitectureIn(await hosts.ListAsync(cancellationToken)));
+        return (await packages.ListAsync(cancellationToken))
+            .Where(p => (p.Manifest.Version, p.Manifest.StandIn, p.Manifest.Runtime, p.Manifest.Architecture) == wanted)
+            .OrderBy(p => p.Id != spec.PackageId);
+    }
+
+    /// <summary>A warning if new nodes lack plugins or images of the pod network or of add-ons, or null.</summary>
     public async Task<string?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
     {
         // Another master may be down, and would delay the plan.
@@ -62,8 +71,11 @@ internal sealed class JoiningMembers(RunningCluster running, ClusterHealthServic
             cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!,
             cancellationToken
         );
-        var plugins = PodNetworkRules.MissingPlugins(input.Spec, input.Package.Manifest);
-        return missing.Count == 0 ? plugins : $"{plugins} {PodNetworkMessages.ImagesMissingForJoin(missing)}".TrimStart();
+        return ChangesMessages.Together(
+            PodNetworkRules.MissingPlugins(input.Spec, input.Package.Manifest),
+            missing.Count == 0 ? null : PodNetworkMessages.ImagesMissingForJoin(missing),
+            AddOnRules.MissingImages(input.Spec, input.Package)
+        );
     }
 
     /// <summary>Refuses new members with the name or address of an existing Node, because they would take over that Node.</summary>

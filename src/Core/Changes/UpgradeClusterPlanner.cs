@@ -41,13 +41,11 @@ internal sealed class UpgradeClusterPlanner(RunningCluster running, UpgradePath 
             drain
         ) with
         {
-            Warning = Warning(spec, packages[^1].Manifest.Version),
+            Warning = ChangesMessages.Together(
+                spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
+                KubernetesReleases.Notice(packages[^1].Manifest.Version),
+                AddOnRules.MissingImages(spec, packages[^1])
+            ),
         };
-    }
-
-    private static string? Warning(ClusterSpec spec, KubernetesVersion version)
-    {
-        string?[] warnings = [spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null, KubernetesReleases.Notice(version)];
-        return warnings.Any(w => w is not null) ? string.Join(' ', warnings.OfType<string>()) : null;
     }
 }

@@ -17,6 +17,9 @@ public sealed class ClusterRequest
     /// <summary>ID of the package to install.</summary>
     public Guid? PackageId { get; set; }
 
+    /// <summary>Names of the package's add-ons to apply.</summary>
+    public IReadOnlyList<string> AddOns { get; set; } = [];
+
     /// <summary>Hosts that become masters, in the order in which they join.</summary>
     public List<Guid> MasterHostIds { get; set; } = [];
 

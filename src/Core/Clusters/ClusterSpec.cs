@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
@@ -101,6 +102,10 @@ public sealed record ClusterSpec
 
     /// <summary>MTU that the panel writes to the pod network's manifest. Null keeps the manifest's own.</summary>
     public int? PodMtu { get; init; }
+
+    /// <summary>The add-ons that users have chosen, each as it was last applied. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AddOn>? AddOns { get; init; }
 
     /// <summary>The masters, in the order in which they join.</summary>
     public IEnumerable<ClusterMember> ControlPlane => Members.Where(m => m.Role == NodeRole.ControlPlane);

@@ -63,4 +63,8 @@ public enum DeploymentKind
     /// <summary>Changes labels and taints of nodes.</summary>
     [DeploymentTitle("Change labels and taints")]
     ChangeNodeLabels,
+
+    /// <summary>Installs or updates add-ons of a package.</summary>
+    [DeploymentTitle("Apply add-ons", "to")]
+    ApplyAddOns,
 }

@@ -26,6 +26,9 @@ public sealed record PackageManifest
     /// </summary>
     public IReadOnlyDictionary<string, string>? CniTexts { get; init; }
 
+    /// <summary>The add-ons, in the order of their names.</summary>
+    public IReadOnlyList<AddOn> AddOns { get; init; } = [];
+
     /// <summary>Names of the files in <c>bin/</c>.</summary>
     public required IReadOnlyList<string> Binaries { get; init; }
 

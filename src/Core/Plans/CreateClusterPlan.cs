@@ -38,6 +38,10 @@ public static class CreateClusterPlan
                 ),
                 .. KeepEtcdRunning(input, masters),
                 .. Together(On(input, masters[..1], new VerifyCluster(), OneByOne)),
+                // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
+                .. ApplyAddOnsPlan
+                    .Stages(input, masters[0], input.Spec.AddOns ?? [], overwrite: false)
+                    .Select(stage => stage with { Optional = true }),
             ],
             input.Spec
         );

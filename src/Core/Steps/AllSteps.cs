@@ -29,6 +29,7 @@ public static class AllSteps
             new IssueKubeletCertificates(),
             new VerifyNode(),
             new VerifyCluster(),
+            new ApplyAddOn(),
             new DrainNode(),
             new SnapshotEtcd(),
             new RemoveEtcdMember(),

@@ -35,7 +35,10 @@ public sealed class InstallPodNetwork : IStep
             .. diff.Length == 0
                 ? []
                 : new[] { PlannedCommand.Change("fit", NodeStepMessages.AdaptPodNetwork(name), Patch(original, manifest, diff)) },
-            PlannedCommand.Change("apply", NodeStepMessages.ApplyPodNetwork(name), $"{KubeadmText.Kubectl} apply -f {manifest}"),
+            PlannedCommand.Change("apply", NodeStepMessages.ApplyPodNetwork(name), Apply(input.Spec, manifest)) with
+            {
+                Timeout = TimeSpan.FromMinutes(5),
+            },
             PlannedCommand.Read(
                 "applied",
                 NodeStepMessages.CheckPodNetwork,
@@ -56,6 +59,16 @@ public sealed class InstallPodNetwork : IStep
 
         await context.ReadAsync("applied", cancellationToken);
     }
+
+    // Server-side apply is stable from 1.22 on. The owner updates the network with kubectl, so its fields get kubectl's own manager.
+    // In a new cluster, they can only conflict with kubeadm or an earlier attempt.
+    private static string Apply(ClusterSpec spec, string manifest) =>
+        spec.Version.IsAtLeast(1, 22)
+            ? $"""
+                {ShellScript.Text("apply-manifest-function", ("KUBECTL", KubeadmText.Kubectl))}
+                apply_manifest {manifest} kubectl true true
+                """
+            : $"{KubeadmText.Kubectl} apply -f {manifest}";
 
     // Few hosts have the command patch. The script fails if a line of the diff is not at its place in the file.
     private static string Patch(string from, string to, string diff) =>

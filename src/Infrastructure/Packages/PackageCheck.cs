@@ -35,6 +35,7 @@ internal static class PackageCheck
         }
 
         CheckImages(version, images, metadata?.StandIn == true, notes);
+        notes.AddRange(layout.AddOns.Notes(images));
         notes.AddRange(OldFlags(layout, version));
 
         var cni = layout.CniManifests;
@@ -52,6 +53,7 @@ internal static class PackageCheck
             StandIn = metadata?.StandIn == true,
             CniManifests = cni,
             CniTexts = texts,
+            AddOns = layout.AddOns.In(images),
             Binaries = [.. layout.Files.Keys.Where(f => f.StartsWith("bin/", StringComparison.Ordinal)).Select(f => f["bin/".Length..])],
             Images = images,
             Files = layout.Files.ToDictionary(StringComparer.Ordinal),

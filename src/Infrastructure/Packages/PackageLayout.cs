@@ -29,6 +29,8 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
     /// <summary>Programs in <c>bin/</c>, and the daemons of runtime archives, by path.</summary>
     public SortedDictionary<string, ProgramFile> Programs { get; } = new(StringComparer.Ordinal);
 
+    public AddOnFiles AddOns { get; } = new();
+
     /// <summary>The images, or null if there are none.</summary>
     public ImageArchive? ImageArchive { get; private set; }
 
@@ -128,6 +130,9 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
                 break;
             case var program when program.StartsWith("bin/", StringComparison.Ordinal):
                 Programs[file] = ProgramFile.Read(data, withVersions: file == "bin/kubelet");
+                break;
+            case var addOn when addOn.StartsWith(AddOnFiles.Folder, StringComparison.Ordinal):
+                AddOns.Read(file, data, length);
                 break;
             case var manifest when IsCniManifest(manifest) || manifest == OldCni:
                 if (_manifests++ < EntryText.Most)

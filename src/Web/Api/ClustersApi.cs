@@ -31,6 +31,7 @@ internal static class ClustersApi
     /// <param name="CniManifest">
     /// Path of the CNI manifest in the package, required if it has several; "none" to install your own pod network.
     /// </param>
+    /// <param name="AddOns">Names from the package's addOns to apply. Default: none.</param>
     /// <param name="LoadBalancer">Ipvs or Nftables. Default: what each worker's kernel supports.</param>
     /// <param name="KubeProxyMode">Mode of kube-proxy: Iptables, Ipvs, or Nftables from Kubernetes 1.33 on. Default: Iptables.</param>
     /// <param name="ExtraSans">Additional names and addresses (SANs) for the API server's certificate.</param>
@@ -67,6 +68,7 @@ internal static class ClustersApi
         string? ApiServerName,
         string? VirtualIp,
         string? CniManifest,
+        IReadOnlyList<string>? AddOns,
         LoadBalancerKind? LoadBalancer,
         KubeProxyMode? KubeProxyMode,
         IReadOnlyList<string>? ExtraSans,
@@ -207,6 +209,7 @@ internal static class ClustersApi
             ApiServerName = body.ApiServerName ?? defaults.ApiServerName,
             VirtualIp = body.VirtualIp ?? defaults.VirtualIp,
             CniManifest = body.CniManifest,
+            AddOns = body.AddOns ?? [],
             PodInterface = body.PodInterface,
             PodMtu = body.PodMtu,
             LoadBalancer = body.LoadBalancer?.ToCore(),

@@ -82,6 +82,7 @@ public sealed class ServiceAccessTests
         ["DeploymentService.CancelAsync"] = Role.Operator,
         ["DeploymentService.StopAsync"] = Role.Operator,
         ["ClusterChangeService.WhyUnreachableAsync"] = Role.Operator,
+        ["ClusterChangeService.PackagesWithAddOnsAsync"] = Role.Operator,
         ["ClusterChangeService.PackageAsync"] = Role.Operator,
         ["ClusterChangeService.PreviewAsync"] = Role.Operator,
         ["ClusterChangeService.StartAsync"] = Role.Operator,

@@ -140,6 +140,7 @@ public sealed class CreateClusterPlanTests
                 "renew-certificates",
                 "api-server-names",
                 "node-labels",
+                "add-on",
                 "enter-maintenance",
                 "run-command",
                 "restart-host",

@@ -34,12 +34,17 @@ internal static class BrowserSteps
         await browser.ShootAsync("packages");
     }
 
-    public static async Task StartCreationAsync(this Browser browser, string name, string[] masters, string[] workers)
+    public static async Task StartCreationAsync(this Browser browser, string name, string[] masters, string[] workers, string? addOn = null)
     {
         var page = browser.Page;
         await page.GotoAsync("/clusters/new");
         await page.GetByLabel("Cluster name").FillAsync(name);
         await page.GetByLabel("Package", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Index = 1 });
+        if (addOn is not null)
+        {
+            await page.GetByLabel(addOn).CheckAsync();
+        }
+
         await browser.ShootAsync("wizard-1-basics");
         await browser.Button("Next").ClickAsync();
         foreach (var host in masters.Concat(workers))

@@ -249,6 +249,8 @@ internal static class BadClusters
             Create.WithText("cniManifest", "conf/net/other.yaml").Bad("CNI manifest: none of the package's", "cniManifest"),
             Create.WithText("cniManifest", "../../etc/passwd").Bad("CNI manifest: a path upwards", "cniManifest"),
             Create.WithText("cniManifest", "conf/net/calico.yaml\0").Bad("CNI manifest: a NUL", "cniManifest"),
+            Create.With("addOns", """["shop"]""").Bad("Add-ons: none of the package's", "addOns"),
+            Create.With("addOns", "[null]").Bad("Add-ons: null", "addOns"),
             Create.With("cniManifest", "7").Bad("CNI manifest: a number", "cniManifest"),
             .. new[] { "0", "-1", "9", "2147483647", "1.5", "\"2\"", "99999999999", "[]" }.Select(q =>
                 Create.With("etcdQuotaGiB", q).Bad($"etcd's quota: {q}", "etcdQuotaGiB")

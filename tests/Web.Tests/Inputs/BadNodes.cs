@@ -40,6 +40,8 @@ internal static class BadNodes
         """{"planHash":"0","extraSans":["k8s.example.org"]}"""
     );
     public static readonly ApiRequest FreeSpace = ApiRequest.Post("/clusters/{prod}/etcd/free-space", """{"planHash":"0"}""");
+    public static readonly ApiRequest AddOns = ApiRequest.Post("/clusters/{prod}/add-ons", """{"planHash":"0","addOns":["shop"]}""");
+
     public static readonly ApiRequest Quota = ApiRequest.Post("/clusters/{prod}/etcd/quota", """{"planHash":"0","etcdQuotaGiB":4}""");
     public static readonly ApiRequest Upgrade = ApiRequest.Post(
         "/clusters/{prod}/upgrade",
@@ -152,6 +154,9 @@ internal static class BadNodes
             .. new[] { "0", "-1", "9", "1.5", "\"4\"", "null" }.Select(q =>
                 Quota.With("etcdQuotaGiB", q).Bad($"etcd's quota changed to {q}", "etcdQuotaGiB")
             ),
+            AddOns.With("addOns", "[]").Bad("Add-ons applied: none", "addOns"),
+            AddOns.Bad("Add-ons applied: none of the package's", "addOns"),
+            AddOns.WithText("packageId", $"{Guid.Empty}").Bad("Add-ons applied: unknown package", "packageId"),
             FreeSpace.Without("planHash").Bad("freed space: no hash", "planHash"),
             ServerNames.Without("extraSans").Bad("names of the API servers: missing", "extraSans"),
             .. new[] { "A.example", "a b", "-a", "$(reboot)", "<b>", "a'b", "a\\nb", "[::1]", "10.0.0.300", "*.*.example" }.Select(n =>

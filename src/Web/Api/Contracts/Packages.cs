@@ -11,6 +11,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="SupportEnds">Last day on which the Kubernetes project publishes patches for its version; null if unknown.</param>
 /// <param name="StandIn">True for the lab's stand-in, which is not Kubernetes.</param>
 /// <param name="CniManifests">CNI manifests in the package.</param>
+/// <param name="AddOns">Names of the add-ons in the package.</param>
 /// <param name="Runtime">Container runtime in the package.</param>
 /// <param name="FileState">Current state of its file.</param>
 /// <param name="Obstacle">Why the package cannot be used, and how to fix it; null if it is usable.</param>
@@ -26,6 +27,7 @@ internal record PackageAnswer(
     DateOnly? SupportEnds,
     bool StandIn,
     IReadOnlyList<string> CniManifests,
+    IReadOnlyList<string> AddOns,
     RuntimeKind Runtime,
     PackageFileState FileState,
     string? Obstacle,
@@ -44,6 +46,7 @@ internal record PackageAnswer(
             package.Manifest.Version.Release.SupportEnds,
             package.Manifest.StandIn,
             package.Manifest.CniManifests,
+            [.. package.Manifest.AddOns.Select(a => a.Name)],
             package.Manifest.Runtime.ToContract(),
             package.FileState.ToContract(),
             package.Obstacle,

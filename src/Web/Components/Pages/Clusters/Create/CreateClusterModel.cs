@@ -80,6 +80,7 @@ public sealed class CreateClusterModel
     {
         var untouched = Request.PodSubnet == PodNetworkRules.PodSubnet(Package?.Manifest, Request.CniManifest);
         (Request.PackageId, Request.CniManifest) = (packageId, manifest);
+        Request.AddOns = [.. Request.AddOns.Intersect(Package?.Manifest.AddOns.Select(a => a.Name) ?? [])];
         PodNetwork =
             Package is { } package && PodNetworkRules.Choose(package.Manifest, manifest) is { } path
                 ? PodNetworkManifest.Of(package.Manifest, path)

@@ -1,0 +1,35 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Checks the add-ons of a cluster against its package and nodes.</summary>
+internal static class AddOnRules
+{
+    public const string Field = "addOns";
+
+    /// <summary>The add-ons with these names, in the package's order.</summary>
+    public static IReadOnlyList<AddOn> Choose(OfflinePackage package, IReadOnlyList<string> names, List<FieldError> errors)
+    {
+        if (names.Except(package.Manifest.AddOns.Select(a => a.Name)).Any())
+        {
+            errors.Add(new(Field, AddOnMessages.NotInPackage(package)));
+        }
+
+        return [.. package.Manifest.AddOns.IntersectBy(names, a => a.Name)];
+    }
+
+    /// <summary>Why the add-ons of a new cluster may not run.</summary>
+    public static IEnumerable<string> Warnings(ClusterSpec spec) =>
+        spec.AddOns is null ? []
+        : spec.HasOwnNetwork ? [AddOnMessages.NoNetwork]
+        : spec.Workers.Any() ? []
+        : [AddOnMessages.NoWorker];
+
+    /// <summary>A warning if nodes that are installed from the package lack images of the cluster's add-ons, or null.</summary>
+    public static string? MissingImages(ClusterSpec spec, OfflinePackage package) =>
+        spec.AddOns?.Where(a => a.Images.Except(package.Manifest.Images).Any()).ToList() is { Count: > 0 } lacking
+            ? AddOnMessages.ImagesMissing(package, lacking, lacking.SelectMany(a => a.Images).Except(package.Manifest.Images))
+            : null;
+}

@@ -1,0 +1,54 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers joining)
+    : ChangePlanner<ApplyAddOns>(DeploymentKind.ApplyAddOns, "cluster.add-ons")
+{
+    protected override async Task<Plan> PlanAsync(Cluster cluster, ApplyAddOns change, CancellationToken cancellationToken)
+    {
+        if (change.Names.Count == 0)
+        {
+            throw new InvalidInputException(AddOnRules.Field, AddOnMessages.NoneChosen);
+        }
+
+        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        var package = (await joining.FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault(p =>
+            change.PackageId is null || p.Id == change.PackageId
+        );
+        if (package is not { Obstacle: null })
+        {
+            throw new InvalidInputException("packageId", package?.Obstacle ?? AddOnMessages.PackageUnfit(spec));
+        }
+
+        var errors = new List<FieldError>();
+        var addOns = AddOnRules.Choose(package, change.Names, errors);
+        InvalidInputException.ThrowIfAny(errors);
+        var state = await running.ReadStateAsync(cluster, cancellationToken);
+        RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
+
+        var isNewPackage = package.Id != spec.PackageId;
+        var input = new PlanInput(
+            cluster.Id,
+            spec with
+            {
+                PackageId = package.Id,
+                AddOns = [.. addOns.UnionBy(spec.AddOns ?? [], a => a.Name)],
+            },
+            package
+        );
+        var master = spec.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
+        return ApplyAddOnsPlan.Build(input, master, addOns, change.Overwrite, isNewPackage) with
+        {
+            Warning = ChangesMessages.Together(
+                change.Overwrite ? AddOnMessages.Overwrites : null,
+                spec.Workers.Any() ? null : AddOnMessages.NoWorker,
+                isNewPackage ? AddOnMessages.PackageChanges(package) : null,
+                isNewPackage ? await joining.WarningAsync(cluster, input, cancellationToken) : null
+            ),
+        };
+    }
+}

@@ -1,0 +1,70 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Infrastructure.Packages;
+
+/// <summary>
+/// The add-ons of a package. They are searched as text, because pods are also described in ConfigMaps and custom resources.
+/// </summary>
+internal sealed partial class AddOnFiles
+{
+    public const string Folder = "addons/";
+
+    private const int Most = 100;
+    private const int LongestMiB = 16;
+
+    private readonly SortedDictionary<string, (List<string> Images, bool Pulls)> _found = new(StringComparer.Ordinal);
+    private string? _ignored;
+
+    public void Read(string file, Stream data, long length)
+    {
+        if (NamePattern().Match(file) is not { Success: true } name || length > LongestMiB << 20 || _found.Count == Most)
+        {
+            _ignored = file;
+            return;
+        }
+
+        var (images, policies) = (new HashSet<string>(), new HashSet<string>());
+        using var reader = new StreamReader(data, leaveOpen: true);
+        while (reader.ReadLine() is { } line)
+        {
+            foreach (var field in FieldPattern().Matches(line.AsSpan().TrimStart() is ['#', ..] ? "" : line).Take(Most))
+            {
+                (field.Groups["policy"].Success ? policies : images).Add(field.Groups["value"].Value);
+            }
+        }
+
+        List<string> full = [.. images.Select(ImageName.Full).Distinct().Take(Most)];
+        var pulls = policies.Count == 0 ? full.Exists(i => i.EndsWith(":latest", StringComparison.Ordinal)) : policies.Contains("Always");
+        _found[name.Groups[1].Value] = (full, pulls);
+    }
+
+    public IReadOnlyList<AddOn> In(IReadOnlyList<string> images) =>
+        [.. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)]))];
+
+    public IEnumerable<string> Notes(IReadOnlyList<string> images)
+    {
+        if (_ignored is not null)
+        {
+            yield return $"kube/{_ignored} is ignored. Add-ons are up to {Most} files NAME.yaml of up to {LongestMiB} MiB.";
+        }
+
+        foreach (var (name, (named, pulls)) in _found)
+        {
+            if (named.Except(images).ToList() is { Count: > 0 } missing)
+            {
+                yield return $"The add-on {name} names {string.Join(", ", missing)}, which the package lacks and hosts must pull.";
+            }
+            else if (pulls)
+            {
+                yield return $"The add-on {name} needs a registry, unless its containers get imagePullPolicy: IfNotPresent.";
+            }
+        }
+    }
+
+    [GeneratedRegex(@"^addons/([A-Za-z0-9][A-Za-z0-9._+-]{0,63})\.yaml\z")]
+    private static partial Regex NamePattern();
+
+    [GeneratedRegex("""(?:^[ -]*|[{,] *)"?image(?<policy>PullPolicy)?"?: *["']?(?<value>\w[\w./:@-]{0,511})""", RegexOptions.ECMAScript)]
+    private static partial Regex FieldPattern();
+}
