@@ -2,6 +2,7 @@ using ClusterPanel.Builder.Archives;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Builder;
@@ -26,6 +27,12 @@ public sealed class PackageBuild
         _finder = new(mirrors, downloader, _fetcher, _cache);
     }
 
+    /// <summary>Called for each part when the cache has it.</summary>
+    public Action? Fetched { get; init; }
+
+    /// <summary>Throws for the mistakes in a request that show without a download.</summary>
+    public static void Check(BuildRequest request) => PartFinder.Check(request);
+
     public Task<PartList> FindAsync(BuildRequest request, CancellationToken cancellationToken) =>
         _finder.FindAsync(request, cancellationToken);
 
@@ -37,7 +44,11 @@ public sealed class PackageBuild
             0,
             parts.Length,
             new ParallelOptions { MaxDegreeOfParallelism = DownloadsAtOnce, CancellationToken = cancellationToken },
-            async (i, token) => parts[i] = await _fetcher.FetchAsync(parts[i], list.Architecture, token)
+            async (i, token) =>
+            {
+                parts[i] = await _fetcher.FetchAsync(parts[i], list.Architecture, token);
+                Fetched?.Invoke();
+            }
         );
         return list with { Parts = parts };
     }

@@ -14,7 +14,7 @@ public sealed class PanelOptions
     /// <summary>Paths of offline packages that the panel registers when it starts.</summary>
     public IList<string> Packages { get; } = [];
 
-    /// <summary>Directory for uploaded and downloaded packages; empty means <c>packages</c> in the data directory.</summary>
+    /// <summary>Directory for built, uploaded and downloaded packages; empty means <c>packages</c> in the data directory.</summary>
     public string PackageDirectory { get; set; } = "";
 
     /// <summary>Package servers on the panel's own server that it may download from, such as <c>localhost:8081</c>.</summary>

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
@@ -31,6 +32,7 @@ public static class PersistenceServices
 
         services.AddHealthChecks().AddCheck<DatabaseHealth>("database", timeout: TimeSpan.FromSeconds(3));
         services.AddSingleton<SettingStore>();
+        services.AddSingleton<IPackageSourceStore, PackageSourceStore>();
         services.AddSingleton<PanelId>();
         services.TryAddSingleton(provider => provider.GetRequiredService<PanelId>().ToIdentity(configuration["Panel:Listen"]));
         services.TryAddSingleton<SqliteJournal>();

@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using System.Security.Cryptography;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Infrastructure;
+using ClusterPanel.Infrastructure.Builds;
 using ClusterPanel.Infrastructure.Clusters;
 using ClusterPanel.Infrastructure.Identity;
 using ClusterPanel.Infrastructure.Packages;
@@ -48,6 +49,7 @@ try
     builder.Services.AddPanelIdentity();
     builder.Services.AddSsh();
     builder.Services.AddPackages();
+    builder.Services.AddBuilds();
     builder.Services.AddClusterApi();
     builder.Services.AddDeployments(builder.Configuration);
     builder.Services.AddPanelWeb<AppUser>();

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using ClusterPanel.Builder.Sources;
 using Microsoft.AspNetCore.Http;
-using static ClusterPanel.Builder.Tests.FakeUpstream;
+using static ClusterPanel.Tests.Fakes.FakeUpstream;
 
 namespace ClusterPanel.Builder.Tests;
 
@@ -133,7 +133,7 @@ public sealed class SourceFaultTests : BuildBench
     public async Task Build_FileServerWantsAPassword_GetsItIfThereIsOne()
     {
         On("kubelet$", (c, _) => c.Request.Headers.Authorization == $"Basic {Password}" ? null : Answer(c, 401));
-        await FailsAsync("refuses kubelet 1.34.3 .401.* your login");
+        await FailsAsync("refuses kubelet 1.34.3 .401.* your credentials");
         SignIn();
 
         Assert.Contains("kube/bin/kubelet", Unpack(await BuildAsync()));

@@ -36,6 +36,7 @@ public sealed partial class ArchitectureTests
             "Kubernetes",
             "Packages",
             "Hosts",
+            "Builds",
             "Clusters",
             "Pki",
             "Runtime",
@@ -52,7 +53,7 @@ public sealed partial class ArchitectureTests
             "Monitoring",
             "Changes",
         ],
-        ["Infrastructure"] = ["Secrets", "Packages", "Persistence", "Identity", "Auditing", "Deployments", "Ssh", "Clusters"],
+        ["Infrastructure"] = ["Secrets", "Packages", "Builds", "Persistence", "Identity", "Auditing", "Deployments", "Ssh", "Clusters"],
         ["Web"] = ["Accounts", "Feeds", "Api", "Endpoints", "Hubs", "Components", "Hosting", "Commands"],
         ["Builder"] = ["Sources", "Parts", "Archives"],
     };

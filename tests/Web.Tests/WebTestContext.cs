@@ -1,6 +1,7 @@
 using Bunit;
 using Bunit.TestDoubles;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -51,6 +52,8 @@ public abstract class WebTestContext : BunitContext
             .AddSingleton<IPackageFolders, FakePackageFolders>()
             .AddSingleton<IIncomingPackages>(Incoming)
             .AddSingleton<PackageIntake>();
+        Services.AddSingleton<IBuilds>(Builds).AddSingleton<IPackageSourceStore>(Builds).AddSingleton<ISourceProbe>(Builds);
+        Services.AddScoped<BuildService>().AddScoped<PackageSourceService>();
         Services.AddScoped<PreflightService>().AddScoped<HostFixService>().AddScoped<ClusterService>().AddScoped<DeploymentService>();
         Services
             .AddScoped<ClusterChangeService>()
@@ -79,6 +82,8 @@ public abstract class WebTestContext : BunitContext
     protected FakeCredentialStore Credentials { get; } = new();
 
     protected FakePackageStore Packages { get; } = new();
+
+    protected MemoryBuilds Builds { get; } = new();
 
     protected MemoryIncoming Incoming { get; } = new();
 

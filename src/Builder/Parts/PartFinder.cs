@@ -1,6 +1,7 @@
 using System.Text;
 using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Builder.Parts;
@@ -8,9 +9,9 @@ namespace ClusterPanel.Builder.Parts;
 /// <summary>Finds the parts for a request. It downloads only the few texts that name them.</summary>
 internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFetcher fetcher, Cache cache)
 {
-    public async Task<PartList> FindAsync(BuildRequest request, CancellationToken cancellationToken)
+    /// <summary>Reads a request, so that all mistakes in it show before the first download.</summary>
+    public static Choices Check(BuildRequest request)
     {
-        // All mistakes in the request show before the first download.
         var architecture = Architecture(request.Architecture);
         var (minor, patch) = Version(request.Version.Trim());
         var versions = Upstream.Versions(minor, request.Versions);
@@ -20,7 +21,17 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             .Concat(request.AddOns.SelectMany(OwnAddOn))
             .ToList();
         var more = request.Images.Select(i => Image(i, "image")).ToList();
+        foreach (var manifest in own.Where(p => p.IsManifest))
+        {
+            ImagesOf(manifest, manifest.Source);
+        }
 
+        return new(architecture, minor, patch, versions, own, more);
+    }
+
+    public async Task<PartList> FindAsync(BuildRequest request, CancellationToken cancellationToken)
+    {
+        var (architecture, minor, patch, versions, own, more) = Check(request);
         var version = patch
             ?? await ReadAsync(
                 $"Kubernetes 1.{minor}",
@@ -43,7 +54,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         foreach (var (index, manifest) in parts.Index().Where(p => p.Item.IsManifest).ToList())
         {
             parts[index] = await fetcher.FetchAsync(manifest, architecture, cancellationToken);
-            parts.AddRange(await ImagesOfAsync(parts[index], cancellationToken));
+            parts.AddRange(ImagesOf(manifest, cache.PathOf(parts[index].Sha256!)));
         }
 
         return new(version, architecture, [.. parts.Concat(more).GroupBy(p => (p.Name, FieldOf(p))).Select(One)]);
@@ -60,12 +71,11 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             );
     }
 
-    private async Task<IEnumerable<Part>> ImagesOfAsync(Part manifest, CancellationToken cancellationToken)
+    private static List<Part> ImagesOf(Part manifest, string path)
     {
         try
         {
-            var text = await File.ReadAllTextAsync(cache.PathOf(manifest.Sha256!), cancellationToken);
-            return PackedManifest.Of(manifest, text).Images.Select(i => Image(i, FieldOf(manifest)));
+            return [.. PackedManifest.Of(manifest, File.ReadAllText(path)).Images.Select(i => Image(i, FieldOf(manifest)))];
         }
         catch (FormatException e)
         {
@@ -78,7 +88,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         {
             "amd64" or "x86_64" => "amd64",
             "arm64" or "aarch64" => "arm64",
-            _ => throw new InvalidInputException("arch", $"\"{name}\" is neither amd64 nor arm64."),
+            _ => throw new InvalidInputException("arch", $"\"{InputText.Shown(name)}\" is neither amd64 nor arm64."),
         };
 
     private static (int Minor, KubernetesVersion? Patch) Version(string text)
@@ -87,11 +97,11 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         return
             Ascii.IsValid(text)
             && KubernetesVersion.TryParse(isMinor ? $"{text}.0" : text, out var version)
-            && version is { Major: 1, Minor: >= Upstream.OldestMinor }
+            && version is { Major: 1, Minor: >= BuildOrder.OldestMinor }
             ? (version.Minor, isMinor ? null : version)
             : throw new InvalidInputException(
                 "version",
-                $"\"{text}\" is no Kubernetes from 1.{Upstream.OldestMinor} on, such as 1.34 or 1.34.3."
+                $"\"{InputText.Shown(text)}\" is no Kubernetes from 1.{BuildOrder.OldestMinor} on, such as 1.34 or 1.34.3."
             );
     }
 
@@ -131,7 +141,10 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
 
     private static Part Image(string name, string field) =>
         ImageReference.Parse(name)
-        ?? throw new InvalidInputException(field, $"\"{name}\" is no image with a tag, such as docker.io/library/busybox:1.37.");
+        ?? throw new InvalidInputException(
+            field,
+            $"\"{InputText.Shown(name)}\" is no image with a tag, such as docker.io/library/busybox:1.37."
+        );
 
     // Of several parts with one name.
     private static Part One(IEnumerable<Part> parts) =>
@@ -144,4 +157,13 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
                 $"A package has only one {one.Name}. Choose {one.Source} or {other.Source}."
             ),
         };
+
+    internal sealed record Choices(
+        string Architecture,
+        int Minor,
+        KubernetesVersion? Patch,
+        Dictionary<string, string> Versions,
+        List<Part> OwnFiles,
+        List<Part> MoreImages
+    );
 }

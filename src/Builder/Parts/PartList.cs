@@ -61,7 +61,7 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
     // The folders of the computer that built it concern nobody else.
     internal string ToJson() => JsonSerializer.Serialize(WithOwnFilesIn(""), Json) + "\n";
 
-    internal static bool IsFileName(string name) => FileNamePattern().IsMatch(name);
+    public static bool IsFileName(string name) => FileNamePattern().IsMatch(name);
 
     private PartList WithOwnFilesIn(string folder) =>
         this with

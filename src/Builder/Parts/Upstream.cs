@@ -7,7 +7,7 @@ namespace ClusterPanel.Builder.Parts;
 /// <summary>Where the projects publish their files, and which of their versions fit a version of Kubernetes.</summary>
 internal static partial class Upstream
 {
-    public const int OldestMinor = 28;
+    public const string Newest = "https://dl.k8s.io/release/stable.txt";
 
     private const string Raw = "https://raw.githubusercontent.com";
     private const int NewestCrictl = 36;
@@ -134,7 +134,7 @@ internal static partial class Upstream
                 ? match.Groups[2].Value
                 : throw new InvalidInputException(
                     "with",
-                    $"\"{choice}\" is not like runc={runc}. The names are {string.Join(", ", versions.Keys)}."
+                    $"\"{InputText.Shown(choice)}\" is not like runc={runc}. The names are {string.Join(", ", versions.Keys)}."
                 );
         }
 

@@ -1,4 +1,5 @@
 using System.Net;
+using ClusterPanel.Core.Builds;
 
 namespace ClusterPanel.Builder.Sources;
 
@@ -8,17 +9,20 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
     /// <summary>The most bytes of a file that is read into memory.</summary>
     public const int LongestText = 16 << 20;
 
-    private const int Tries = 6;
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan UsualWait = TimeSpan.FromSeconds(30);
 
-    /// <summary>How long a server can send nothing. Tests shorten it.</summary>
+    /// <summary>How often a download can fail without progress.</summary>
+    public int Tries { get; init; } = 6;
+
+    /// <summary>How long a server can send nothing.</summary>
     public TimeSpan Silence { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Downloads a small file that has no checksum.</summary>
     public async Task<byte[]> ReadAsync(string name, Uri address, CancellationToken cancellationToken)
     {
         using var content = new MemoryStream();
+        var tries = 0;
         await RetryAsync(
             name,
             content,
@@ -26,7 +30,9 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
             {
                 // Nothing would reveal that the file has changed between two parts.
                 content.SetLength(0);
-                return ReceiveAsync(name, address, content, LongestText, null, cancellationToken);
+
+                // It is only worth a report to replace that of a problem.
+                return ReceiveAsync(name, address, content, LongestText, tries++ > 0 ? report : null, cancellationToken);
             },
             cancellationToken
         );
@@ -51,7 +57,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                 await receive();
                 return;
             }
-            catch (SourceException e) when (e.Passes)
+            catch (SourceException e) when (e.Passes && Tries > 1)
             {
                 (failures, most) = content.Length > most ? (1, content.Length) : (failures + 1, most);
                 var pause = e.RetryAfter > TimeSpan.Zero ? e.RetryAfter.Value : TimeSpan.FromSeconds(1 << (failures - 1));
@@ -150,10 +156,13 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                 throw new SourceException(
                     $"{name} is not at {address}. Check the version and the architecture, or use another mirror.",
                     passes: false
-                );
+                )
+                {
+                    IsMissing = true,
+                };
             default:
                 throw new SourceException(
-                    $"{server} refuses {name} ({code}). Check the name and your login, or use another mirror.",
+                    $"{server} refuses {name} ({code}). Check the name and your credentials, or use another mirror.",
                     passes: false
                 );
         }

@@ -1,7 +1,7 @@
 namespace ClusterPanel.Builder.Sources;
 
 /// <summary>Lets one build at a time write a file. The lock ends with its process.</summary>
-internal static class FileLock
+public static class FileLock
 {
     // EWOULDBLOCK
     private const int Held = 11;

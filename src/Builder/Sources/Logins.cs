@@ -1,7 +1,9 @@
 using System.Buffers.Text;
 using System.Net.Http.Headers;
+using System.Text;
 using System.Text.Json;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 
 namespace ClusterPanel.Builder.Sources;
 
@@ -9,6 +11,14 @@ namespace ClusterPanel.Builder.Sources;
 public sealed class Logins
 {
     private readonly Dictionary<string, string> _byServer = new(StringComparer.OrdinalIgnoreCase);
+
+    public Logins(params IEnumerable<SourceCredential> credentials)
+    {
+        foreach (var (server, user, password) in credentials)
+        {
+            Add(server, Encoding.UTF8.GetBytes($"{user}:{password}"));
+        }
+    }
 
     /// <summary>Reads the file that <c>docker login</c> and <c>skopeo login</c> write.</summary>
     /// <exception cref="InvalidInputException">The text has no login.</exception>
@@ -21,10 +31,8 @@ public sealed class Logins
             {
                 if (entry?.Auth is { Length: > 0 } auth && Base64.IsValid(auth))
                 {
-                    var name = server.Split("://")[^1].Split('/')[0];
-                    logins._byServer[name is "docker.io" or "index.docker.io" ? Repository.DockerHub : name] =
-                        // The command base64 breaks long lines, which a header cannot have.
-                        Convert.ToBase64String(Convert.FromBase64String(auth));
+                    // The command base64 breaks long lines, which a header cannot have.
+                    logins.Add(server.Split("://")[^1].Split('/')[0], Convert.FromBase64String(auth));
                 }
             }
         }
@@ -45,6 +53,9 @@ public sealed class Logins
         _byServer.TryGetValue($"{address.Host}:{address.Port}", out var auth) || _byServer.TryGetValue(address.Authority, out auth)
             ? new("Basic", auth)
             : null;
+
+    private void Add(string server, byte[] userAndPassword) =>
+        _byServer[server is "docker.io" or "index.docker.io" ? Repository.DockerHub : server] = Convert.ToBase64String(userAndPassword);
 
     private sealed record AuthFile(Dictionary<string, Entry?>? Auths);
 

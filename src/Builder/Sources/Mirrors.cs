@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 
 namespace ClusterPanel.Builder.Sources;
 
@@ -13,10 +14,11 @@ public sealed partial class Mirrors
     private readonly Dictionary<string, Uri> _targets = new(StringComparer.Ordinal);
 
     /// <param name="rules">Each is <c>china</c> or <c>FROM=TO</c>. A later one replaces an earlier one for the same beginning.</param>
+    /// <param name="field">What an error calls them.</param>
     /// <exception cref="InvalidInputException">A rule is invalid.</exception>
-    public Mirrors(IEnumerable<string> rules)
+    public Mirrors(IEnumerable<string> rules, string field = "mirror")
     {
-        foreach (var rule in rules.SelectMany(r => r == "china" ? China : [r]))
+        foreach (var rule in rules.SelectMany(r => r == PackageSources.China ? China : [r]))
         {
             var match = RulePattern().Match(rule.Trim());
             var to = match.Groups["to"].Value;
@@ -32,7 +34,7 @@ public sealed partial class Mirrors
             {
                 // Without the rule, which may contain a password.
                 throw new InvalidInputException(
-                    "mirror",
+                    field,
                     "A mirror is \"china\" or FROM=TO. FROM is \"files\", \"images\" or a beginning such as registry.k8s.io. "
                         + "TO is a server, a URL without password and query, or the absolute path of a folder."
                 );
@@ -45,6 +47,9 @@ public sealed partial class Mirrors
     /// <summary>The mirrors on loopback, each with its port.</summary>
     public IEnumerable<string> LocalServers =>
         _targets.Values.Where(t => t is { IsFile: false, IsLoopback: true }).Select(t => $"{t.IdnHost}:{t.Port}");
+
+    /// <summary>The mirrors that are folders.</summary>
+    public IEnumerable<string> Folders => _targets.Values.Where(t => t.IsFile).Select(t => t.LocalPath);
 
     /// <summary>Where a mirror has the file at this HTTPS URL, or null.</summary>
     internal Uri? OfFile(string url) => Find(url["https://".Length..], AllFiles);

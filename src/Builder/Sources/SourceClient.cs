@@ -8,7 +8,7 @@ using System.Text;
 namespace ClusterPanel.Builder.Sources;
 
 /// <summary>
-/// Sends requests to package servers: verifies their certificates, uses the proxy that the environment names, and follows at most five
+/// Sends requests to package servers: verifies their certificates, uses a proxy if there is one, and follows at most five
 /// redirects. It checks each address that it connects to, so no name and no redirect can lead to an address that
 /// <see cref="AddressGuard"/> blocks.
 /// </summary>
@@ -18,16 +18,19 @@ public sealed class SourceClient : IDisposable
     private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(30);
 
     private readonly AddressGuard _guard;
+    private readonly IWebProxy _proxy;
     private readonly HttpClient _direct;
     private readonly HttpClient _proxied;
 
     /// <param name="localServers">Servers that are allowed, whatever their address is.</param>
     /// <param name="authorities">CAs that are trusted beside those of the system.</param>
-    public SourceClient(IEnumerable<string> localServers, X509Certificate2Collection? authorities = null)
+    /// <param name="proxy">Replaces the proxy of the environment. A user has entered it, so its address is checked too.</param>
+    public SourceClient(IEnumerable<string> localServers, X509Certificate2Collection? authorities = null, IWebProxy? proxy = null)
     {
         _guard = new AddressGuard(localServers);
         _direct = Client(new SocketsHttpHandler { UseProxy = false, ConnectCallback = ConnectAsync }, authorities);
-        _proxied = Client(new SocketsHttpHandler(), authorities);
+        _proxy = proxy ?? HttpClient.DefaultProxy;
+        _proxied = Client(new SocketsHttpHandler { Proxy = _proxy, ConnectCallback = proxy is null ? null : ConnectAsync }, authorities);
     }
 
     /// <summary>Requests a file, or the part of it that is still missing.</summary>
@@ -144,11 +147,7 @@ public sealed class SourceClient : IDisposable
         try
         {
             // The proxy is not used for servers on the panel's own server.
-            if (
-                _guard.IsAllowed(uri.IdnHost, uri.Port)
-                || HttpClient.DefaultProxy.IsBypassed(uri)
-                || HttpClient.DefaultProxy.GetProxy(uri) is null
-            )
+            if (_guard.IsAllowed(uri.IdnHost, uri.Port) || _proxy.IsBypassed(uri) || _proxy.GetProxy(uri) is null)
             {
                 return await _direct.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, timeout.Token);
             }
@@ -164,7 +163,8 @@ public sealed class SourceClient : IDisposable
         {
             throw new SourceException(
                 $"The certificate of {uri.Host} cannot be trusted: {Reason(e)} "
-                    + "Add the certificate of its CA to the trusted certificates of the panel's server, or name it with --ca in a build.",
+                    + "Add the certificate of its CA to the trusted certificates of the panel's server, "
+                    + "or for a build to the package sources or --ca.",
                 passes: false,
                 e
             );

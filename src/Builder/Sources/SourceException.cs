@@ -8,6 +8,9 @@ public sealed class SourceException(string message, bool passes, Exception? inne
 {
     public bool Passes => passes;
 
+    /// <summary>True if the source responds, but lacks the file.</summary>
+    public bool IsMissing { get; init; }
+
     /// <summary>How long the server wants to be left alone, or null.</summary>
     public TimeSpan? RetryAfter { get; init; }
 }

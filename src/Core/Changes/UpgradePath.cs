@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
@@ -30,6 +31,31 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
                 .DistinctBy(p => p.Manifest.Version)
                 .Select(p => Find(spec, own, p, mastersOld)),
         ];
+    }
+
+    /// <summary>What can be built for the cluster's minor version, and for each later one up to <paramref name="newest"/>.</summary>
+    public async Task<IReadOnlyList<MissingPackages>> MissingAsync(ClusterSpec spec, int newest, CancellationToken cancellationToken)
+    {
+        var usable = (await ListAsync(spec, cancellationToken)).Where(p => ObstacleOf(spec, p) is null).ToList();
+        var architecture = spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
+        var basis = usable.Find(p => p.Id == spec.PackageId)?.Id;
+        var (missing, gaps) = (new List<MissingPackages>(), new List<int>());
+        for (var minor = spec.Version.Minor; minor <= Math.Max(newest, spec.Version.Minor); minor++)
+        {
+            if (minor > spec.Version.Minor && !usable.Exists(p => p.Manifest.Version.Minor == minor))
+            {
+                gaps.Add(minor);
+            }
+
+            if (spec is { StandIn: false, Runtime: RuntimeKind.Containerd } && gaps.FirstOrDefault(minor) >= BuildOrder.OldestMinor)
+            {
+                missing.Add(new($"1.{minor}", [.. gaps.DefaultIfEmpty(minor).Select(Order)]));
+            }
+        }
+
+        return missing;
+
+        BuildOrder Order(int minor) => new($"1.{minor}") { Architecture = architecture, BasedOn = basis };
     }
 
     /// <summary>The packages of a request, in its order. Adds an error if they are no way for the cluster.</summary>

@@ -39,6 +39,15 @@ public sealed class UpgradeService(
         return await _path.FindAsync(spec, (await _running.ReadStateAsync(cluster, cancellationToken)).Nodes, cancellationToken);
     }
 
+    /// <summary>The minor versions that the cluster can reach with packages that the panel builds, oldest first.</summary>
+    /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
+    public async Task<IReadOnlyList<MissingPackages>> MissingAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        var spec = await _running.ReadSpecAsync(await clusters.RequireAsync(clusterId, cancellationToken), cancellationToken);
+        return await _path.MissingAsync(spec, KubernetesReleases.Supported(time)[0].Minor, cancellationToken);
+    }
+
     /// <summary>
     /// The gates of an upgrade to a package, failed ones first. Reads hosts and cluster, and changes nothing. The deployment checks the
     /// same again before each hop.

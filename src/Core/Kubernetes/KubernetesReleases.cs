@@ -15,6 +15,13 @@ public static class KubernetesReleases
     /// <summary>All known minor versions, oldest first.</summary>
     public static IReadOnlyList<KubernetesRelease> All => Table;
 
+    /// <summary>The published minor versions that still get patches, newest first. At least one, however old this panel is.</summary>
+    public static IReadOnlyList<KubernetesRelease> Supported(TimeProvider time)
+    {
+        var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
+        return [.. Table.Where(r => r.SupportEnds is not null).Reverse().Where((r, index) => index == 0 || r.SupportEnds >= today)];
+    }
+
     /// <summary>The rules for a version. A version that is newer than the table gets the newest rules.</summary>
     public static KubernetesRelease Of(KubernetesVersion version) =>
         IsKnown(version)

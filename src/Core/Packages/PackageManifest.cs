@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Packages;
@@ -49,6 +50,13 @@ public sealed record PackageManifest
     /// versions of the panel registered.
     /// </summary>
     public string? ContainerdVersion { get; init; }
+
+    /// <summary>The text of <c>manifest.json</c>, which built packages have, or null.</summary>
+    public string? PartsJson { get; init; }
+
+    /// <summary>The parts that <see cref="PartsJson"/> lists.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<PackagePart> Parts => PackagePart.Read(PartsJson);
 
     /// <summary>Path of the container runtime's archive in the package.</summary>
     public string RuntimeArchive =>

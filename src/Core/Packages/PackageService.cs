@@ -22,6 +22,16 @@ public sealed class PackageService(IAccess access, IPackageStore store, IPackage
         return await store.FindAsync(id, cancellationToken);
     }
 
+    /// <summary>A package whose file the caller may download. The owner's manifests in it can have secrets, so Viewers may not.</summary>
+    /// <exception cref="KeyNotFoundException">The package does not exist.</exception>
+    /// <exception cref="ConflictException">Its file is no longer the registered one.</exception>
+    public async Task<OfflinePackage> ForDownloadAsync(Guid id, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        var package = await store.FindAsync(id, cancellationToken) ?? throw new KeyNotFoundException(PackageMessages.PackageMissing);
+        return package.Obstacle is { } obstacle ? throw new ConflictException(obstacle) : package;
+    }
+
     /// <summary>The packages at a path on the panel's server: the file itself, or the packages in a folder.</summary>
     /// <exception cref="InvalidInputException">The path is invalid, or the folder contains no package.</exception>
     public async Task<IReadOnlyList<string>> FindAtAsync(string path, CancellationToken cancellationToken)
@@ -84,7 +94,7 @@ public sealed class PackageService(IAccess access, IPackageStore store, IPackage
         return package;
     }
 
-    /// <summary>Removes a package from the panel. Deletes its file only if the panel has uploaded or downloaded it.</summary>
+    /// <summary>Removes a package from the panel. Deletes its file only if the panel has received or built it.</summary>
     /// <exception cref="ConflictException">The creation of a cluster uses the package.</exception>
     public async Task DeleteAsync(Guid id, CancellationToken cancellationToken)
     {

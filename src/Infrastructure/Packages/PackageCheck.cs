@@ -58,6 +58,7 @@ internal static class PackageCheck
             Images = images,
             Files = layout.Files.ToDictionary(StringComparer.Ordinal),
             Notes = notes,
+            PartsJson = layout.Text("manifest.json"),
         };
         return manifest with { ContainerdVersion = layout.Programs.GetValueOrDefault(manifest.RuntimeArchive)?.ArchiveVersion };
     }

@@ -141,7 +141,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
                 }
 
                 break;
-            case "Metadata" or "conf/kubeadm.yaml":
+            case "Metadata" or "manifest.json" or "conf/kubeadm.yaml":
             case var unit when KubeletFlags.IsUnit(unit):
                 AddText();
                 break;

@@ -1,10 +1,11 @@
+using ClusterPanel.Core.Access;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
 
 /// <summary>Stores values of the panel itself, by key.</summary>
-internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory)
+internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory, TimeProvider time)
 {
     public async Task<string?> FindAsync(string key, CancellationToken cancellationToken)
     {
@@ -12,7 +13,9 @@ internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory)
         return await db.Settings.Where(s => s.Key == key).Select(s => s.Value).SingleOrDefaultAsync(cancellationToken);
     }
 
-    public async Task SaveAsync(string key, string value, CancellationToken cancellationToken)
+    public Task SaveAsync(string key, string value, CancellationToken cancellationToken) => SaveAsync(key, value, null, cancellationToken);
+
+    public async Task SaveAsync(string key, string value, AuditEntry? entry, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         if (await db.Settings.FindAsync([key], cancellationToken) is { } row)
@@ -24,6 +27,7 @@ internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory)
             db.Settings.Add(new SettingRow { Key = key, Value = value });
         }
 
+        db.Note(entry, time);
         await db.SaveChangesAsync(cancellationToken);
     }
 }

@@ -46,6 +46,20 @@ internal static class PrivateFiles
     /// <exception cref="IOException">The file exists already.</exception>
     public static FileStream CreateNew(string path) => Open(path, FileMode.CreateNew);
 
+    /// <summary>Writes a file. Renaming is atomic, so a killed panel leaves either the old text or the new one.</summary>
+    public static void Replace(string path, string text)
+    {
+        var temporary = path + ".new";
+        File.Delete(temporary);
+        using (var file = CreateNew(temporary))
+        {
+            file.Write(Encoding.UTF8.GetBytes(text));
+            file.Flush(flushToDisk: true);
+        }
+
+        File.Move(temporary, path, overwrite: true);
+    }
+
     /// <summary>Gives a file to the owner of <paramref name="other"/>.</summary>
     /// <exception cref="IOException">The owner cannot be changed.</exception>
     /// <exception cref="UnauthorizedAccessException">

@@ -10,4 +10,5 @@ internal enum SecretKind
     Answer,
     SecondFactor,
     PackageAddress,
+    PackageSources,
 }

@@ -24,6 +24,8 @@ internal static class ApiRoutes
         CredentialsApi.Map(api.MapGroup("/credentials").WithTags("Credentials"));
         PackagesApi.Map(api.MapGroup("/packages").WithTags("Packages"));
         IncomingPackagesApi.Map(api.MapGroup("/packages/incoming").WithTags("Packages"));
+        BuildsApi.Map(api.MapGroup("/packages/builds").WithTags("Packages"));
+        PackageSourcesApi.Map(api.MapGroup("/packages/sources").WithTags("Packages"));
         var clusters = api.MapGroup("/clusters").WithTags("Clusters");
         ClustersApi.Map(clusters);
         ClusterStateApi.Map(clusters);

@@ -22,14 +22,38 @@ internal static class PackagesApi
         group.MapPost("", RegisterAsync).WithSummary("Check and register a package");
         group.MapGet("/{id:guid}", FindAsync).WithSummary("Get a package with its images, binaries and notes");
         group
+            .MapGet("/{id:guid}/file", FileAsync)
+            .WithMetadata(new NeedsRole(Role.Operator))
+            .WithSummary("Download a package; takes Range");
+        group.MapGet("/{id:guid}/manifest.json", ManifestAsync).WithSummary("Get the parts of a built package, with sources and checksums");
+        group
             .MapGet("/files", FindAtAsync)
             .WithMetadata(new NeedsRole(Role.Operator))
             .WithSummary("List the packages in a folder on the panel's server");
         group
             .MapPut("/{id:guid}/host-address", SetHostAddressAsync)
             .WithSummary("Set the URL from which hosts download a package, or none to send it over SSH");
-        group.MapDelete("/{id:guid}", DeleteAsync).WithSummary("Remove a package; deletes its file if it was uploaded or downloaded");
+        group
+            .MapDelete("/{id:guid}", DeleteAsync)
+            .WithSummary("Remove a package; deletes its file if it was built, uploaded or downloaded");
     }
+
+    public static async Task<FileStreamHttpResult> FileAsync(Guid id, PackageService packages, CancellationToken stop)
+    {
+        var package = await packages.ForDownloadAsync(id, stop);
+        return TypedResults.File(
+            File.OpenRead(package.Path),
+            "application/gzip",
+            package.FileName,
+            entityTag: new($"\"{package.Sha256}\""),
+            enableRangeProcessing: true
+        );
+    }
+
+    public static async Task<ContentHttpResult> ManifestAsync(Guid id, PackageService packages, CancellationToken stop) =>
+        await packages.FindAsync(id, stop) is { Manifest.Parts.Count: > 0 } package
+            ? TypedResults.Text(package.Manifest.PartsJson, "application/json")
+            : throw new KeyNotFoundException("This package does not exist, or has no manifest.json.");
 
     private static async Task<Page<PackageAnswer>> ListAsync(int? skip, int? take, PackageService packages, CancellationToken stop) =>
         Page<PackageAnswer>.Of(await packages.ListAsync(stop), skip, take, PackageAnswer.Of);

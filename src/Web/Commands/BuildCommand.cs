@@ -1,6 +1,4 @@
 using System.CommandLine;
-using System.Security.Cryptography;
-using System.Security.Cryptography.X509Certificates;
 using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
@@ -95,10 +93,13 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         var logins = line.GetValue(_logins) is { } file
             ? Logins.Parse(await File.ReadAllTextAsync(file.FullName, cancellationToken))
             : new();
+        var authorities = line.GetValue(_authorities) is { } pem
+            ? Authorities.Parse(await File.ReadAllTextAsync(pem.FullName, cancellationToken), "ca")
+            : null;
         var local = new ConfigurationBuilder().AddCommandLine(settings).Build().GetSection("Panel:LocalPackageServers").Get<string[]>();
 
         // Whoever types a mirror on loopback can reach it anyway. The servers that it names in turn are checked.
-        using var client = new SourceClient([.. mirrors.LocalServers, .. local ?? []], Authorities(line.GetValue(_authorities)));
+        using var client = new SourceClient([.. mirrors.LocalServers, .. local ?? []], authorities);
         var build = new PackageBuild(
             client,
             mirrors,
@@ -167,25 +168,6 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         catch (Exception e) when (e is ArgumentException or IOException or UnauthorizedAccessException)
         {
             throw new InvalidInputException(option.Name[2..], $"The folder \"{path}\" cannot be created. Choose another one.");
-        }
-    }
-
-    private static X509Certificate2Collection? Authorities(FileInfo? file)
-    {
-        if (file is null)
-        {
-            return null;
-        }
-
-        try
-        {
-            var authorities = new X509Certificate2Collection();
-            authorities.ImportFromPemFile(file.FullName);
-            return authorities.Count > 0 ? authorities : throw new CryptographicException();
-        }
-        catch (CryptographicException)
-        {
-            throw new InvalidInputException("ca", $"{file} has no valid certificate that begins with -----BEGIN CERTIFICATE-----.");
         }
     }
 

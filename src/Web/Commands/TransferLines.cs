@@ -1,4 +1,4 @@
-using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core.Builds;
 
 namespace ClusterPanel.Web.Commands;
 

@@ -141,6 +141,7 @@ internal static class PanelWeb
         app.MapOpenApi("/openapi/{documentName}.json");
         app.MapHub<DeploymentHub>(TokenAuthentication.HubPath);
         app.MapLogDownload();
+        app.MapPackageDownload();
         app.MapAuditDownload();
         app.MapHostsDownload();
         app.MapKubeconfigDownload();

@@ -74,7 +74,12 @@ internal sealed class CanarySearch(Canaries canaries)
         {
             using var stream = new FileStream(file, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             using var reader = new StreamReader(stream, Encoding.Latin1);
-            Text(file, reader.ReadToEnd());
+
+            // A package and its downloads have a gigabyte.
+            if (stream.Length < 1 << 20 || !file.StartsWith($"{folder}/packages/", StringComparison.Ordinal))
+            {
+                Text(file, reader.ReadToEnd());
+            }
         }
     }
 
@@ -104,6 +109,8 @@ internal sealed class CanarySearch(Canaries canaries)
                 .Where(p => p.Value.TryGetProperty("get", out _))
                 .Select(p => p.Name)
                 .Where(p => !p.EndsWith("/kubeconfig", StringComparison.Ordinal))
+                // A package is compressed, and too large for a text.
+                .Where(p => !p.EndsWith("/file", StringComparison.Ordinal))
         )
         {
             var kind = path[..Math.Max(0, path.IndexOf("/{id}", StringComparison.Ordinal))].TrimStart('/');

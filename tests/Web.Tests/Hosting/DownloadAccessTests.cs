@@ -22,6 +22,8 @@ public sealed class DownloadAccessTests(PanelHost host) : IClassFixture<PanelHos
         ["/clusters/{id:guid}/kubeconfig"] = Role.Viewer,
         ["/deployments/{id:guid}/log.txt"] = Role.Viewer,
         ["/hosts.csv"] = Role.Viewer,
+        ["/packages/{id:guid}/file"] = Role.Operator,
+        ["/packages/{id:guid}/manifest.json"] = Role.Viewer,
         // Accepts only parts of uploads. Its service requires an Operator, see PackageUploadTests.
         ["/packages/incoming/{id:guid}"] = Role.Viewer,
         ["/openapi/{documentName}.json"] = Role.Viewer,

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Infrastructure.Identity;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
@@ -49,6 +51,11 @@ public partial class PanelHost : WebApplicationFactory<Program>
     {
         if (await SetupCodeAsync(cancellationToken) is { } code)
         {
+            // Whatever a test then requests, the panel contacts no other computer.
+            var sources = new PackageSources { Mirrors = [$"files={_directory}", $"images={_directory}"] };
+            await Services
+                .GetRequiredService<IPackageSourceStore>()
+                .SaveAsync(sources, Actor.Panel.Did("test.seed", "the test"), cancellationToken);
             await Services.GetRequiredService<SetupCode>().CreateAdministratorAsync(code, User, Password, null, cancellationToken);
         }
     }

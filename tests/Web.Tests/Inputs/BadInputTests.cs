@@ -28,6 +28,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         BadHosts.Rows(),
         BadCredentials.Rows(),
         BadPackages.Rows(),
+        BadBuilds.Rows(),
         BadClusters.Rows(),
         BadNodes.Rows(),
         BadMaintenance.Rows(),

@@ -22,6 +22,19 @@ public sealed class UpgradePageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Build_OneVersionOfTheWayIsRegistered_OrdersTheOthersLikeTheClustersPackage()
+    {
+        Reader.Running = Reader.Running! with { Version = KubernetesVersion.Parse("v1.33.4") };
+        var page = await OpenAsync("v1.35.1");
+        await UntilAsync(() => Assert.Equal(5, page.FindAll("table[aria-label='Missing packages'] button").Count));
+
+        await page.InvokeAsync(() => page.Find("[aria-label='Build for 1.36']").ClickAsync(new()));
+
+        Assert.Equal(["1.34", "1.36"], Builds.Orders.Select(o => o.Version));
+        Assert.All(Builds.Orders, o => Assert.Equal(Packages.Packages[0].Id, o.BasedOn));
+    }
+
+    [Fact]
     public async Task Page_WorkerIsOlder_OffersTheCurrentVersionForIt()
     {
         Reader.Nodes.Add(new NodeState("worker1", NodeRole.Worker, true, "v1.19.16", "10.0.0.21", null, true));

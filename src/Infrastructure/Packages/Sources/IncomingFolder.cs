@@ -240,18 +240,5 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
         }
     }
 
-    // Renaming is atomic, so a killed panel leaves either the old state or the new one.
-    private void Write(IncomingState state)
-    {
-        var path = StateFile(state.Package.Id);
-        var temporary = path + ".new";
-        File.Delete(temporary);
-        using (var file = PrivateFiles.CreateNew(temporary))
-        {
-            JsonSerializer.Serialize(file, state);
-            file.Flush(flushToDisk: true);
-        }
-
-        File.Move(temporary, path, overwrite: true);
-    }
+    private void Write(IncomingState state) => PrivateFiles.Replace(StateFile(state.Package.Id), JsonSerializer.Serialize(state));
 }

@@ -47,6 +47,10 @@ internal sealed class UpgradeClusterApi : ChangeApi
             .MapGet("/upgrades/{packageId:guid}/gates", GatesAsync)
             .WithSummary("Check what an upgrade to a package requires; changes nothing")
             .WithMetadata(new NeedsRole(Role.Operator));
+        group
+            .MapGet("/upgrades/missing", MissingAsync)
+            .WithSummary("List the builds that an upgrade to each minor version needs")
+            .WithMetadata(new NeedsRole(Role.Operator));
         group.MapPost("/upgrade", UpgradeAsync).WithSummary("Upgrade Kubernetes: the masters one at a time, then the workers");
     }
 
@@ -59,6 +63,17 @@ internal sealed class UpgradeClusterApi : ChangeApi
     {
         await ClustersApi.RequireAsync(id, clusters, stop);
         return [.. (await upgrades.TargetsAsync(id, stop)).Select(UpgradeTargetAnswer.Of)];
+    }
+
+    private static async Task<IReadOnlyList<MissingPackagesAnswer>> MissingAsync(
+        Guid id,
+        ClusterService clusters,
+        UpgradeService upgrades,
+        CancellationToken stop
+    )
+    {
+        await ClustersApi.RequireAsync(id, clusters, stop);
+        return [.. (await upgrades.MissingAsync(id, stop)).Select(MissingPackagesAnswer.Of)];
     }
 
     private static async Task<IReadOnlyList<UpgradeGateAnswer>> GatesAsync(

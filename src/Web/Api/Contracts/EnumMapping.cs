@@ -93,6 +93,17 @@ internal static class EnumMapping
             _ => throw new ArgumentOutOfRangeException(nameof(state)),
         };
 
+    public static BuildStatus ToContract(this Core.Builds.BuildStatus status) =>
+        status switch
+        {
+            Core.Builds.BuildStatus.Queued => BuildStatus.Queued,
+            Core.Builds.BuildStatus.Fetching => BuildStatus.Fetching,
+            Core.Builds.BuildStatus.Packing => BuildStatus.Packing,
+            Core.Builds.BuildStatus.Succeeded => BuildStatus.Succeeded,
+            Core.Builds.BuildStatus.Failed => BuildStatus.Failed,
+            _ => throw new ArgumentOutOfRangeException(nameof(status)),
+        };
+
     public static CommandKind ToContract(this Core.Engine.CommandKind kind) =>
         kind switch
         {

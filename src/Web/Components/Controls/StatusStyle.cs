@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -23,6 +24,17 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
             DeploymentStatus.Canceled => new("Stopped", Icons.Material.Filled.StopCircle, Severity.Warning),
             DeploymentStatus.Interrupted => new("Interrupted", Icons.Material.Filled.Warning, Severity.Warning),
             DeploymentStatus.Waiting => new("Waiting", Icons.Material.Outlined.HourglassEmpty, Severity.Normal),
+            _ => throw new ArgumentOutOfRangeException(nameof(status)),
+        };
+
+    public static StatusStyle Of(BuildStatus status) =>
+        status switch
+        {
+            BuildStatus.Queued => Of(DeploymentStatus.Queued),
+            BuildStatus.Fetching => Of(DeploymentStatus.Running) with { Text = "Downloading" },
+            BuildStatus.Packing => Of(DeploymentStatus.Running) with { Text = "Packing and checking" },
+            BuildStatus.Succeeded => Of(DeploymentStatus.Succeeded),
+            BuildStatus.Failed => Of(DeploymentStatus.Failed),
             _ => throw new ArgumentOutOfRangeException(nameof(status)),
         };
 

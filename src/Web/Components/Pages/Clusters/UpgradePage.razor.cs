@@ -24,6 +24,7 @@ public sealed partial class UpgradePage
     private readonly FieldErrors _errors = new();
     private Cluster? _cluster;
     private IReadOnlyList<UpgradeTarget> _targets = [];
+    private IReadOnlyList<MissingPackages> _missing = [];
     private UpgradeTarget? _target;
     private IReadOnlyList<UpgradeGate>? _gates;
     private UpgradeCluster? _change;
@@ -69,17 +70,23 @@ public sealed partial class UpgradePage
         _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
         if (_cluster is not null)
         {
-            try
-            {
-                _targets = await Upgrades.TargetsAsync(Id, CancellationToken.None);
-            }
-            catch (RefusedException e)
-            {
-                _problem = e.Message;
-            }
+            await LoadTargetsAsync();
         }
 
         _loaded = true;
+    }
+
+    private async Task LoadTargetsAsync()
+    {
+        try
+        {
+            _targets = await Upgrades.TargetsAsync(Id, CancellationToken.None);
+            _missing = await Upgrades.MissingAsync(Id, CancellationToken.None);
+        }
+        catch (RefusedException e)
+        {
+            _problem = e.Message;
+        }
     }
 
     private KubernetesVersion Current => _targets[0].Current;

@@ -112,8 +112,8 @@ public sealed partial class HomePage
                 $"{usable} of {hosts.Count} usable"
             ),
             new(
-                "Register a package",
-                "An archive with all of Kubernetes, for hosts without internet access.",
+                "Build a package",
+                "Choose a version of Kubernetes, or register an offline package that you have.",
                 "/packages",
                 usablePackages > 0,
                 $"{usablePackages} of {packages.Count} usable"

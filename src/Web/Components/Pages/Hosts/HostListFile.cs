@@ -15,18 +15,23 @@ internal static class HostListFile
     /// <summary>Reads the file's text.</summary>
     /// <param name="file">The file.</param>
     /// <param name="advice">What to do if the file is too large.</param>
+    /// <param name="maximumSize">In bytes. The default suits a text that goes into a field.</param>
     /// <exception cref="InvalidInputException">Field "file": it is too large, not a text, or no longer there.</exception>
-    public static async Task<string> ReadAsync(IBrowserFile file, string advice = "Choose one that has only the hosts.")
+    public static async Task<string> ReadAsync(
+        IBrowserFile file,
+        string advice = "Choose one that has only the hosts.",
+        int maximumSize = MaximumSize
+    )
     {
-        if (file.Size > MaximumSize)
+        if (file.Size > maximumSize)
         {
-            throw new InvalidInputException("file", $"The file is larger than {Show.Bytes(MaximumSize)}. {advice}");
+            throw new InvalidInputException("file", $"The file is larger than {Show.Bytes(maximumSize)}. {advice}");
         }
 
         using var content = new MemoryStream();
         try
         {
-            await using var stream = file.OpenReadStream(MaximumSize);
+            await using var stream = file.OpenReadStream(maximumSize);
             await stream.CopyToAsync(content);
         }
         catch (Exception e)

@@ -7,9 +7,9 @@ namespace ClusterPanel.Web.Components.Pages.Packages;
 
 public sealed partial class PackagesPage
 {
-    private const string WhatToRegister =
-        "Register a kube*.tar.gz in Sealos 3 layout from the panel's server, from your computer or from a URL. "
-        + "The panel checks it before it changes any host.";
+    private const string HowToGetOne =
+        "Choose a version of Kubernetes, and the panel builds its package. Without internet access, run \"clusterpanel package build\" "
+        + "on another computer, and register the result. Packages of Sealos 3 work too.";
 
     private IReadOnlyList<OfflinePackage>? _packages;
 
@@ -37,7 +37,7 @@ public sealed partial class PackagesPage
             "Remove package",
             () => Packages.DeleteAsync(package.Id, CancellationToken.None),
             null,
-            "The panel removes the package from its list. An uploaded or downloaded file is deleted, a file registered by its path stays. "
+            "The panel removes the package from its list. Its file is deleted, unless it was registered by its path. "
                 + "Clusters created from it are not affected."
         );
         await LoadAsync();

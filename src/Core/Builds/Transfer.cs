@@ -1,4 +1,4 @@
-namespace ClusterPanel.Builder.Sources;
+namespace ClusterPanel.Core.Builds;
 
 /// <summary>The state of one download.</summary>
 /// <param name="Name">The file or the image's layer.</param>

@@ -7,10 +7,10 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
-namespace ClusterPanel.Builder.Tests;
+namespace ClusterPanel.Tests.Fakes;
 
 /// <summary>A mirror on loopback with tiny files and images of Kubernetes 1.34.3 for arm64, in upstream's paths and formats.</summary>
-internal sealed class FakeUpstream : IAsyncDisposable
+public sealed class FakeUpstream : IAsyncDisposable
 {
     public const string Kubelet = "/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet";
     public const string Plugins = "/github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-arm64-v1.9.1.tgz";
@@ -40,6 +40,9 @@ internal sealed class FakeUpstream : IAsyncDisposable
         "quay.io/calico/node:v3.32.3",
     ];
 
+    private const string Containerd =
+        "/github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-arm64.tar.gz";
+
     private readonly WebApplication _app;
 
     public FakeUpstream()
@@ -59,7 +62,7 @@ internal sealed class FakeUpstream : IAsyncDisposable
             new TarFiles().With("crictl", "c")
         );
         AddArchive(
-            "/github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-arm64.tar.gz",
+            Containerd,
             "sha256sum",
             new TarFiles().WithFolder("bin/").With("bin/containerd", "d").With("bin/containerd-stress", "s")
         );
@@ -92,6 +95,33 @@ internal sealed class FakeUpstream : IAsyncDisposable
     public Task StartAsync() => _app.StartAsync();
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
+
+    /// <summary>Serves programs that the check of packages accepts.</summary>
+    public FakeUpstream WithValidPrograms()
+    {
+        foreach (var name in new[] { "kubeadm", "kubelet", "kubectl" })
+        {
+            var path = $"{Path.GetDirectoryName(Kubelet)}/{name}";
+            Add($"{path}.sha256", Sum(Files[path] = PackageBuilder.Elf("arm64", $"{name}\0v1.34.3\0")));
+        }
+
+        AddArchive(Containerd, "sha256sum", new TarFiles().With("bin/containerd", PackageBuilder.Elf("arm64")));
+        return this;
+    }
+
+    /// <summary>The next download of kubelet gets this many bytes, and then nothing until its client gives up.</summary>
+    public void StallKubelet(int after)
+    {
+        Fault = context => context.Request.Path == Kubelet ? StallAsync(context) : null;
+
+        async Task StallAsync(HttpContext context)
+        {
+            Fault = _ => null;
+            context.Response.ContentLength = Files[Kubelet].Length;
+            await context.Response.Body.WriteAsync(Files[Kubelet].AsMemory(0, after));
+            await Task.Delay(Timeout.Infinite, context.RequestAborted);
+        }
+    }
 
     public string Add(string path, string text) => Sum(Files[path] = Encoding.UTF8.GetBytes(text));
 

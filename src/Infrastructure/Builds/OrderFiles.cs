@@ -1,0 +1,149 @@
+using System.Formats.Tar;
+using System.IO.Compression;
+using ClusterPanel.Builder;
+using ClusterPanel.Builder.Parts;
+using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Infrastructure.Builds;
+
+/// <summary>Makes the builder's request from an order. That names the owner's files by path, so they are put into a folder.</summary>
+internal sealed class OrderFiles(string folder)
+{
+    private const string Network = "pod-network.yaml";
+    private static readonly string[] ProgramsOfVersion = ["kubeadm", "kubelet", "kubectl", "crictl"];
+    private static readonly string[] ImagesOfVersion =
+    [
+        "kube-apiserver",
+        "kube-controller-manager",
+        "kube-scheduler",
+        "kube-proxy",
+        "etcd",
+        "coredns",
+        "pause",
+    ];
+
+    /// <exception cref="InvalidInputException">A field of the order is invalid.</exception>
+    public void Check(BuildOrder order)
+    {
+        var request = Write(order);
+        try
+        {
+            PackageBuild.Check(request);
+        }
+        catch (InvalidInputException e)
+        {
+            var field = e.Errors[0].Field switch
+            {
+                "arch" => "architecture",
+                "with" => "versions",
+                "image" => "images",
+                "pod-network" => "podNetworkManifest",
+                "add-on" => "addOnManifests",
+                var same => same,
+            };
+            throw new InvalidInputException(field, e.Message.Replace($"{folder}/", "", StringComparison.Ordinal));
+        }
+    }
+
+    public BuildRequest Write(BuildOrder order)
+    {
+        if (
+            order
+            is not (
+                { PodNetwork: null }
+                or { PodNetwork: BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork, PodNetworkManifest: null }
+            )
+        )
+        {
+            throw new InvalidInputException("podNetwork", "Choose calico, flannel or none, or send only a manifest of your own.");
+        }
+
+        if (order.AddOns.Any(a => a is not (BuildRequest.MetricsServer or BuildRequest.LocalPath)))
+        {
+            throw new InvalidInputException("addOns", "Choose metrics-server and local-path, and send the manifests of other add-ons.");
+        }
+
+        if (order.AddOnManifests.Keys.FirstOrDefault(n => !PartList.IsFileName(n) || order.AddOns.Contains(n)) is { } name)
+        {
+            throw new InvalidInputException(
+                "addOnManifests",
+                $"Give \"{InputText.Shown(name)}\" a name that no other add-on has, of up to 64 letters, digits, dots and hyphens."
+            );
+        }
+
+        return new(order.Version, order.Architecture!)
+        {
+            PodNetwork = order.PodNetworkManifest is { } manifest
+                ? Put(Network, manifest)
+                : order.PodNetwork ?? (order.BasedOn is null ? BuildRequest.Calico : BuildRequest.NoNetwork),
+            AddOns = [.. order.AddOns, .. order.AddOnManifests.Select(a => Put($"addons/{a.Key}.yaml", a.Value))],
+            Images = order.Images,
+            Versions = order.Versions,
+        };
+    }
+
+    /// <summary>Adds what a package has beside Kubernetes and its runtime, unless the order has its own.</summary>
+    public async Task<BuildRequest> AddAsync(
+        BuildRequest request,
+        BuildOrder order,
+        OfflinePackage basis,
+        CancellationToken cancellationToken
+    )
+    {
+        var network =
+            order is { PodNetwork: null, PodNetworkManifest: null } && basis.Manifest.CniManifests is [var first, ..] ? first : null;
+        await using var tar = new TarReader(new GZipStream(File.OpenRead(basis.Path), CompressionMode.Decompress));
+        while (await tar.GetNextEntryAsync(copyData: false, cancellationToken) is { } entry)
+        {
+            request = entry.Name.Split('/').Where(s => s is not ("" or ".")).ToArray() switch
+            {
+                [.., var name] when entry.DataStream is null || !PartList.IsFileName(Path.GetFileNameWithoutExtension(name)) => request,
+                ["kube", .. var path] when string.Join('/', path) == network => request with
+                {
+                    PodNetwork = await TakeAsync(entry, Network),
+                },
+                ["kube", "bin", var name] when !ProgramsOfVersion.Contains(name) => request with
+                {
+                    Programs = [.. request.Programs, await TakeAsync(entry, $"bin/{name}")],
+                },
+                ["kube", "addons", var name] when Lacks(name) => request with
+                {
+                    AddOns = [.. request.AddOns, await TakeAsync(entry, $"addons/{name}")],
+                },
+                _ => request,
+            };
+        }
+
+        // Nodes that join after an upgrade get only the images of the new package.
+        var images = basis.Manifest.Images.Where(i =>
+            !i.Contains("sha256:", StringComparison.Ordinal) && !ImagesOfVersion.Contains(Path.GetFileName(i).Split(':')[0])
+        );
+        return request with { Images = [.. request.Images, .. images] };
+
+        bool Lacks(string addOn) =>
+            Path.GetExtension(addOn) is ".yaml" or ".yml"
+            && !request.AddOns.Select(Path.GetFileNameWithoutExtension).Contains(Path.GetFileNameWithoutExtension(addOn));
+
+        async Task<string> TakeAsync(TarEntry entry, string name)
+        {
+            await using var file = File.Create(PathOf(name));
+            await entry.DataStream!.CopyToAsync(file, cancellationToken);
+            return file.Name;
+        }
+    }
+
+    private string Put(string name, string text)
+    {
+        File.WriteAllText(PathOf(name), text);
+        return PathOf(name);
+    }
+
+    private string PathOf(string name)
+    {
+        var path = Path.Combine(folder, name);
+        Directory.CreateDirectory(Path.GetDirectoryName(path)!);
+        return path;
+    }
+}

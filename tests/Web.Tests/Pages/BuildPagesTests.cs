@@ -1,0 +1,85 @@
+using System.Text;
+using Bunit;
+using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Builds;
+using ClusterPanel.Web.Components.Pages.Builds;
+using ClusterPanel.Web.Tests.Fakes;
+using Microsoft.AspNetCore.Components.Forms;
+
+namespace ClusterPanel.Web.Tests.Pages;
+
+public sealed class BuildPagesTests : WebTestContext
+{
+    [Fact]
+    public async Task Build_NothingChosen_OrdersTheNewestVersionForMostHosts()
+    {
+        var hosts = Enumerable.Range(1, 3).Select(i => Samples.Usable($"h{i}", $"10.0.0.{i}", Guid.Empty)).ToList();
+        hosts[1..].ForEach(h => h.Facts = h.Facts! with { Architecture = "arm64" });
+        await Hosts.AddAsync(hosts, Samples.Seeded, Token);
+
+        await ClickAsync(Render<BuildPackagePage>(), "Build package");
+
+        var order = Assert.Single(Builds.Orders);
+        Assert.Equal(("1.37", "arm64", "calico"), (order.Version, order.Architecture, order.PodNetwork));
+        Assert.Equal(0, Builds.Contacts);
+    }
+
+    [Fact]
+    public async Task LookUp_FailsAndThenAnswers_SaysWhyAndKeepsTheChosenMinor()
+    {
+        var page = Render<BuildPackagePage>();
+        await page.InvokeAsync(() => page.FindAll("input[name=version]")[1].Change(true));
+        await ClickAsync(page, "Look up the newest patches");
+        Assert.Equal("dl.k8s.io cannot be reached.", page.Find("[role=alert]").TextContent.Trim());
+        Builds.Versions = [new(1, 38, 0), new(1, 37, 3), new(1, 36, 7)];
+
+        await ClickAsync(page, "Look up the newest patches");
+
+        Assert.Equal(["1.38.0", "1.37.3", "1.36.7"], page.FindAll("td strong").Select(s => s.TextContent));
+        Assert.Equal("1.36.7", Field(page, "Version").GetAttribute("value"));
+    }
+
+    [Fact]
+    public async Task Build_OwnNetworkSavedByPowerShell_WaitsForItAndOrdersItsText()
+    {
+        var page = Render<BuildPackagePage>();
+        await page.InvokeAsync(() => Field(page, "Pod network").Change("own"));
+        Assert.True(Button(page, "Build package").HasAttribute("disabled"));
+
+        page.FindComponent<InputFile>()
+            .UploadFiles(InputFileContent.CreateFromBinary(Encoding.Unicode.GetBytes("\uFEFFkind: List"), "net.yaml"));
+        await ClickAsync(page, "Build package");
+
+        Assert.Equal([(null, "kind: List")], Builds.Orders.Select(o => (o.PodNetwork, o.PodNetworkManifest)));
+    }
+
+    [Fact]
+    public async Task List_BuildRunsAndSucceeds_ShowsBytesAndSpeedAndReportsIt()
+    {
+        var build = new Build(Guid.NewGuid(), "v1.34.3", "amd64", Actor.Panel, Samples.Noon) { Parts = 17 };
+        Builds.All = [build with { Status = BuildStatus.Fetching, Transfers = [new("kubelet", 1_500_000, 58_500_000, 2_500_000)] }];
+        var built = 0;
+        var list = Render<BuildList>(p => p.Add(c => c.OnBuilt, () => built++));
+        Assert.Equal(["kubelet", "", "1.5 MB of 58.5 MB", "2.5 MB/s"], list.FindAll("td").Select(c => c.TextContent.Trim()));
+
+        Builds.All = [build with { Status = BuildStatus.Succeeded, PackageId = Guid.NewGuid() }];
+
+        await UntilAsync(() => Assert.Contains("checked and registered", list.Markup, StringComparison.Ordinal));
+        Assert.Equal(1, built);
+        Assert.Empty(Render<BuildList>().FindAll("section"));
+    }
+
+    [Fact]
+    public async Task Sources_PresetChosen_KeepsRulesAndThePasswordThatItNeverShows()
+    {
+        Builds.Sources = new() { Mirrors = ["quay.io=harbor.example.org"], Credentials = [new("harbor.example.org", "robot", "s3cret")] };
+        var page = Render<SourcesPage>();
+        Assert.DoesNotContain("s3cret", page.Markup, StringComparison.Ordinal);
+
+        await page.InvokeAsync(() => Field(page, "Default source").Change("china"));
+        await ClickAsync(page, "Save");
+
+        Assert.Equal(["china", "quay.io=harbor.example.org"], Builds.Sources.Mirrors);
+        Assert.Equal("s3cret", Assert.Single(Builds.Sources.Credentials).Password);
+    }
+}
