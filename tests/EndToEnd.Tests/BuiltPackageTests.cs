@@ -1,8 +1,9 @@
 using ClusterPanel.EndToEnd.Tests.Fixtures;
+using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary><c>clusterpanel package build</c> with the real servers of <c>lab/upstream</c>.</summary>
+/// <summary>Builds from the real servers of <c>lab/upstream</c>.</summary>
 public sealed class BuiltPackageTests
 {
     private const string ReadWithSkopeo = """
@@ -15,29 +16,54 @@ public sealed class BuiltPackageTests
     public async Task Build_FromNginxAndARegistry_MakesAClusterWhosePodsRun()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        var parts = await RealPackage.OfAsync("1.34", "--containerd-2");
-        var folder = Directory.CreateTempSubdirectory("clusterpanel-upstream-").FullName;
-        try
-        {
-            var options = (await LabPackage.MakeAsync("upstream", "up", folder, parts)).Split('\n');
-            var package = await PanelProcess.RunCommandAsync([
-                "package",
-                "build",
-                .. options,
-                $"--cache={folder}/cache",
-                $"--output={folder}",
-            ]);
-            await Shell.RunAsync("sh", ["-ec", ReadWithSkopeo, "-", folder], TimeSpan.FromMinutes(5));
-            await using var scenario = await Scenario.BeginAsync(2);
+        await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34", "--containerd-2"));
+        var folder = upstream.Folder;
+        var package = await PanelProcess.RunCommandAsync([
+            "package",
+            "build",
+            .. upstream.Options,
+            $"--cache={folder}/cache",
+            $"--output={folder}",
+        ]);
+        await Shell.RunAsync("sh", ["-ec", ReadWithSkopeo, "-", folder], TimeSpan.FromMinutes(5));
+        await using var scenario = await Scenario.BeginAsync(2);
 
-            await Life.BeginAsync(scenario, "h2", package.Trim(), TimeSpan.FromMinutes(15));
+        await Life.BeginAsync(scenario, "h2", package.Trim(), TimeSpan.FromMinutes(15));
 
-            await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
-        }
-        finally
-        {
-            await LabPackage.MakeAsync("upstream", "down", folder);
-            Directory.Delete(folder, recursive: true);
-        }
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+    }
+
+    [Fact]
+    public async Task UpgradePage_OnPostgresWithoutANewerPackage_BuildsOneAndUpgrades()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+
+        // That page builds with the default versions.
+        await using var upstream = await LabUpstream.UpAsync(
+            await RealPackage.OfAsync("1.34", "--containerd-2"),
+            "2.3.4",
+            "1.4.3",
+            "1.9.1"
+        );
+        Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
+        await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
+        await using var scenario = await Scenario.BeginAsync(2, postgres.ConnectionString);
+        await using var browser = await scenario.BrowseAsync();
+        await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.OfAsync("1.33"));
+        await upstream.UseAsSourcesAsync(browser, scenario.Canaries);
+        await browser.Page.GotoAsync($"/clusters/{id}/upgrade");
+
+        await browser.Button("Build for 1.34").ClickAsync();
+        await browser.Button("Stop build").WaitForAsync();
+        await browser.ShootAsync("upgrade-building");
+        await LabUpstream.BuiltAsync(browser);
+        await browser.Page.GetByRole(AriaRole.Radio).CheckAsync();
+        await browser.Button("Upgrade cluster").ClickAsync();
+        await browser.FinishedAsync();
+
+        await UpgradeLab.RunsAsync(scenario, id, (await scenario.Backend.Packages.ListAsync(CancellationToken.None))[0], 2);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
     }
 }

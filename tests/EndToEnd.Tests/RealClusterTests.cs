@@ -19,7 +19,7 @@ public sealed partial class RealClusterTests
         await AddCredentialAsync(browser, scenario);
         var before = await HostSnapshot.TakeAsync(scenario.Lab, "h3");
         await browser.AddHostsAsync(scenario.Lab.Hosts);
-        await browser.RegisterPackageAsync(package);
+        await (RealPackage.Own is null ? BuildPackageAsync(browser, scenario, package) : browser.RegisterPackageAsync(package));
         await browser.StartCreationAsync("first", ["h1", "h2", "h3"], ["h4"]);
         await Assertions.Expect(browser.Page.GetByText("kubeadm init: done.").First).ToBeVisibleAsync(new() { Timeout = 15 * 60_000 });
         await browser.ShootAsync("deployment-running");
@@ -51,6 +51,13 @@ public sealed partial class RealClusterTests
 
         await CertificateFiles.AreLongAsync(scenario, ["h2"], ["h4"]);
         browser.AssertClean();
+    }
+
+    private static async Task BuildPackageAsync(Browser browser, Scenario scenario, string parts)
+    {
+        await using var upstream = await LabUpstream.UpAsync(parts);
+        await upstream.UseAsSourcesAsync(browser, scenario.Canaries);
+        await upstream.BuildAsync(browser);
     }
 
     private static async Task UpgradeAsync(Browser browser, Scenario scenario)

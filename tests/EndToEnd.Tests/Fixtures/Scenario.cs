@@ -303,7 +303,7 @@ internal sealed class Scenario : IAsyncDisposable
     // The panel starts while the hosts boot.
     private static async Task<LabHosts> BootAsync(int hosts, string? release, PanelProcess panel)
     {
-        var starting = panel.StartAsync();
+        var starting = panel.StartAsync(LabUpstream.Setting);
         try
         {
             var lab = await LabHosts.UpAsync(hosts, release);

@@ -1,0 +1,81 @@
+using Microsoft.Playwright;
+
+namespace ClusterPanel.EndToEnd.Tests.Fixtures;
+
+/// <summary>The nginx and the registry of <c>lab/upstream</c>, and builds from them in a browser.</summary>
+internal sealed class LabUpstream(string folder, string[] options) : IAsyncDisposable
+{
+    /// <summary>Lets a panel download from loopback.</summary>
+    public const string Setting = "--Panel:LocalPackageServers:0=127.0.0.1";
+
+    public string Folder => folder;
+
+    /// <summary>For <c>clusterpanel package build</c>.</summary>
+    public IReadOnlyList<string> Options => options;
+
+    public static async Task<LabUpstream> UpAsync(string package, params string[] versions)
+    {
+        var folder = Directory.CreateTempSubdirectory("clusterpanel-upstream-").FullName;
+        return new(folder, (await LabPackage.MakeAsync("upstream", ["up", folder, package, .. versions])).Split('\n'));
+    }
+
+    /// <summary>Enters, tests and saves these servers as the panel's sources.</summary>
+    public async Task UseAsSourcesAsync(Browser browser, Canaries canaries)
+    {
+        var (page, password) = (browser.Page, (await File.ReadAllTextAsync($"{folder}/passwords")).Trim().Split('}')[1]);
+        canaries.Add("the registry's password", password);
+        await page.GotoAsync("/packages/sources");
+        await page.GetByLabel("Own rules").FillAsync(Option("mirror"));
+        await page.GetByLabel("Own CAs").FillAsync(await File.ReadAllTextAsync(Option("ca")));
+        await browser.Button("Add credential").ClickAsync();
+        await Field("Server").FillAsync(Option("mirror=images"));
+        await Field("User").FillAsync("lab");
+        await Field("Password").FillAsync(password);
+        await browser.Button("Test").ClickAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Row, new() { Name = "Images of Kubernetes" })).ToContainTextAsync("Responds");
+        await browser.ShootAsync("package-sources", whole: true);
+        await browser.Button("Save").ClickAsync();
+        await Assertions.Expect(browser.Link("Build package")).ToBeVisibleAsync();
+
+        ILocator Field(string label) => page.GetByLabel(label, new() { Exact = true });
+    }
+
+    /// <summary>Builds the version that these servers have, from the page of packages.</summary>
+    public async Task BuildAsync(Browser browser)
+    {
+        var page = browser.Page;
+        await browser.Link("Build package").ClickAsync();
+        await browser.Button("Look up the newest patches").ClickAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Radio, new() { Name = $"{Option("version")}." })).ToBeCheckedAsync();
+        await page.GetByLabel("Pod network").SelectOptionAsync("own");
+        await page.GetByLabel("Manifest of the pod network").SetInputFilesAsync(Option("pod-network"));
+        await browser.Button("More images, other versions of parts").ClickAsync();
+        await page.GetByLabel("Versions of parts").FillAsync(Option("with"));
+        await browser.ShootAsync("package-build");
+        await browser.Button("Build package").ClickAsync();
+        await BuiltAsync(browser);
+        await page.GetByText("came only from a mirror").ClickAsync();
+        await Assertions.Expect(page.GetByRole(AriaRole.Table, new() { Name = "Parts" })).ToContainTextAsync("/bin/linux/amd64/kubelet");
+        await browser.ShootAsync("package-built", whole: true);
+    }
+
+    /// <summary>Waits for the end of the build on the page, and asserts that it has succeeded.</summary>
+    public static async Task BuiltAsync(Browser browser)
+    {
+        var (built, problem) = (
+            browser.Page.GetByText("is checked and registered"),
+            browser.Page.Locator(".notice[role=alert], .field-error")
+        );
+        await Assertions.Expect(built.Or(problem).First).ToBeVisibleAsync(new() { Timeout = 5 * 60_000 });
+        Assert.True(await built.IsVisibleAsync(), string.Join('\n', await problem.AllInnerTextsAsync()));
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await LabPackage.MakeAsync("upstream", "down", folder);
+        Directory.Delete(folder, recursive: true);
+    }
+
+    private string Option(string name) =>
+        string.Join('\n', options.Where(o => o.StartsWith($"--{name}=", StringComparison.Ordinal)).Select(o => o[$"--{name}=".Length..]));
+}
