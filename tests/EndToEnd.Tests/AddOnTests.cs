@@ -53,10 +53,12 @@ public sealed class AddOnTests
         Assert.Equal("lab.local/hostgw:1.0 1 red", await StateAsync());
 
         await scenario.Lab.RunAsync("h1", $"{Kubectl} label --overwrite daemonset/till color=blue");
+        await scenario.Lab.ApplyAsync("h1", "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {team: sales}}");
         var next = await UpgradeLab.RegisterAsync(scenario, second);
         await ApplyAsync(overwrite: false);
         await Assertions.Expect(browser.Page.GetByText(".metadata.labels.color").First).ToBeVisibleAsync(new() { Timeout = 600_000 });
         await Assertions.Expect(browser.Button("Stop")).ToHaveCountAsync(0);
+        await Assertions.Expect(browser.Link("apply the add-on again")).ToBeVisibleAsync();
         await browser.ShootAsync("add-ons-conflict", whole: true);
         Assert.Equal("lab.local/hostgw:1.0 1 blue", await StateAsync());
 
@@ -64,6 +66,7 @@ public sealed class AddOnTests
         await browser.FinishedAsync();
         await browser.ShootAsync("add-ons-applied", whole: true);
         Assert.Equal("lab.local/hostgw:2.0 1 red", await StateAsync());
+        Assert.Matches("team=sales", await scenario.Lab.RunAsync("h1", $"{Kubectl} get namespace/shop --show-labels"));
 
         await scenario.DoAsync(new AddNodes(id, [], [hosts[1].Id]), Limit);
         await scenario.DoAsync(new ApplyAddOns(id, ["shop"]), Limit);

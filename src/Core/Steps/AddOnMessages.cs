@@ -16,7 +16,7 @@ internal static class AddOnMessages
     public const string Overwrites = "The changes that the previous attempt has named are lost. Any other change stops the deployment.";
 
     public static string Apply(AddOnOptions addOn) =>
-        $"Apply addons/{addOn.Name}.yaml server-side, also what was deleted of it. "
+        $"Apply addons/{addOn.Name}.yaml server-side, which restores deleted objects and fields. "
         + (addOn.Overwrite ? "Overwrite the changes that the previous attempt has named" : "Stop if others have changed its fields");
 
     public static string Stage(AddOn addOn) => $"Apply add-on {addOn.Name}";

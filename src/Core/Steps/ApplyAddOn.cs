@@ -9,10 +9,13 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Applies an add-on of the package on a master, and waits until it runs.</summary>
 public sealed class ApplyAddOn : IStep<AddOnOptions>
 {
+    /// <summary>The value of <see cref="Key"/>.</summary>
+    public const string StepKey = "add-on";
+
     private static readonly Wait Running = new(AddOnMessages.Running, TimeSpan.FromMinutes(5), AddOnMessages.WhyNotRunning);
 
     /// <inheritdoc/>
-    public string Key => "add-on";
+    public string Key => StepKey;
 
     /// <inheritdoc/>
     public string Title => "Apply add-on";

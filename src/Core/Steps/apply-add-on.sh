@@ -18,5 +18,10 @@ if grep -q 'Apply failed with' errors; then
   fi
   accepted=true
 fi
+# With this annotation, kubectl takes over all fields of an earlier client-side apply, and deletes those that the manifest lacks.
+# It stays if this apply is client-side too. Objects that do not exist yet cause errors.
+if ! grep -q -e 'failed to create typed patch object' -e 'Server-side apply not available' errors; then
+  @KUBECTL@ annotate -f "$manifest" kubectl.kubernetes.io/last-applied-configuration- > /dev/null 2>&1 || :
+fi
 apply_manifest "$manifest" clusterpanel "$accepted" "$overwrite"
 rm -f "$manifest.conflicts"

@@ -115,6 +115,7 @@ public sealed class ApplyAddOnTests : IDisposable
             shift 3
             case "$*" in
               get*) printf '%s\n' namespace/shop deployment.apps/till ;;
+              annotate*) ;;
               *dry-run*) echo namespace/shop; echo '{dryRunError}' >&2 ;;
               *)
                 echo "$*" | sed 's/ -f .*//; s/^apply *//' >> calls
