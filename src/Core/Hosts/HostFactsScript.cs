@@ -6,11 +6,13 @@ namespace ClusterPanel.Core.Hosts;
 public static class HostFactsScript
 {
     /// <summary>
-    /// Commands that the panel's scripts, kubeadm's preflight or the load balancer use, and those that set kernel parameters.
+    /// Commands that the panel's scripts, kubeadm's preflight or the load balancer use, and those that set kernel parameters or install
+    /// packages.
     /// </summary>
     public static readonly IReadOnlyList<string> SearchedCommands =
     [
         "apparmor_parser",
+        "apt-get",
         "awk",
         "bash",
         "conntrack",
@@ -18,8 +20,10 @@ public static class HostFactsScript
         "crictl",
         "curl",
         "containerd",
+        "dnf",
         "docker",
         "dockerd",
+        "dpkg",
         "ebtables",
         "ethtool",
         "flock",
@@ -45,6 +49,8 @@ public static class HostFactsScript
         "tar",
         "tc",
         "update-grub",
+        "yum",
+        "zypper",
     ];
 
     /// <summary>Kernel modules that every node needs. The panel loads them, now and at every boot.</summary>

@@ -10,7 +10,8 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessions sessions, IAuditStore audit)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(1);
+    // A package manager first downloads the lists of its repositories.
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
 
     /// <summary>Runs a command that a check offers for a host.</summary>
     /// <param name="hostId">ID of the host.</param>

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
 
@@ -21,9 +22,24 @@ internal sealed class LoadBalancerCheck : IPreflightCheck
         return (kind, subject.Facts.CanServe(kind, subject.Package)) switch
         {
             (LoadBalancerKind.Ipvs, true) => new(Verdict.Ok, "IPVS"),
-            (LoadBalancerKind.Ipvs, false) => new(Verdict.Failed, "no IPVS", PreflightMessages.IpvsMissing),
+            (LoadBalancerKind.Ipvs, false) => new(Verdict.Failed, "no IPVS", PreflightMessages.IpvsMissing) { Commands = Offer(subject) },
             (_, true) => new(Verdict.Ok, "nftables"),
-            _ => new(Verdict.Failed, "none", PreflightMessages.LoadBalancerMissing),
+            _ => new(Verdict.Failed, "none", PreflightMessages.LoadBalancerMissing) { Commands = Offer(subject) },
         };
     }
+
+    public IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
+        Enum.GetValues<LoadBalancerKind>().SelectMany(kind => Install(facts, kind));
+
+    // For the load balancer that the host would get with both commands. Only nft can tell whether the kernel has nftables.
+    private static IReadOnlyList<HostFix> Offer(PreflightSubject subject)
+    {
+        var facts = subject.Facts;
+        var complete = facts with { Commands = ["ipvsadm", "nft"], HasNftables = facts.HasNftables || !facts.Commands.Contains("nft") };
+        var kind = complete.Choose(subject.Request, subject.Package);
+        return complete.CanServe(kind, subject.Package) ? Install(facts, kind) : [];
+    }
+
+    private static IReadOnlyList<HostFix> Install(HostFacts facts, LoadBalancerKind kind) =>
+        DistributionPackages.Install(facts, kind == LoadBalancerKind.Ipvs ? "ipvsadm" : "nft");
 }

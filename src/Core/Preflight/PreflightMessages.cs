@@ -356,8 +356,9 @@ internal static class PreflightMessages
 
     public static string ToolsInPackage(IReadOnlyList<string> commands) => $"from the package: {string.Join(", ", commands)}";
 
-    public static string ToolsMissing(IEnumerable<string> packages) =>
-        $"Install what is missing: apt-get install {string.Join(' ', packages)} (or the equivalent).";
+    public static string ToolsMissing(IEnumerable<string> packages, IReadOnlyList<string> packable) =>
+        $"Install what is missing: apt-get install {string.Join(' ', packages)} (or the equivalent)."
+        + (packable.Count == 0 ? "" : $" Without a repository, build a package that has {string.Join(" and ", packable)} (--include).");
 
     private const string ForwardingSettings = "AllowTcpForwarding, DisableForwarding or PermitOpen in sshd_config";
 

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
 
@@ -43,6 +44,9 @@ internal sealed class ToolsCheck : IPreflightCheck
     // Commands that are first used after the package's binaries were installed, so the package can contain them.
     private static readonly string[] PossiblyInPackage = ["conntrack", "curl"];
 
+    // Not those that a fix needs itself, or that cleaning a host needs after it has undone the fixes.
+    private static readonly string[] Installable = ["conntrack", "curl", "iptables", "tar"];
+
     public CheckResult Judge(PreflightSubject subject)
     {
         var absent = NeededByPanel
@@ -58,9 +62,27 @@ internal sealed class ToolsCheck : IPreflightCheck
             : new(
                 Verdict.Failed,
                 string.Join(", ", missing),
-                PreflightMessages.ToolsMissing(missing.Select(c => Packages.GetValueOrDefault(c, c)).Distinct())
-            );
+                PreflightMessages.ToolsMissing(
+                    missing.Select(c => Packages.GetValueOrDefault(c, c)).Distinct(),
+                    [.. missing.Intersect(PossiblyInPackage)]
+                )
+            )
+            {
+                Commands = DistributionPackages.Install(subject.Facts, [.. Installable.Intersect(missing)]),
+            };
     }
+
+    // Every selection, because the request decides which are needed.
+    public IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
+        Installable
+            .Except(facts.Commands)
+            .Aggregate<string, string[][]>(
+                [
+                    [],
+                ],
+                (selections, next) => [.. selections, .. selections.Select(s => s.Append(next).ToArray())]
+            )
+            .SelectMany(s => DistributionPackages.Install(facts, s));
 
     private static string[] NeededByLoadBalancer(PreflightSubject subject) =>
         subject.Role == NodeRole.Worker && subject.Facts.Choose(subject.Request, subject.Package) == LoadBalancerKind.Nftables

@@ -39,7 +39,8 @@ public sealed class InstallKubernetes : IStep
         var package = input.Package.Manifest;
         var archive = ShellText.Quote($"{kube}/{package.RuntimeArchive}");
         var crictl = package.Runtime == RuntimeKind.Containerd && !package.Binaries.Contains("crictl") ? Crictl(input.Package, bin) : "";
-        var conntrack = target.LoadBalancer == LoadBalancerKind.Nftables && package.Binaries.Contains("conntrack") ? TryConntrack(bin) : "";
+        var tool = target.LoadBalancer == LoadBalancerKind.Ipvs ? "ipvsadm" : "conntrack";
+        var tryTool = target.LoadBalancer is not null && package.Binaries.Contains(tool) ? TryTool(bin, tool) : "";
         var texts = ShellScript.Text(
             "kubelet-unit-functions",
             ("RUNTIME", runtime.Unit),
@@ -69,7 +70,7 @@ public sealed class InstallKubernetes : IStep
                 "install-binaries",
                 HostStepMessages.InstallBinaries,
                 crictl
-                    + conntrack
+                    + tryTool
                     + ShellScript.Text(
                         "install-binaries",
                         ("UNIT_FUNCTIONS", texts),
@@ -111,8 +112,8 @@ public sealed class InstallKubernetes : IStep
 
             """;
 
-    // The load balancer calls it, with nftables, and cannot report its errors. That of a package needs libraries that the host may lack.
-    private static string TryConntrack(string bin) => ShellScript.Text("try-conntrack", ("BIN", bin)) + "\n";
+    // The load balancer calls it, and cannot report its errors. That of a package needs libraries that the host may lack.
+    private static string TryTool(string bin, string tool) => ShellScript.Text("try-balancer-tool", ("BIN", bin), ("TOOL", tool)) + "\n";
 
     /// <inheritdoc/>
     public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>

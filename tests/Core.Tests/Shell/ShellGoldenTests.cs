@@ -35,6 +35,10 @@ public sealed class ShellGoldenTests
     [InlineData("install-conntrack")]
     [InlineData("set-containerd-aside")]
     [InlineData("set-containerd-aside-undo")]
+    [InlineData("install-debs")]
+    [InlineData("install-debs-undo")]
+    [InlineData("install-rpms")]
+    [InlineData("install-rpms-undo")]
     [InlineData("start-docker")]
     [InlineData("start-docker-undo")]
     public void Text_EachPart_MatchesTheGoldenFile(string name) => Golden.Match(name, ShellTexts.All[name]);

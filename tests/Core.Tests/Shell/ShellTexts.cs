@@ -66,6 +66,8 @@ internal static class ShellTexts
             {
                 ("reconfigure-containerd", containerd.Adapt(new("containerd", "1.7.24", "without CRI"), CgroupDriver.Systemd)!),
                 ("set-containerd-aside", containerd.SetAside!),
+                ("install-debs", DistributionPackages.Install(Samples.Facts(1) with { Commands = ["apt-get", "dpkg"] }, "conntrack")[0]),
+                ("install-rpms", DistributionPackages.Install(Samples.Facts(1) with { Commands = ["dnf"] }, "conntrack")[0]),
                 ("start-docker", docker.Adapt(new("dockerd", "", "stopped"), CgroupDriver.Systemd)!),
             }
         )

@@ -119,27 +119,33 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     }
 
     [Theory]
-    [InlineData(LoadBalancerKind.Nftables, 1)]
-    [InlineData(LoadBalancerKind.Ipvs, 0)]
-    public async Task KubernetesBinaries_ConntrackLacksALibrary_FailsOnlyWhereTheLoadBalancerNeedsIt(LoadBalancerKind kind, int exitCode)
+    [InlineData("conntrack", LoadBalancerKind.Nftables, 1)]
+    [InlineData("conntrack", LoadBalancerKind.Ipvs, 0)]
+    [InlineData("ipvsadm", LoadBalancerKind.Ipvs, 1)]
+    public async Task KubernetesBinaries_ToolLacksALibrary_FailsOnlyWhereTheLoadBalancerNeedsIt(
+        string tool,
+        LoadBalancerKind kind,
+        int exitCode
+    )
     {
         const string Why = "error while loading shared libraries: libnetfilter_conntrack.so.3";
-        var input = new PlanInput(Samples.ClusterId, Samples.Spec(), Samples.Package(Samples.OldVersion, "conntrack"));
+        var input = new PlanInput(Samples.ClusterId, Samples.Spec(), Samples.Package(Samples.OldVersion, tool));
         var install = new InstallKubernetes()
             .Commands(input, Samples.Member(4, NodeRole.Worker, kind))
             .Single(c => c.Key == "install-binaries");
         Directory.CreateDirectory(_box.Folder["usr/bin"]);
         _box.Folder.Program("systemctl", "exit 0\n");
-        _box.Folder.Write("var/lib/clusterpanel/package/0123456789abcdef/kube/bin/conntrack", $"#!/bin/sh\necho '{Why}' >&2\nexit 127\n");
+        _box.Folder.Program(tool, "exit 127\n");
+        _box.Folder.Write($"var/lib/clusterpanel/package/0123456789abcdef/kube/bin/{tool}", $"#!/bin/sh\necho '{Why}' >&2\nexit 127\n");
 
         var result = await _box.RunAsync(Samples.Fence.Guard(install.Script));
 
         Assert.Equal(exitCode, result.ExitCode);
         Assert.Equal(
             exitCode == 1,
-            result.Error.StartsWith($"the package's conntrack does not run on this host ({Why}): ", StringComparison.Ordinal)
+            result.Error.StartsWith($"the package's {tool} does not run on this host ({Why}): ", StringComparison.Ordinal)
         );
-        Assert.Equal(exitCode == 0, File.Exists(_box.Folder["usr/bin/conntrack"]));
+        Assert.Equal(exitCode == 0, File.Exists(_box.Folder[$"usr/bin/{tool}"]));
     }
 
     [Fact]

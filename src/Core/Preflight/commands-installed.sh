@@ -1,0 +1,8 @@
+## Not by the exit code, which can also report a repository that was not needed.
+set -- @COMMANDS@
+for name; do
+  if command -v "$name" >/dev/null; then continue; fi
+  why=$(printf %s "${said:-its package seems damaged}" | tail -n 2 | tr '\n' ' ')
+  echo "$name is still missing ($why). Check this host's repositories, or install it yourself." >&2
+  exit 1
+done
