@@ -107,7 +107,8 @@ public sealed class PackageBuildTests : BuildBench
                 {
                     [.., "blobs", "sha256", var digest] => digest,
                     [.., "sha256", var digest] => $"{digest}.manifest.json",
-                    _ => "manifest.json",
+                    [.., var tag] when tag == image[1] => "manifest.json",
+                    _ => "of-another-tag",
                 };
                 Write($"a #1/{image[0]}/{image[1]}/{name}", content);
             }

@@ -46,7 +46,7 @@ public sealed class SourceFaultTests : BuildBench
     [InlineData(503, null, 1)]
     public async Task Build_ServerIsBusy_Waits(int code, string? retryAfter, double seconds)
     {
-        On("etcd/manifests", (c, count) => count == 1 ? Answer(c, code, "Retry-After", retryAfter) : null);
+        On("pause/manifests", (c, count) => count == 1 ? Answer(c, code, "Retry-After", retryAfter) : null);
 
         await BuildAsync();
 
@@ -71,8 +71,8 @@ public sealed class SourceFaultTests : BuildBench
     [InlineData("kubelet$", 200, Page, "^127.0.0.1:.* sent a web page instead of kubelet")]
     [InlineData("calico.yaml", 200, Page, "sent a web page instead of calico")]
     [InlineData("kubelet.sha256", 200, "", "has no checksum of kubelet")]
-    [InlineData("etcd/blobs", 200, "x", "etcd:3.6.5-0.* has the SHA-256")]
-    [InlineData("etcd/manifests", 403, Page, "refuses registry.k8s.io/etcd:3.6.5-0 .403")]
+    [InlineData("etcd/blobs", 200, "x", "etcd:3.* has the SHA-256")]
+    [InlineData("etcd/manifests", 403, Page, "refuses registry.k8s.io/etcd:3.*-0 .403")]
     [InlineData("etcd/manifests", 200, """{"config": {"digest": "sha256:../x"}}""", "sent no manifest")]
     [InlineData("etcd/manifests", 429, "", "too many requests.* Build again later")]
     [InlineData("stable", 404, Page, "^Kubernetes 1.34 is not at http.* Check the version")]
@@ -106,11 +106,11 @@ public sealed class SourceFaultTests : BuildBench
         await using var storage = await OtherServerAsync(isAllowed: true);
         SignIn();
         var valid = 0;
-        On("^/token|/etcd/", (c, _) =>
+        On("^/token|/pause/", (c, _) =>
         {
             if (c.Request.Path == "/token")
             {
-                var isRight = c.Request.Headers.Authorization == $"Basic {Password}" && c.Request.Query["scope"] == "repository:etcd:pull";
+                var isRight = c.Request.Headers.Authorization == $"Basic {Password}" && c.Request.Query["scope"] == "repository:pause:pull";
                 return isRight ? c.Response.WriteAsync($$"""{"access_token": "t{{valid}}"}""") : Answer(c, 401);
             }
 
@@ -184,7 +184,7 @@ public sealed class SourceFaultTests : BuildBench
     }
 
     private static Task Challenge(HttpContext context, FakeUpstream realm) =>
-        Answer(context, 401, "WWW-Authenticate", $"Bearer realm=\"{realm.Url}/token\",service=\"lab\",scope=\"repository:etcd:pull\"");
+        Answer(context, 401, "WWW-Authenticate", $"Bearer realm=\"{realm.Url}/token\",service=\"lab\",scope=\"repository:pause:pull\"");
 
     private static Task Answer(HttpContext context, int code, string header = "WWW-Authenticate", string? value = "Basic")
     {

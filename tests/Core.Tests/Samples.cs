@@ -211,8 +211,12 @@ internal static class Samples
                     )
                     .Stages
             )
+            .Append(PlanStages.On(new PlanInput(ClusterId, spec, PackageWithEtcdUpdate()), [spec.Members[0]], new UpdateEtcd(), 1)!)
             .DistinctBy(s => s.Step);
     }
+
+    public static OfflinePackage PackageWithEtcdUpdate() =>
+        OtherPackage("v1.34.3", m => m with { Images = [.. m.Images, "registry.k8s.io/etcd:3.5.32-0"] });
 
     // Plans have separate stages for masters and workers.
     private static IEnumerable<Stage> MaintenanceStages(PlanInput input, IReadOnlyList<ClusterMember> hosts) =>

@@ -37,6 +37,7 @@ public sealed class FakeUpstream : IAsyncDisposable
         "registry.k8s.io/coredns/coredns:v1.12.1",
         "registry.k8s.io/pause:3.10.1",
         "registry.k8s.io/etcd:3.6.5-0",
+        "registry.k8s.io/etcd:3.5.32-0",
         "quay.io/calico/node:v3.32.3",
     ];
 

@@ -1,13 +1,14 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Builder.Parts;
 
 /// <summary>Finds the images that a kubeadm wants in its <c>constants.go</c>, because a build runs no downloaded program.</summary>
 internal static partial class KubeadmImages
 {
-    /// <returns>Null if the text lacks a tag.</returns>
+    /// <returns>Those, and the patch of etcd that an upgrade to this version installs first. Null if the text lacks a tag.</returns>
     public static IReadOnlyList<string>? Read(string constants, KubernetesVersion version)
     {
         var tags = TagPattern().Matches(constants).ToLookup(m => m.Groups["key"].Value, m => m.Groups["tag"].Value);
@@ -30,7 +31,8 @@ internal static partial class KubeadmImages
             $"pause:{pause}",
             $"etcd:{etcd}",
         ];
-        return dns is null || pause is null || etcd is null ? null : [.. images.Select(i => $"registry.k8s.io/{i}")];
+        string[] update = EtcdUpdate.For(version) is { } first ? [first.Image] : [];
+        return dns is null || pause is null || etcd is null ? null : [.. images.Select(i => $"registry.k8s.io/{i}"), .. update];
     }
 
     [GeneratedRegex(

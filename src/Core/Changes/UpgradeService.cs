@@ -128,6 +128,7 @@ public sealed class UpgradeService(
     )
     {
         var commands = ClusterGates.Commands(input.Spec.Version, current.Minor);
+        var update = EtcdUpdate.In(input.Package.Manifest);
         var errors = new List<string>();
         foreach (var master in input.Spec.ControlPlane)
         {
@@ -137,7 +138,7 @@ public sealed class UpgradeService(
                     [master],
                     (_, session) =>
                         CheckAsync(session, commands, read =>
-                            ClusterGates.CheckAsync(input, input.Spec.Members, master, commands, read, cancellationToken)
+                            ClusterGates.CheckAsync(input, input.Spec.Members, master, commands, update, read, cancellationToken)
                         ),
                     cancellationToken
                 )

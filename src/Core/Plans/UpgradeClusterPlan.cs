@@ -3,7 +3,9 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Upgrades;
 using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
@@ -77,6 +79,7 @@ public static class UpgradeClusterPlan
                 On(input, masters, new SnapshotBeforeUpgrade(), OneByOne),
                 On(input, [masters[0]], new ConfigureUpgrade(), OneByOne)
             ),
+            .. EtcdUpdate.In(input.Package.Manifest) is null ? [] : masters.SelectMany(m => UpdateEtcdOf(input, m)),
             .. masters.SelectMany((_, index) => UpgradeMaster(input, masters, index, drain)),
             .. masters.Count == 1 ? [] : Together(Lists(input, workers, ListsWithAll, PlanMessages.ListAllMasters)),
             .. Together(
@@ -110,10 +113,20 @@ public static class UpgradeClusterPlan
             .. Together(
                 On(input, masters, new ConfigureKubectl(), Wide),
                 On(input, all, new VerifyNode(), Wide),
+                On(input, ImagePins.ExistIn(input.Spec) ? all : [], new UnpinOldImages(), Wide),
                 On(input, masters, new VerifyUpgrade(), Wide)
             ),
         ];
     }
+
+    // An API server uses only the etcd of its own master.
+    private static IEnumerable<Stage> UpdateEtcdOf(PlanInput input, ClusterMember master) =>
+        [
+            .. input.Spec.ControlPlane.Count() == 1
+                ? []
+                : Together(ListsWithout(input, master, $"etcd-lists-without-{master.HostName}", ListsWithAll)),
+            .. Together(On(input, [master], new UpdateEtcd(), OneByOne, $"update-etcd-{master.HostName}")),
+        ];
 
     // Clients would notice that its API server restarts, so the workers' load balancers skip it.
     private static IEnumerable<Stage> UpgradeMaster(PlanInput input, IReadOnlyList<ClusterMember> masters, int index, DrainOptions drain)

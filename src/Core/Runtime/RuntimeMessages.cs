@@ -29,4 +29,6 @@ internal static class RuntimeMessages
         $"Start it (systemctl enable --now docker), install Docker 28 or earlier for Kubernetes {version}, or remove it";
 
     public const string StartDocker = "Start it, also after a reboot";
+
+    public const string NotPinned = "is not pinned";
 }

@@ -5,7 +5,7 @@ using ClusterPanel.Core.Upgrades;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Checks the gates of an upgrade that concern the whole cluster, on one master. Changes nothing.</summary>
-public sealed class CheckClusterForUpgrade : IStep
+public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
 {
     /// <inheritdoc/>
     public string Key => "upgrade-check-cluster";
@@ -14,7 +14,10 @@ public sealed class CheckClusterForUpgrade : IStep
     public string Title => "Check cluster before the upgrade";
 
     /// <inheritdoc/>
-    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
+    public ClusterCheck DefaultArguments(PlanInput input) => new(EtcdUpdate.In(input.Package.Manifest) is not null);
+
+    /// <inheritdoc/>
+    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ClusterCheck arguments) =>
         ClusterGates.Commands(input.Spec.Version, input.Spec.Version.Minor - 1);
 
     /// <inheritdoc/>
@@ -26,6 +29,11 @@ public sealed class CheckClusterForUpgrade : IStep
                 [.. context.Members],
                 context.Target,
                 context.Commands,
+                // Plans of earlier versions do not update etcd, whatever their package has.
+                context.Arguments<ClusterCheck>()
+                    is { UpdatesEtcd: true }
+                    ? EtcdUpdate.In(context.Input.Package.Manifest)
+                    : null,
                 (key, token) => context.TryReadAsync(key, token),
                 cancellationToken
             ),

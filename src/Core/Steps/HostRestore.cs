@@ -27,7 +27,8 @@ internal static class HostRestore
             ("END_PODS", runtime.EndPods),
             ("STOP", runtime.Stop),
             ("CLUSTER_IMAGES", runtime.ClusterImages),
-            ("REMOVE_IMAGE", runtime.RemoveImage)
+            ("REMOVE_IMAGE", runtime.RemoveImage),
+            ("UNPIN", ImagePins.ExistIn(spec) ? ImagePins.UnpinAll : "")
         );
     }
 

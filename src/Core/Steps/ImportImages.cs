@@ -6,7 +6,7 @@ using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Imports the package's images into the container runtime.</summary>
+/// <summary>Imports the package's images into the container runtime, and pins them if it can.</summary>
 public sealed class ImportImages : IStep
 {
     /// <inheritdoc/>
@@ -19,6 +19,7 @@ public sealed class ImportImages : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var runtime = ContainerRuntimes.Of(input.Spec);
+        var pins = ImagePins.ExistIn(input.Spec);
         return
         [
             PlannedCommand.Read(
@@ -28,7 +29,9 @@ public sealed class ImportImages : IStep
                 {{ShellScript.Text("environment")}}
                 {{runtime.MissingFunction(input.Package.Manifest)}}
                 first=$(missing)
-                if [ "$first" ]; then echo "$first is missing"; else echo complete; fi
+                [ -z "$first" ] || { echo "$first is missing"; exit 0; }
+                {{(pins ? ImagePins.Check(input.Package.Manifest) : "")}}
+                echo complete
                 """
             ),
             PlannedCommand.Background(
@@ -42,6 +45,7 @@ public sealed class ImportImages : IStep
                   mv -f {{HostDirectories.ImagesBefore}}.new {{HostDirectories.ImagesBefore}}
                 fi
                 {{runtime.Import(input.Package.Manifest, $"{HostDirectories.Unpacked(input.Package)}/images/images.tar", target.Role)}}
+                {{(pins ? ImagePins.Pin(input.Package.Manifest) : "")}}
                 """,
                 30
             ),

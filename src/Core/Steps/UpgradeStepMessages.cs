@@ -13,6 +13,26 @@ internal static class UpgradeStepMessages
     public const string WriteConfiguration =
         "Write the package's image repository, the validity of certificates and renamed settings to these ConfigMaps";
 
+    public static string CheckEtcdPatch(Version needed) => $"Check whether this master's etcd is {needed} or later";
+
+    public static string UpdateEtcd(string image) =>
+        $"Move etcd's leadership away, then restart etcd with {image}; if it does not become healthy, put back its previous manifest";
+
+    public const string RestoreEtcdManifest =
+        "Put back etcd's previous manifest if the new one does not work (only if the upgrade is stopped)";
+
+    public const string MembersToBeHealthy = "all etcd members to be healthy";
+
+    public const string ListPins = "List the images that the panel has pinned";
+
+    public const string ListUsedImages = "List the images of the cluster's workloads";
+
+    public const string UnpinImages = "Unpin the images that neither the new package nor a workload has, so that kubelet can delete them";
+
+    public const string ImageNames = "the names of these images";
+
+    public const string ImageList = "The list of images";
+
     public static string CheckControlPlane(KubernetesVersion version) => $"Check whether kubeadm has upgraded this master to {version}";
 
     public static string UpgradeFirst(KubernetesVersion version) =>

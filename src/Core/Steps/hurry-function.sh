@@ -1,7 +1,6 @@
 ## "hurry" runs beside "kubeadm upgrade". It can end at any moment. Where the kernel cannot close connections, kubeadm only waits longer.
 ## Needs kept-manifests-functions.sh.
-listens() { ss -ltn "sport = :$1" | grep -q LISTEN; }
-close() { ss -K -tn state established "$1" || :; }
+. hurry-etcd-function.sh
 refresh() {
 . refresh-pod-status.sh
 }
@@ -18,9 +17,7 @@ hurry() {
   while sleep 0.5; do
     serving=$((serving + 1))
     if ! listens 2379; then
-      # The old etcd waits for its clients. kubelet starts the new one only after a request to the API server, which waits for etcd.
-      close 'sport = :2379'
-      close 'dst @ADDRESS@:@PORT@'
+      hurry_etcd
       serving=0
     fi
     if listens @PORT@; then ending=0; else ending=$((ending + 1)) serving=0 replaced=yes; fi

@@ -8,6 +8,7 @@ if [ -e @MARK@ ]; then
 elif [ -e /var/lib/clusterpanel/before/images ]; then
   # An existing container runtime keeps its own images.
   @CLUSTER_IMAGES@ | while read -r image; do @REMOVE_IMAGE@ "$image" >/dev/null || :; done
+@UNPIN@
 fi
 systemctl stop kubepods.slice 2>/dev/null || :
 find /sys/fs/cgroup -path '*kubepods*' -name cgroup.procs -exec cat {} + 2>/dev/null | grep -vx 0 | sort -u | while read -r pid; do

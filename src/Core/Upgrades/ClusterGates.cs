@@ -72,7 +72,8 @@ internal static class ClusterGates
     /// <param name="members">The members that are upgraded.</param>
     /// <param name="master">The master that runs the commands.</param>
     /// <param name="commands">The result of <see cref="Commands"/>.</param>
-    /// <param name="read">Runs one of them on the master.</param>
+    /// <param name="update">The patch of etcd that the upgrade installs first, or null.</param>
+    /// <param name="read">Runs a command on the master.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="HostException">The master does not respond, or its output is invalid.</exception>
     public static async Task<IReadOnlyList<GateFinding>> CheckAsync(
@@ -80,6 +81,7 @@ internal static class ClusterGates
         IReadOnlyList<ClusterMember> members,
         ClusterMember master,
         IReadOnlyList<PlannedCommand> commands,
+        EtcdUpdate? update,
         GateReader read,
         CancellationToken cancellationToken
     )
@@ -106,7 +108,7 @@ internal static class ClusterGates
             OfVersions(spec.Version, nodes),
             EtcdGates.OfMembers(spec, etcd),
             EtcdGates.OfAlarms(etcd),
-            EtcdGates.OfVersion(spec, etcd, wasRestored),
+            EtcdGates.OfVersion(spec, etcd, wasRestored, update),
             .. configuration,
             objects,
             pods,

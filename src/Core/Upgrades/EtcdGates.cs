@@ -13,11 +13,11 @@ internal static class EtcdGates
     // https://etcd.io/blog/2025/upgrade_from_3.5_to_3.6_issue_followup/
     // A cluster that has kept its masters only gets a warning: its former members are at most those of joins that were undone.
     private static readonly Version CorrectsVotes = new(3, 5, 24);
-    private static readonly Version CorrectsMembers = new(3, 5, 26);
+    public static readonly Version CorrectsMembers = new(3, 5, 26);
 
     // Kubernetes 1.37 has etcd 3.7, and kubeadm upgrades to it from 3.6.8: https://etcd.io/docs/v3.7/upgrades/upgrade_3_7/
     private static readonly Version NeededBefore37 = new(3, 6);
-    private static readonly Version RecommendedBefore37 = new(3, 6, 11);
+    public static readonly Version RecommendedBefore37 = new(3, 6, 11);
 
     /// <summary>All members have started, vote, are healthy and belong to a master.</summary>
     public static GateFinding OfMembers(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
@@ -52,7 +52,13 @@ internal static class EtcdGates
     /// <param name="spec">The cluster in its new version.</param>
     /// <param name="members">The members.</param>
     /// <param name="wasRestored">True if etcd is known to have been restored.</param>
-    public static GateFinding OfVersion(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members, bool wasRestored = false)
+    /// <param name="update">The patch that the upgrade installs first, or null.</param>
+    public static GateFinding OfVersion(
+        ClusterSpec spec,
+        IReadOnlyList<EtcdMemberState> members,
+        bool wasRestored = false,
+        EtcdUpdate? update = null
+    )
     {
         List<string> versions = [.. members.Select(m => m.Version).Where(v => v.Length > 0).Distinct().Order(StringComparer.Ordinal)];
         var oldest =
@@ -65,6 +71,12 @@ internal static class EtcdGates
             : spec.Version.IsAtLeast(1, 34) ? CorrectsMembers
             : null;
         var found = new GateFinding(Gates.EtcdVersion, string.Join(", ", versions)) { Limit = recommended?.ToString() };
+        // The members can differ, after an upgrade that was stopped.
+        if (update is not null && !IsBefore(new(update.Needed.Major, update.Needed.Minor)))
+        {
+            return IsBefore(update.Needed) ? found with { Measured = UpgradesMessages.EtcdUpdatedFirst(found.Measured, update) } : found;
+        }
+
         var next = spec.Version.Release.EtcdVersion;
         // If a member already has the next version, an earlier upgrade was stopped, and this one completes it.
         if (versions.Count > 1 && !versions.Any(v => Version.TryParse(v, out var own) && own >= new Version(next.Major, next.Minor)))
@@ -89,7 +101,10 @@ internal static class EtcdGates
             {
                 Blocks = true,
                 Limit = oldest.ToString(),
-                Fix = oldest == CorrectsMembers ? UpgradesMessages.UpdateEtcdFirst(oldest) : UpgradesMessages.UpgradeEtcdFirst(oldest),
+                Fix =
+                    EtcdUpdate.For(spec.Version) is { } missing && !IsBefore(new(oldest.Major, oldest.Minor))
+                        ? UpgradesMessages.EtcdUpdateMissing(missing)
+                        : UpgradesMessages.UpgradeEtcdFirst(oldest),
             };
         }
 

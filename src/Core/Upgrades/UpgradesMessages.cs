@@ -109,9 +109,11 @@ internal static class UpgradesMessages
         $"First upgrade to the latest patch of the current minor version of Kubernetes, whose etcd is {oldest} or later. "
         + "From earlier versions, etcd may not start after the upgrade.";
 
-    public static string UpdateEtcdFirst(Version oldest) =>
-        "Masters may have left this cluster. After the upgrade, etcd can bring them back as members, and lose its quorum. "
-        + $"First update etcd to {oldest} or later: see \"Update etcd\" in docs/upgrades.md.";
+    public static string EtcdUpdateMissing(EtcdUpdate update) =>
+        $"From this patch, etcd can lose its quorum in the upgrade. Use a package that also has {update.Image}, "
+        + "as those that the panel builds: the upgrade then installs it first.";
+
+    public static string EtcdUpdatedFirst(string versions, EtcdUpdate update) => $"{versions}; {update.Image} is installed first";
 
     public static string FormerMembersReturn(KubernetesVersion version, bool wasRestored) =>
         (wasRestored ? "This cluster's etcd was restored, so" : "If this cluster's etcd was ever restored,")
@@ -119,7 +121,7 @@ internal static class UpgradesMessages
 
     public static string EtcdRecommended(Version recommended) =>
         $"The developers of etcd recommend {recommended} or later before this upgrade. kubeadm also upgrades earlier patches. "
-        + "To update etcd first, see \"Update etcd\" in docs/upgrades.md.";
+        + "With a package that the panel builds, the upgrade installs such a patch first.";
 
     public const string MigrateConfiguration =
         "Run kubeadm config migrate with the cluster's current version of kubeadm, and write the result to the ConfigMap kubeadm-config.";

@@ -296,6 +296,10 @@ public sealed class HostAnswerFuzzTests
     }
 
     [Fact]
+    public void PinnedImages_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["k8s.gcr.io/pause:3.2\nnginx a/b:1"], answer => HostAnswer.Read("h1", "The list", answer, UnpinOldImages.Parse));
+
+    [Fact]
     public void VersionOfANode_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["v1.20.2 True\n"], answer => HostAnswer.Read("h1", "The version", answer, UpgradeNode.ReadVersion).ToString());
 

@@ -144,6 +144,7 @@ public sealed class CreateClusterPlanTests
                 "enter-maintenance",
                 "run-command",
                 "restart-host",
+                "upgrade-check-cluster",
                 "upgrade-control-plane",
                 "upgrade-node",
             ],

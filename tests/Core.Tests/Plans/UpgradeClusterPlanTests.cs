@@ -31,6 +31,7 @@ public sealed class UpgradeClusterPlanTests
                 "upgrade-workers",
                 "kubectl",
                 "verify-node",
+                "unpin-images",
                 "verify-upgrade",
             ],
             plan.Stages.Select(s => s.Key)
@@ -146,6 +147,19 @@ public sealed class UpgradeClusterPlanTests
         );
 
     [Fact]
+    public void Build_PackageOnTheWayHasAPatchOfEtcd_InstallsItOnAllMastersBeforeKubeadmRuns()
+    {
+        var stages = Build(Samples.Spec("v1.32.0"), "v1.33.0", "v1.34.3", "v1.35.0").Stages;
+
+        Assert.Equal(
+            "2-upgrade-snapshot 2-configure-upgrade 2-etcd-lists-without-h2 2-update-etcd-h2 2-etcd-lists-without-h3 2-update-etcd-h3 "
+                + "2-etcd-lists-without-h1 2-update-etcd-h1",
+            string.Join(' ', stages.Select(s => s.Key).SkipWhile(k => k != "2-upgrade-snapshot").TakeWhile(k => k != "2-move-dns-pods-h2"))
+        );
+        Assert.Equal([false, false, false], stages.Where(s => s.Step == "update-etcd").Select(s => s.WithPrevious));
+    }
+
+    [Fact]
     public void Build_OnlyMaster_StaysInTheLists()
     {
         var plan = Build(Samples.Spec(masters: 1), "v1.21.2");
@@ -167,7 +181,7 @@ public sealed class UpgradeClusterPlanTests
         UpgradeClusterPlan.Build(
             Samples.ClusterId,
             spec,
-            [.. versions.Select(v => Samples.OtherPackage(v))],
+            [.. versions.Select(v => v == "v1.34.3" ? Samples.PackageWithEtcdUpdate() : Samples.OtherPackage(v))],
             [.. spec.ControlPlane],
             [.. spec.Workers],
             new WorkerWave(2, 3, 1),

@@ -22,6 +22,7 @@ public sealed class ImageImportTests : IDisposable
             case "$*" in
               *--help*) echo '{help}' ;;
               *" ls -q") printf '%s\n' k8s.gcr.io/pause:3.10 ;;
+              *pinned) ;;
               *) echo "$*" >> {_box.Folder.Path}/calls ;;
             esac
             """
@@ -62,7 +63,7 @@ public sealed class ImageImportTests : IDisposable
               printf 'Importing\telapsed: 1.1 s\ttotal:   0.0 B\t(0.0 B/s)\t\n'
             }
             case "$*" in
-              *--help* | *" ls -q") ;;
+              *--help* | *" ls -q"*) ;;
               *) saved k8s.gcr.io/pause:3.2; end; saved k8s.gcr.io/pause:3.2; saved k8s.gcr.io/etcd:3.4.13-0; end; echo finished ;;
             esac
             """
@@ -106,7 +107,7 @@ public sealed class ImageImportTests : IDisposable
             $$"""
             case "$*" in
               *--help*) echo '{{help}}' ;;
-              *" ls -q") ;;
+              *" ls -q" | *pinned) ;;
               *)
                 for archive; do :; done
                 tar -xOf "$archive" index.json | grep -q sha256:bb || { echo 'ctr: content digest sha256:cc: not found' >&2; exit 1; } ;;

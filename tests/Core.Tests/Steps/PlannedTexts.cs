@@ -89,7 +89,7 @@ internal static class PlannedTexts
             check,
             check.Hosts[0] with
             {
-                Commands = new CheckClusterForUpgrade().Commands(Samples.Input("v1.25.0"), check.Hosts[0].Member),
+                Commands = new CheckClusterForUpgrade().Commands(Samples.Input("v1.25.0"), check.Hosts[0].Member, new(false)),
             }
         );
 

@@ -341,6 +341,7 @@ public sealed class ClusterGatesTests
             Spec.Members,
             Spec.Members[0],
             ClusterGates.Commands(input.Spec.Version, Spec.Version.Minor),
+            null,
             (key, _) =>
                 Task.FromResult(
                     FakeSessions.Ok(
