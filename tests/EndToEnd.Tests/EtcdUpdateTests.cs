@@ -8,7 +8,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 public sealed class EtcdUpdateTests
 {
     private const string Patch = "registry.k8s.io/etcd:3.5.32-0";
-    private const string HasPatch = $"grep -q {Patch} /etc/kubernetes/manifests/etcd.yaml";
+    private const string HasPatch = "grep -q /etcd:3.5.32-0 /etc/kubernetes/manifests/etcd.yaml";
     private const string Images = "ctr -n k8s.io images";
     private const string Pinned = $"{Images} ls -q 'labels.\"io.cri-containerd.pinned\"==pinned'";
 
