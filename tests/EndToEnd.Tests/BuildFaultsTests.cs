@@ -34,7 +34,7 @@ public sealed class BuildFaultsTests
             await using var browser = await Browser.OpenAsync(panel.Address);
             await browser.SignInAsync(Password);
             await browser.Page.GotoAsync("/packages");
-            await Assertions.Expect(browser.Page.GetByRole(AriaRole.Table, new() { Name = "Running" })).ToContainTextAsync("20 B of");
+            await Assertions.Expect(browser.Page.GetByRole(AriaRole.Row, new() { Name = "20 B of 80 B 0 B/s" })).ToBeVisibleAsync();
             await browser.ShootAsync("package-building");
             Assert.Empty(await browser.FaultsForReadersAsync());
             Assert.Equal(2, Downloads());

@@ -3,9 +3,11 @@ using ClusterPanel.Core.Builds;
 namespace ClusterPanel.Infrastructure.Builds;
 
 /// <summary>The state of the running build, which its downloads change at the same time.</summary>
-internal sealed class BuildProgress(Build build)
+internal sealed class BuildProgress(Build build, TimeProvider time)
 {
-    private readonly OrderedDictionary<string, Transfer> _transfers = new(StringComparer.Ordinal);
+    private static readonly TimeSpan Stalled = TimeSpan.FromSeconds(3);
+
+    private readonly OrderedDictionary<string, (Transfer Transfer, long At)> _transfers = new(StringComparer.Ordinal);
     private readonly Lock _gate = new();
     private Build _build = build with { Status = BuildStatus.Fetching, FetchedParts = 0 };
 
@@ -15,7 +17,7 @@ internal sealed class BuildProgress(Build build)
         {
             lock (_gate)
             {
-                return _build with { Transfers = [.. _transfers.Values] };
+                return _build with { Transfers = [.. _transfers.Values.Select(t => Current(t.Transfer, t.At))] };
             }
         }
     }
@@ -32,7 +34,11 @@ internal sealed class BuildProgress(Build build)
     {
         lock (_gate)
         {
-            _transfers[transfer.Name] = transfer;
+            _transfers[transfer.Name] = (transfer, time.GetTimestamp());
         }
     }
+
+    // A download reports only when bytes arrive.
+    private Transfer Current(Transfer transfer, long reportedAt) =>
+        transfer.Received != transfer.Size && time.GetElapsedTime(reportedAt) > Stalled ? transfer with { BytesPerSecond = 0 } : transfer;
 }

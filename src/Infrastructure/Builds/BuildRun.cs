@@ -27,7 +27,7 @@ internal sealed partial class BuildRun(
 
     public async Task RunAsync(Build build, CancellationToken stoppingToken)
     {
-        var progress = new BuildProgress(build);
+        var progress = new BuildProgress(build, time);
         try
         {
             // It exists if the panel was stopped right before the end.
