@@ -168,6 +168,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         {
             FailureKind.Network or FailureKind.Busy => e.Message,
             FailureKind.Permanent when LostSystemd.IsCauseOf(e) => $"{e.Message} {EngineMessages.SystemdWentAway}",
+            FailureKind.Permanent when LostApi.IsCauseOf(e, host.Commands) => e.Message,
             FailureKind.Permanent when await FullDisk.FindAsync(_scope, cancellationToken) is { } full => $"{e.Message} {full}",
             FailureKind.Permanent when ReportsFullDisk(e) => $"{e.Message} {EngineMessages.DiskWasFull}",
             _ => null,

@@ -157,7 +157,12 @@ public sealed class DeploymentRunnerRetryTests
     [InlineData("Failed to restart kubelet.service: Transport endpoint is not connected\n", DeploymentStatus.Succeeded)]
     [InlineData("Failed to restart kubelet.service: Unit kubelet.service not found.\n", DeploymentStatus.Failed)]
     [InlineData("curl: (56) Recv failure: Connection reset by peer\n", DeploymentStatus.Failed)]
-    public void RunAsync_CommandFailsOnce_IsRetriedOnlyIfSystemdWentAway(string error, DeploymentStatus outcome)
+    [InlineData("The connection to the server h1:6443 was refused - did you specify the right host or port?\n", DeploymentStatus.Succeeded)]
+    [InlineData("Error from server: etcdserver: request timed out\n", DeploymentStatus.Succeeded)]
+    [InlineData("Unable to connect to the server: net/http: TLS handshake timeout\n", DeploymentStatus.Succeeded)]
+    [InlineData("Unable to connect to the server: x509: certificate has expired or is not yet valid\n", DeploymentStatus.Failed)]
+    [InlineData("Error from server: etcdserver: mvcc: database space exceeded\n", DeploymentStatus.Failed)]
+    public void RunAsync_CommandFailsOnce_IsRetriedOnlyIfSystemdOrTheApiWentAway(string error, DeploymentStatus outcome)
     {
         var fails = 1;
         _bench.Sessions.Respond = (_, _, _) => Task.FromResult(fails-- > 0 ? FakeSessions.Result(1, "", error) : FakeSessions.Ok(""));
