@@ -1,5 +1,6 @@
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using Microsoft.Playwright;
+using static ClusterPanel.EndToEnd.Tests.Fixtures.FaultyProxy.Fault;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
@@ -31,6 +32,35 @@ public sealed class BuiltPackageTests
         await Life.BeginAsync(scenario, "h2", package.Trim(), TimeSpan.FromMinutes(15));
 
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+    }
+
+    [Fact]
+    public async Task Faults_BeforeRealServers_AreNamedOrChangeNoByte()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34"));
+        await using var proxy = new FaultyProxy(upstream);
+        var options = await proxy.StartAsync();
+        foreach (var (fault, sentence) in new[] { (ErrorPage, "refuses .*pause.*403"), (WrongByte, "pause.* has the SHA-256") })
+        {
+            proxy.Faults.Add(("pause/blobs", fault));
+            Assert.Matches(sentence, (await Assert.ThrowsAnyAsync<Exception>(() => BuildAsync("after-failures"))).Message);
+        }
+
+        var expected = await BuildAsync("after-failures");
+        proxy.Faults.AddRange(("kubelet", Cut), ("kubeadm", Cut), ("kubeadm", IgnoredRange), ("kubectl", Stall));
+        proxy.Faults.AddRange(("etcd/manifests", Redirect), ("etcd/blobs", Redirect), ("etcd/blobs", Cut));
+        proxy.Faults.AddRange(("pause/manifests", TooManyRequests), ("pause/blobs", ExpiredToken));
+
+        Assert.Equal(expected, await BuildAsync("disturbed"));
+        Assert.Empty(proxy.Faults);
+
+        async Task<string> BuildAsync(string name)
+        {
+            var folder = $"{upstream.Folder}/{name}";
+            var path = await PanelProcess.RunCommandAsync(["package", "build", .. options, $"--cache={folder}", $"--output={folder}"]);
+            return await File.ReadAllTextAsync($"{path.Trim()}.sha256");
+        }
     }
 
     [Fact]

@@ -76,6 +76,7 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
         Directory.Delete(folder, recursive: true);
     }
 
-    private string Option(string name) =>
+    /// <summary>The values of an option, one on each line.</summary>
+    public string Option(string name) =>
         string.Join('\n', options.Where(o => o.StartsWith($"--{name}=", StringComparison.Ordinal)).Select(o => o[$"--{name}=".Length..]));
 }
