@@ -78,6 +78,7 @@ public sealed partial class UpgradePage
 
     private async Task LoadTargetsAsync()
     {
+        (_target, _gates, _problem) = (null, null, null);
         try
         {
             _targets = await Upgrades.TargetsAsync(Id, CancellationToken.None);
