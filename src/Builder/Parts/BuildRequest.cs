@@ -14,6 +14,9 @@ public sealed record BuildRequest(string Version, string Architecture)
     /// <summary><see cref="Calico"/>, <see cref="Flannel"/>, <see cref="NoNetwork"/>, or the path of a manifest.</summary>
     public string PodNetwork { get; init; } = Calico;
 
+    /// <summary>The name of an own manifest in the package. A cluster looks for its pod network under the name that it had.</summary>
+    public string OwnNetworkName { get; init; } = "cni";
+
     /// <summary><see cref="MetricsServer"/>, <see cref="LocalPath"/>, or the path of a manifest, whose file names the add-on.</summary>
     public IReadOnlyList<string> AddOns { get; init; } = [];
 

@@ -17,7 +17,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         var versions = Upstream.Versions(minor, request.Versions);
         var own = request
             .Programs.Select(Program)
-            .Concat(OwnNetwork(request.PodNetwork))
+            .Concat(OwnNetwork(request.PodNetwork, request.OwnNetworkName))
             .Concat(request.AddOns.SelectMany(OwnAddOn))
             .ToList();
         var more = request.Images.Select(i => Image(i, "image")).ToList();
@@ -110,9 +110,9 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             ? new(PartKind.Program, Path.GetFileName(path), "", Path.GetFullPath(path))
             : throw new InvalidInputException("include", $"\"{path}\" is no file whose name has only letters, digits and . _ + -");
 
-    private static Part[] OwnNetwork(string network) =>
+    private static Part[] OwnNetwork(string network, string name) =>
         network is BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork ? []
-        : File.Exists(network) ? [new(PartKind.PodNetwork, "cni", "", Path.GetFullPath(network))]
+        : File.Exists(network) ? [new(PartKind.PodNetwork, name, "", Path.GetFullPath(network))]
         : throw new InvalidInputException("pod-network", $"\"{network}\" is not calico, flannel, none or an existing file.");
 
     private static Part[] OwnAddOn(string addOn) =>

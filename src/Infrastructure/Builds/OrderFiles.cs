@@ -103,6 +103,7 @@ internal sealed class OrderFiles(string folder)
                 ["kube", .. var path] when string.Join('/', path) == network => request with
                 {
                     PodNetwork = await TakeAsync(entry, Network),
+                    OwnNetworkName = Path.GetFileNameWithoutExtension(entry.Name),
                 },
                 ["kube", "bin", var name] when !ProgramsOfVersion.Contains(name) => request with
                 {

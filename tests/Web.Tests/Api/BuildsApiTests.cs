@@ -91,8 +91,8 @@ public sealed class BuildsApiTests : MirroredPanel
         var path = await SucceedsAsync(await StartAsync(new { version = "1.34", basedOn }));
 
         var parts = (await Api.GetAsync($"{path}/manifest.json")).Body.GetProperty("parts");
-        Assert.Superset(new HashSet<string?>([.. kept, "cni", "web", "conntrack"]), Column(parts, "name").ToHashSet());
-        Assert.DoesNotMatch("calico|k8s.gcr.io", $"{parts}");
+        Assert.Superset(new HashSet<string?>([.. kept, "calico", "web", "conntrack"]), Column(parts, "name").ToHashSet());
+        Assert.DoesNotMatch("quay.io|k8s.gcr.io", $"{parts}");
 
         static string Pod(string image) =>
             $"apiVersion: v1\nkind: Pod\nmetadata: {{name: a}}\nspec:\n  containers:\n    - image: {image}\n";
