@@ -23,9 +23,13 @@ internal static class PackagesApi
         group.MapGet("/{id:guid}", FindAsync).WithSummary("Get a package with its images, binaries and notes");
         group
             .MapGet("/{id:guid}/file", FileAsync)
+            .Produces<Stream>(StatusCodes.Status200OK, "application/gzip")
             .WithMetadata(new NeedsRole(Role.Operator))
             .WithSummary("Download a package; takes Range");
-        group.MapGet("/{id:guid}/manifest.json", ManifestAsync).WithSummary("Get the parts of a built package, with sources and checksums");
+        group
+            .MapGet("/{id:guid}/manifest.json", ManifestAsync)
+            .Produces<object>()
+            .WithSummary("Get the parts of a built package, with sources and checksums");
         group
             .MapGet("/files", FindAtAsync)
             .WithMetadata(new NeedsRole(Role.Operator))

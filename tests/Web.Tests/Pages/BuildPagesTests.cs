@@ -4,7 +4,9 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Web.Components.Pages.Builds;
 using ClusterPanel.Web.Tests.Fakes;
+using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ClusterPanel.Web.Tests.Pages;
 
@@ -22,6 +24,20 @@ public sealed class BuildPagesTests : WebTestContext
         var order = Assert.Single(Builds.Orders);
         Assert.Equal(("1.37", "arm64", "calico"), (order.Version, order.Architecture, order.PodNetwork));
         Assert.Equal(0, Builds.Contacts);
+    }
+
+    [Fact]
+    public async Task Build_FromAClustersAddOns_KeepsItsPatchAndPodNetwork()
+    {
+        var basis = await Packages.AddAsync(Samples.Package(), Samples.Seeded, Token);
+        Services.GetRequiredService<NavigationManager>().NavigateTo($"/packages/build?basedOn={basis.Id}");
+        var page = Render<BuildPackagePage>();
+
+        await page.InvokeAsync(() => page.Find("input[type=checkbox]").Change(true));
+        await ClickAsync(page, "Build package");
+
+        var order = Assert.Single(Builds.Orders);
+        Assert.Equal(("1.20.2", basis.Id, null, "metrics-server"), (order.Version, order.BasedOn, order.PodNetwork, order.AddOns.Single()));
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Builds;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
@@ -9,10 +10,12 @@ namespace ClusterPanel.Web.Components.Pages.Builds;
 public sealed partial class BuildPackagePage
 {
     private const string Own = "own";
+    private const string Same = "same";
     private static readonly IReadOnlyList<Crumb> Crumbs = [new("Packages", "/packages")];
 
     private readonly FieldErrors _errors = new();
     private PackageSources? _sources;
+    private OfflinePackage? _basis;
     private string? _version;
     private string? _architecture;
     private string? _network = BuildRequest.Calico;
@@ -32,6 +35,13 @@ public sealed partial class BuildPackagePage
     [Inject]
     public required NavigationManager Navigation { get; init; }
 
+    [Inject]
+    public required PackageService Packages { get; init; }
+
+    /// <summary>ID of a package to build again with more add-ons, or null.</summary>
+    [SupplyParameterFromQuery]
+    public string? BasedOn { get; set; }
+
     private bool CanBuild => _addOnFiles is not null && (_network != Own || _networkFiles is { Count: 1 });
 
     private bool HasFoldedError => (_errors["images"] ?? _errors["versions"]) is not null;
@@ -47,6 +57,16 @@ public sealed partial class BuildPackagePage
     protected override async Task OnInitializedAsync()
     {
         _architecture = await Builds.UsualArchitectureAsync(CancellationToken.None);
+        if (Guid.TryParse(BasedOn, out var id) && await Packages.FindAsync(id, CancellationToken.None) is { } basis)
+        {
+            (_basis, _version, _architecture, _network) = (
+                basis,
+                basis.Manifest.Version.ToString()[1..],
+                basis.Manifest.Architecture,
+                Same
+            );
+        }
+
         _sources = await Sources.ReadAsync(CancellationToken.None);
     }
 
@@ -60,7 +80,8 @@ public sealed partial class BuildPackagePage
         var order = new BuildOrder(_version ?? "")
         {
             Architecture = _architecture,
-            PodNetwork = _network == Own ? null : _network,
+            BasedOn = _basis?.Id,
+            PodNetwork = _network is Own or Same ? null : _network,
             PodNetworkManifest = _network == Own ? _networkFiles!.Values.Single() : null,
             AddOns = [.. new[] { _metrics ? BuildRequest.MetricsServer : null, _storage ? BuildRequest.LocalPath : null }.OfType<string>()],
             AddOnManifests = _addOnFiles!,
