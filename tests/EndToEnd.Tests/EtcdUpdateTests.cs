@@ -74,7 +74,7 @@ public sealed class EtcdUpdateTests
             );
             Assert.DoesNotContain(master.Address, await scenario.Lab.RunAsync("h4", "grep ^MASTERS= /etc/clusterpanel/apilb.conf"));
             // Until now, the member reports the old patch.
-            await scenario.Lab.RunAsync(master.HostName, "rm /etc/stand-in/faults");
+            await scenario.Lab.RunAsync(master.HostName, "sed -i s/3.5.21/3.5.32/ /etc/stand-in/faults");
         }
 
         await scenario.EndsAsync(upgrade, DeploymentStatus.Succeeded, Limit);
