@@ -49,13 +49,8 @@ internal sealed class OrderFiles(string folder)
 
     public BuildRequest Write(BuildOrder order)
     {
-        if (
-            order
-            is not (
-                { PodNetwork: null }
-                or { PodNetwork: BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork, PodNetworkManifest: null }
-            )
-        )
+        var isKnown = order.PodNetwork is BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork;
+        if (order.PodNetwork is not null && (!isKnown || order.PodNetworkManifest is not null))
         {
             throw new InvalidInputException("podNetwork", "Choose calico, flannel or none, or send only a manifest of your own.");
         }

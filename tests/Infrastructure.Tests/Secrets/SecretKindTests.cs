@@ -8,7 +8,7 @@ public sealed class SecretKindTests
     [Fact]
     public void Names_OfStoredSecrets_AreThoseUsedForTheirEncryption() =>
         Assert.Equal(
-            ["Canary", "Credential", "Kubeconfig", "HostRecord", "Answer", "SecondFactor", "PackageAddress"],
+            ["Canary", "Credential", "Kubeconfig", "HostRecord", "Answer", "SecondFactor", "PackageAddress", "PackageSources"],
             Enum.GetNames<SecretKind>()
         );
 }
