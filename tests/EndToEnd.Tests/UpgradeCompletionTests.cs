@@ -11,6 +11,41 @@ public sealed class UpgradeCompletionTests
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
     [Fact]
+    public async Task RealKubernetes_PodOfARemovedMasterIsLeft_WaitsForItsEnd()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        await using var scenario = await Scenario.BeginAsync(1);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.OfAsync("1.33"));
+        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
+
+        // The finalizer decides how long it stays.
+        await scenario.Lab.ApplyAsync(
+            "h1",
+            """
+            apiVersion: v1
+            kind: Pod
+            metadata: {name: kube-apiserver-gone, namespace: kube-system, labels: {component: kube-apiserver}, finalizers: [lab.local/stay]}
+            spec: {nodeName: gone, containers: [{name: kube-apiserver, image: previous}]}
+            """
+        );
+
+        var upgrade = await scenario.StartAsync(new UpgradeCluster(id, [next.Id]));
+        await scenario.UntilAsync(
+            upgrade,
+            (d, attempts) => d.HasEnded || attempts.Any(a => a.Activity?.Contains("kube-apiserver-gone", StringComparison.Ordinal) == true),
+            Limit
+        );
+        await scenario.Lab.RunAsync(
+            "h1",
+            $"{Life.Kubectl} -n kube-system patch pod kube-apiserver-gone -p 'metadata: {{finalizers: null}}'"
+        );
+
+        await scenario.EndsAsync(upgrade, DeploymentStatus.Succeeded, Limit);
+        await UpgradeLab.RunsAsync(scenario, id, next, 1);
+    }
+
+    [Fact]
     public async Task Upgrade_LastMasterIsRemovedInstead_UpgradesTheAddOnsTheNextTime()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
@@ -24,9 +59,6 @@ public sealed class UpgradeCompletionTests
         await scenario.Lab.SetFaultAsync(masters[1].HostName, "upgrade: fail-after=preflight");
         await scenario.EndsAsync(await scenario.StartAsync(upgrade), DeploymentStatus.Failed, Limit);
         await scenario.DoAsync(new RemoveNodes(id, [masters[1].HostId], [], [], new DrainOptions()), Limit);
-        // kubeadm counts the removed master until Kubernetes has deleted its pods.
-        var gone = $"! {Life.Kubectl} -n kube-system get pod kube-apiserver-{masters[1].NodeName}";
-        await scenario.UntilHostAsync(masters[0].HostName, gone, Limit);
         Assert.EndsWith(":v1.30.0", await ProxyAsync(), StringComparison.Ordinal);
 
         await scenario.DoAsync(upgrade, Limit);

@@ -21,10 +21,17 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
     private const string StateKey = "state",
         UpgradeKey = "upgrade",
         RestoreKey = "restore",
+        RemovedKey = "removed-masters",
         PodsKey = "pods";
 
     // None of kubeadm's exit codes.
     private const int WentBack = 10;
+
+    private static readonly Wait ForRemovedMasters = new(
+        UpgradeStepMessages.RemovedMastersToBeGone,
+        TimeSpan.FromMinutes(5),
+        UpgradeStepMessages.PodsOfRemovedMastersStay
+    );
 
     /// <inheritdoc/>
     public string Key => "upgrade-control-plane";
@@ -43,6 +50,11 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
         [
             ApiReady.Command(port, onControlPlane: false),
             EtcdCommands.Command,
+            PlannedCommand.Read(
+                RemovedKey,
+                UpgradeStepMessages.CheckRemovedMasters,
+                ShellScript.Text("removed-masters-gone", ("KUBECTL", KubeadmText.Kubectl))
+            ),
             PlannedCommand.Read(
                 StateKey,
                 UpgradeStepMessages.CheckControlPlane(version),
@@ -81,6 +93,13 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
     {
+        // The pods of a removed master stay for a minute. kubeadm takes them for a master that is upgraded later, and leaves kube-proxy
+        // and CoreDNS to that one. Plans from earlier versions do not have this command.
+        if (context.HasCommand(RemovedKey))
+        {
+            await context.UntilAsync(ForRemovedMasters, RemovedKey, cancellationToken);
+        }
+
         if (await context.ReadAsync(StateKey, cancellationToken) == Right)
         {
             await context.SayAsync(HostStepMessages.AlreadyUpToDate, cancellationToken);

@@ -35,6 +35,12 @@ internal static class UpgradeStepMessages
 
     public static string CheckControlPlane(KubernetesVersion version) => $"Check whether kubeadm has upgraded this master to {version}";
 
+    public const string CheckRemovedMasters = "Check whether the cluster still lists the API server of a removed master";
+
+    public const string RemovedMastersToBeGone = "Kubernetes to delete the pods of removed masters";
+
+    public const string PodsOfRemovedMastersStay = "no controller manager runs, or the pod has a finalizer";
+
     public static string UpgradeFirst(KubernetesVersion version) =>
         $"Move etcd's leadership away, then run kubeadm upgrade apply {version}, which keeps the certificates; "
         + "if a new static pod does not start, put back its previous manifest";

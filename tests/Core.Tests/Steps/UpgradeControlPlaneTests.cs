@@ -8,6 +8,7 @@ public sealed class UpgradeControlPlaneTests
 
     private readonly StepBench _bench = new StepBench("upgrade-control-plane", "h1")
         .On("h1", "api-ready", "")
+        .On("h1", "removed-masters", "")
         .On("h1", "members", Etcdctl.Members("h1", "h2", "h3"))
         .On("h1", "pods", Pods);
 
@@ -33,6 +34,18 @@ public sealed class UpgradeControlPlaneTests
         var e = _bench.On("h1", "state", Old).On("h1", "members", Etcdctl.Members("h1", "h2!", "h3")).RunFails();
 
         Assert.Contains("h2 unhealthy", e.Message, StringComparison.Ordinal);
+        Assert.Empty(_bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_PodOfARemovedMasterStays_DoesNotBegin()
+    {
+        var e = _bench
+            .On("h1", "state", Old, Right)
+            .On("h1", "removed-masters", FakeSessions.Result(1, "kube-apiserver-h9\n", ""))
+            .RunFails();
+
+        Assert.Contains("kube-apiserver-h9", e.Message, StringComparison.Ordinal);
         Assert.Empty(_bench.Changes);
     }
 

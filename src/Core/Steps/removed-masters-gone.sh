@@ -1,0 +1,10 @@
+. environment.sh
+# A master whose API server is down must be able to go on, because the upgrade repairs it.
+nodes=$(@KUBECTL@ get nodes -o 'jsonpath={.items[*].metadata.name}') || exit 0
+masters=$(@KUBECTL@ -n kube-system get pods -l component=kube-apiserver -o 'jsonpath={.items[*].spec.nodeName}') || exit 0
+for master in $masters; do
+  case " $nodes " in
+    *" $master "*) ;;
+    *) echo "kube-system still has the pod kube-apiserver-$master"; exit 1 ;;
+  esac
+done
