@@ -340,5 +340,5 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
     }
 
     private static string Read(string name, [CallerFilePath] string file = "") =>
-        File.ReadAllText(Path.Combine(Path.GetDirectoryName(file)!, "Earlier", $"8791b25.{name}.sql"));
+        File.ReadAllText(Path.Combine(Path.GetDirectoryName(file)!, $"8791b25.{name}.sql"));
 }
