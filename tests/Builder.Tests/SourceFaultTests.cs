@@ -145,7 +145,7 @@ public sealed class SourceFaultTests : BuildBench
         await using var other = await OtherServerAsync(isAllowed: true);
         SignIn();
         other.Fault = c => Challenge(c, other);
-        On("/etcd/", (c, _) => Answer(c, 307, "Location", other.Url));
+        On("/pause/", (c, _) => Answer(c, 307, "Location", other.Url));
 
         await FailsAsync("401");
 
