@@ -67,7 +67,7 @@ prepare() {
   ssh_to "$1" 'tar -C /root -xzf -' < "$PACKAGE"
   for host in "${NODES[@]}"; do echo "${ADDRESS[$host]} $host"; done | ssh_to "$1" 'cat >> /etc/hosts'
   # Packages after 1.23 have neither Sealos' script nor kubelet's units.
-  tar -C ../../lab/stand-in/files --transform 's,^init,shell/&,;s,.*pre-start,bin/&,;s,.*[.]\(service\|conf\),conf/&,' -cf - \
+  tar -C ../../lab/simulator/files --transform 's,^init,shell/&,;s,.*pre-start,bin/&,;s,.*[.]\(service\|conf\),conf/&,' -cf - \
     init.sh kubelet-pre-start.sh kubelet.service 10-kubeadm.conf |
     ssh_to "$1" "tar -C /root/kube --skip-old-files -xf - && PAUSE=$PAUSE SYSTEMD_CGROUP=false bash /root/kube/shell/init.sh"
 }

@@ -70,7 +70,7 @@ guest_start_qemu() {
     -drive "file=$home/disk,format=raw,if=none,id=disk,cache=unsafe" -device nvme,drive=disk,serial=lab "${more[@]}"
 }
 
-# One CPU, no second disk, and no cpuset, so only the stand-in's kubelet runs. In return, programs run at this machine's speed.
+# One CPU, no second disk, and no cpuset, so only the simulator's kubelet runs. In return, programs run at this machine's speed.
 guest_start_uml() {
   local cables=() card
   for ((card = 0; card < cards; card++)); do

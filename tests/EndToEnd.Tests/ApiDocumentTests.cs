@@ -29,7 +29,7 @@ public sealed class ApiDocumentTests
             export HOME=$PWD/home
             mkdir -p ~/.ssh
             ssh-keyscan -t ed25519 {string.Join(' ', scenario.Lab.Hosts.Select(h => h.Address))} > ~/.ssh/known_hosts 2> /dev/null
-            CLUSTERPANEL={Repository.Root} {panel} ROOT_PASSWORD='{scenario.Password}' PACKAGE='{Scenario.StandIn}'
+            CLUSTERPANEL={Repository.Root} {panel} ROOT_PASSWORD='{scenario.Password}' PACKAGE='{Scenario.Simulator}'
             HOSTS='{string.Join('\n', scenario.Lab.Hosts.Select(h => $"{h.Name} {h.Address}"))}'
 
             """;

@@ -54,7 +54,7 @@ public sealed class CanaryTests
         search.Text("the hub's frames", followed);
         var answers = await search.ApiAsync(api);
         Assert.True(answers.Count > 15, $"only {answers.Count} addresses were asked");
-        // A credential with a password has no public key, and the stand-in was not built.
+        // A credential with a password has no public key, and the simulator was not built.
         Assert.All(answers, a =>
             Assert.True(
                 a.Status == HttpStatusCode.OK
@@ -191,7 +191,7 @@ public sealed class CanaryTests
             await SendAsync(api, $"hosts/{id}/probe", null);
         }
 
-        var package = (await SendAsync(api, "packages", new { path = Scenario.StandIn })).GetProperty("id").GetString();
+        var package = (await SendAsync(api, "packages", new { path = Scenario.Simulator })).GetProperty("id").GetString();
         var names = scenario.Lab.Hosts.Select(h => h.Name).ToList();
         var plan = await SendAsync(
             api,

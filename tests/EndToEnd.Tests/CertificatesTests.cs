@@ -45,13 +45,13 @@ public sealed class CertificatesTests
         var limit = TimeSpan.FromMinutes(real ? 15 : 12);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var created = await scenario.StartAsync(
-            await scenario.RequestAsync([.. hosts.Take(masters.Length + 1)], masters.Length, await RealPackage.OrStandInAsync(real))
+            await scenario.RequestAsync([.. hosts.Take(masters.Length + 1)], masters.Length, await RealPackage.OrSimulatorAsync(real))
         );
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var id = created.ClusterId;
         var before = await CertificateFiles.AreLongAsync(scenario, masters, [worker]);
 
-        // Their measurements with the stand-in do not count.
+        // Their measurements with the simulator do not count.
         var clients = await VipClients.StartAsync(scenario.Lab, worker, "h1", "10.103.97.2", real ? 10 : 2);
         clients.Mark("all certificates renewed, the panel killed meanwhile");
         var renewed = await scenario.StartAsync(new RenewCertificates(id, [], []));
@@ -70,7 +70,7 @@ public sealed class CertificatesTests
         await DoAsync(new ChangeApiServerNames(id, [Added, "10.77.0.9"]));
         var phases = await clients.EndAsync();
         await File.WriteAllTextAsync(
-            Path.Combine(Repository.Output, $"vip-clients-renewal-{(real ? "real" : "stand-in")}.md"),
+            Path.Combine(Repository.Output, $"vip-clients-renewal-{(real ? "real" : "simulator")}.md"),
             VipClients.Table(phases),
             None
         );
@@ -111,7 +111,7 @@ public sealed class CertificatesTests
 
         if (real)
         {
-            // The number of failed requests is reported. The stand-in elects etcd's leaders more slowly.
+            // The number of failed requests is reported. The simulator elects etcd's leaders more slowly.
             Assert.All(phases, p => Assert.True(p.Gap <= 3, VipClients.Table(phases)));
         }
 

@@ -17,7 +17,7 @@ public sealed class ChangeInBrowserTests
         await using var browser = await scenario.BrowseAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: slow=60");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
         var page = browser.Page;
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
 
@@ -55,7 +55,7 @@ public sealed class ChangeInBrowserTests
         await using var scenario = await BeginAsync(6);
         await using var browser = await scenario.BrowseAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync([.. hosts.Take(4)], 3, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync([.. hosts.Take(4)], 3, Scenario.Simulator!));
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
         var page = browser.Page;
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);

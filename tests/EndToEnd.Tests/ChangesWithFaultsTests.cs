@@ -73,7 +73,7 @@ public sealed class ChangesWithFaultsTests
         ];
         await using var scenario = await Scenario.BeginAsync(6, faults: [.. points.Select(p => p.Place)]);
         await Task.WhenAll(scenario.Lab.Hosts.Select(h => KubeadmWitness.InstallAsync(scenario.Lab, h.Name)));
-        var life = await Life.BeginAsync(scenario, Worker, Scenario.StandIn!, TimeSpan.FromMinutes(6));
+        var life = await Life.BeginAsync(scenario, Worker, Scenario.Simulator!, TimeSpan.FromMinutes(6));
         var run = new CrashRun(scenario, null, points);
 
         await FinishAsync(new AddNodes(life.Id, life.Ids("h2", "h3"), []), AddMasters);

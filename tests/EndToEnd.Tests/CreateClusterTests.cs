@@ -8,7 +8,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>Creates clusters on lab hosts with the stand-in package, with errors and faults in between.</summary>
+/// <summary>Creates clusters on lab hosts with the simulator package, with errors and faults in between.</summary>
 public sealed class CreateClusterTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -20,12 +20,12 @@ public sealed class CreateClusterTests
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h3", "join: fail");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.Simulator!));
 
         var failed = await scenario.EndsAsync(deployment, DeploymentStatus.Failed, Limit);
         var first = await scenario.Backend.Journal.ListAttemptsAsync(deployment.Id, None);
         var failure = Assert.Single(first, a => a.Status == StepStatus.Failed);
-        await scenario.Lab.RunAsync("h3", "rm /etc/stand-in/faults");
+        await scenario.Lab.RunAsync("h3", "rm /etc/simulator/faults");
         await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
@@ -52,7 +52,7 @@ public sealed class CreateClusterTests
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: slow=8");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
 
         await scenario.UntilAsync(deployment, (_, attempts) => attempts.Any(a => a.Stage == "kubeadm-init"), Limit);
         await scenario.UntilHostAsync("h1", "ls /var/lib/clusterpanel/run/*kubeadm-init*init/boot", Limit);
@@ -84,7 +84,7 @@ public sealed class CreateClusterTests
             None
         );
         var hosts = await scenario.AddHostsAsync(credential);
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
 
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
@@ -98,7 +98,7 @@ public sealed class CreateClusterTests
         await using var scenario = await Scenario.BeginAsync(1);
         var credential = await scenario.RootPasswordAsync();
         var hosts = await scenario.AddHostsAsync(credential);
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         await scenario.Lab.RunAsync("h1", "echo root:another | chpasswd");
 
         var deployment = await scenario.StartAsync(request);
@@ -118,7 +118,7 @@ public sealed class CreateClusterTests
     {
         await using var scenario = await Scenario.BeginAsync(1);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         await scenario.Lab.RunAsync("h1", "rm /etc/ssh/ssh_host_*; ssh-keygen -A; systemctl restart ssh");
 
         var deployment = await scenario.StartAsync(request);
@@ -146,7 +146,7 @@ public sealed class CreateClusterTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h2", "kubelet: refuse-etcd");
 
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.Simulator!));
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
         var fix = Assert.Single(await scenario.LogAsync(deployment), l =>
@@ -181,7 +181,7 @@ public sealed class CreateClusterTests
         );
         // Later versions add the member as a learner, which cannot cost the quorum.
         var deployment = await scenario.StartAsync(
-            await scenario.RequestAsync(hosts, 3, real ? await RealPackage.AnyAsync("1.23") : Scenario.StandIn!)
+            await scenario.RequestAsync(hosts, 3, real ? await RealPackage.AnyAsync("1.23") : Scenario.Simulator!)
         );
         await scenario.UntilHostAsync("h1", $"{LabHosts.Etcdctl} member list | grep unstarted", TimeSpan.FromMinutes(20));
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
@@ -200,9 +200,9 @@ public sealed class CreateClusterTests
         await KubeadmWitness.InstallAsync(scenario.Lab, "h3");
         await scenario.Lab.SetFaultAsync("h3", "join: die-after=member-add");
 
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.Simulator!));
         await scenario.UntilHostAsync("h3", "grep ' 137$' /var/log/kubeadm-runs", Limit);
-        await scenario.Lab.RunAsync("h3", "rm /etc/stand-in/faults");
+        await scenario.Lab.RunAsync("h3", "rm /etc/simulator/faults");
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
         Assert.Contains(await scenario.LogAsync(deployment), l =>
@@ -227,7 +227,7 @@ public sealed class CreateClusterTests
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         await scenario.Lab.DoAsync("cut", "h2");
 
         var deployment = await scenario.StartAsync(request);
@@ -248,7 +248,7 @@ public sealed class CreateClusterTests
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         var again = new ClusterRequest
         {
             Name = request.Name,

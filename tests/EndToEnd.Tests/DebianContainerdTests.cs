@@ -29,8 +29,8 @@ public sealed class DebianContainerdTests
         var version = (await scenario.Lab.RunAsync("h1", "containerd --version | awk '{ print $3 }'")).Trim();
         var own = await scenario.Lab.RunAsync("h1", Settings);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var old = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
-        var latest = await scenario.RequestAsync(hosts, 1, await LabPackage.StandInAsync("1.38.0"));
+        var old = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
+        var latest = await scenario.RequestAsync(hosts, 1, await LabPackage.SimulatorAsync("1.38.0"));
 
         // Kubernetes 1.20 cannot use containerd 2, and 1.38 can use no other.
         var isNew = version.StartsWith("2.", StringComparison.Ordinal);

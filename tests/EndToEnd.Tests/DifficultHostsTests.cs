@@ -63,7 +63,7 @@ public sealed class DifficultHostsTests
         await lab.RunAsync("h1", Resolved);
 
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 2, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 2, Scenario.Simulator!);
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
         Assert.DoesNotContain(PreflightIssue.Of(report.Rows), i => i.Verdict == Verdict.Failed);
         var before = await TakeAsync(lab);

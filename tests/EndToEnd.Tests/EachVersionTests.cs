@@ -8,7 +8,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>
-/// A cluster of each version of Kubernetes. The stand-in has its own table of what differs between versions, so a wrong row in the panel's
+/// A cluster of each version of Kubernetes. The simulator has its own table of what differs between versions, so a wrong row in the panel's
 /// table makes the creation fail.
 /// </summary>
 public sealed class EachVersionTests
@@ -29,7 +29,7 @@ public sealed class EachVersionTests
     [InlineData("1.36.0")]
     [InlineData(Everyday)]
     [InlineData("1.38.0")]
-    public async Task CreateAndRepair_StandInOfTheVersion_HasNoDrift(string version)
+    public async Task CreateAndRepair_SimulatorOfTheVersion_HasNoDrift(string version)
     {
         Assert.SkipWhen(version != Everyday && Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var parsed = KubernetesVersion.Parse(version);
@@ -41,7 +41,7 @@ public sealed class EachVersionTests
         }
 
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 2, await LabPackage.StandInAsync(version));
+        var request = await scenario.RequestAsync(hosts, 2, await LabPackage.SimulatorAsync(version));
         // Lab hosts have the cgroup of their machine.
         request.AllowCgroupV1 = true;
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);

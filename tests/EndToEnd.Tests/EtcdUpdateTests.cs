@@ -46,11 +46,11 @@ public sealed class EtcdUpdateTests
     {
         await using var scenario = await Scenario.BeginAsync(4);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, await LabPackage.StandInAsync("1.32.0"));
-        var between = await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync("1.33.0"));
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, await LabPackage.SimulatorAsync("1.32.0"));
+        var between = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync("1.33.0"));
         var last = await UpgradeLab.RegisterAsync(
             scenario,
-            await LabPackage.MakeAsync("stand-in/make-package", "--as", "1.34.1", "--also-etcd", "3.5.32-0")
+            await LabPackage.MakeAsync("simulator/make-package", "--as", "1.34.1", "--also-etcd", "3.5.32-0")
         );
         await Task.WhenAll(hosts.Take(3).Select(h => scenario.Lab.SetFaultAsync(h.Name, "etcdctl: version=3.5.21")));
 
@@ -74,7 +74,7 @@ public sealed class EtcdUpdateTests
             );
             Assert.DoesNotContain(master.Address, await scenario.Lab.RunAsync("h4", "grep ^MASTERS= /etc/clusterpanel/apilb.conf"));
             // Until now, the member reports the old patch.
-            await scenario.Lab.RunAsync(master.HostName, "sed -i s/3.5.21/3.5.32/ /etc/stand-in/faults");
+            await scenario.Lab.RunAsync(master.HostName, "sed -i s/3.5.21/3.5.32/ /etc/simulator/faults");
         }
 
         await scenario.EndsAsync(upgrade, DeploymentStatus.Succeeded, Limit);

@@ -46,7 +46,7 @@ public sealed class FailingMastersTests
         await guest.RunAsync("chpasswd", scenario.Passwords);
         await guest.RunAsync(SecondCard);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
-        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.StandIn!));
+        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, Scenario.Simulator!));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
         var worker = (await scenario.Backend.Clusters.FindAsync(created.ClusterId, None))!.Spec.Workers.Single(w => w.HostName == "g1");
 

@@ -98,7 +98,7 @@ public sealed class GuestTests
         await using var guest = await LabGuest.UpAsync("g1", "--uml", "--mem", "1G");
         await guest.RunAsync("chpasswd", scenario.Passwords);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
-        var package = await LabPackage.StandInAsync("1.37.0");
+        var package = await LabPackage.SimulatorAsync("1.37.0");
         var request = await scenario.RequestAsync([hosts[1]], 1, package);
         request.KubeadmConfiguration = SmallMaster;
 
@@ -122,7 +122,7 @@ public sealed class GuestTests
         await using var guest = await LabGuest.UpAsync("g1", "--mem", "1G");
         await guest.RunAsync("chpasswd", scenario.Passwords);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         await OwnContainerdAsync(guest, (await scenario.Backend.Deployments.PreviewAsync(request, None)).Plan.Spec.CgroupDriver);
         await guest.RunAsync(OperatorsThings.Text);
         var before = await guest.RunAsync(Look);
@@ -227,7 +227,7 @@ public sealed class GuestTests
 
     private static Task<string> OwnContainerdAsync(LabGuest guest, CgroupDriver driver) =>
         guest.PipeAsync(
-            $"tar -xzOf '{Scenario.StandIn}' kube/containerd/cri-containerd-cni-linux.tar.gz",
+            $"tar -xzOf '{Scenario.Simulator}' kube/containerd/cri-containerd-cni-linux.tar.gz",
             OwnContainerd.Replace("DRIVER", driver == CgroupDriver.Systemd ? "true" : "false", StringComparison.Ordinal)
         );
 

@@ -16,7 +16,7 @@ public sealed class HardenedHostsTests
         await Task.WhenAll(scenario.Lab.Hosts.Select(h => scenario.Lab.PlantAsync(h.Name, "no-forwarding", "few-sessions")));
 
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
 
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
         var deployment = await scenario.StartAsync(request);

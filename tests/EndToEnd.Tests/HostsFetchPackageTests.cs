@@ -91,14 +91,14 @@ public sealed class HostsFetchPackageTests
     private static async Task<FileServer> ServeAsync(IPAddress address, X509Certificate2? certificate = null)
     {
         var server = await FileServer.StartAsync(TestContext.Current.CancellationToken, certificate, address);
-        server.Files[Path] = await File.ReadAllBytesAsync(Scenario.StandIn!, TestContext.Current.CancellationToken);
+        server.Files[Path] = await File.ReadAllBytesAsync(Scenario.Simulator!, TestContext.Current.CancellationToken);
         return server;
     }
 
     private static async Task<Deployment> StartAsync(Scenario scenario, FileServer server)
     {
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         await scenario.Backend.Packages.SetHostAddressAsync(
             request.PackageId!.Value,
             $"{server.Root.AbsoluteUri.TrimEnd('/')}{Path}",

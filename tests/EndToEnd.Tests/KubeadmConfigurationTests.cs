@@ -67,7 +67,7 @@ public sealed class KubeadmConfigurationTests
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
-        var hosts = await CreateAndGrowAsync(scenario, Scenario.StandIn!, Configuration, TimeSpan.FromMinutes(8));
+        var hosts = await CreateAndGrowAsync(scenario, Scenario.Simulator!, Configuration, TimeSpan.FromMinutes(8));
 
         foreach (var master in hosts.Take(2))
         {

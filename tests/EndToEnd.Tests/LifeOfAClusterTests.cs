@@ -27,8 +27,8 @@ public sealed class LifeOfAClusterTests
         Assert.SkipWhen(real && Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(RealPackage.Covers is not null, RealPackage.Covers ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
-        var life = await Life.BeginAsync(scenario, Client, await RealPackage.OrStandInAsync(real), TimeSpan.FromMinutes(real ? 15 : 12));
-        // Their measurements with the stand-in do not count.
+        var life = await Life.BeginAsync(scenario, Client, await RealPackage.OrSimulatorAsync(real), TimeSpan.FromMinutes(real ? 15 : 12));
+        // Their measurements with the simulator do not count.
         var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", "10.103.97.2", real ? 5 : 2);
 
         await RefusedAsync<InvalidInputException>(
@@ -123,7 +123,7 @@ public sealed class LifeOfAClusterTests
 
         var phases = await clients.EndAsync();
         await File.WriteAllTextAsync(
-            Path.Combine(Repository.Output, $"vip-clients-{(real ? "real" : "stand-in")}.md"),
+            Path.Combine(Repository.Output, $"vip-clients-{(real ? "real" : "simulator")}.md"),
             VipClients.Table(phases),
             None
         );
@@ -138,7 +138,7 @@ public sealed class LifeOfAClusterTests
 
         if (real)
         {
-            // The stand-in elects leaders more slowly than etcd, and runs in parallel with all other tests.
+            // The simulator elects leaders more slowly than etcd, and runs in parallel with all other tests.
             AssertReachable(phases);
         }
     }

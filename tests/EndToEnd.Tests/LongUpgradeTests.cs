@@ -23,11 +23,13 @@ public sealed class LongUpgradeTests
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(2)], 1, Scenario.StandIn!);
+        var id = await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(2)], 1, Scenario.Simulator!);
         var packages = new List<OfflinePackage>();
         foreach (var minor in Enumerable.Range(21, 18))
         {
-            packages.Add(await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync(minor == 30 ? "1.30.1" : $"1.{minor}.0")));
+            packages.Add(
+                await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync(minor == 30 ? "1.30.1" : $"1.{minor}.0"))
+            );
         }
 
         // Created without kubectl apply, and its kind ends with 1.25.

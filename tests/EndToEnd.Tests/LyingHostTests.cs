@@ -74,7 +74,7 @@ public sealed class LyingHostTests
         var liar = hosts.Single(h => h.Name == Liar);
 
         // One of the API server's names.
-        var request = await scenario.RequestAsync([.. hosts.Take(2)], 2, Scenario.StandIn!);
+        var request = await scenario.RequestAsync([.. hosts.Take(2)], 2, Scenario.Simulator!);
         await LieAsync(scenario, "name");
         await scenario.Backend.Hosts.ProbeAsync(liar.Id, None);
         Assert.Contains(

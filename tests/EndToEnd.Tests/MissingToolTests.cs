@@ -37,7 +37,7 @@ public sealed class MissingToolTests
         await scenario.Lab.RunAsync("h1", Prepare);
         var before = await scenario.Lab.RunAsync("h1", Installed);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
 
         Assert.Contains("Check this host's repositories", (await Assert.ThrowsAsync<CommandFailedException>(FixAsync)).Message);
 

@@ -41,7 +41,7 @@ public sealed class OperatorTests
         await scenario.EndsAsync(deployment, DeploymentStatus.Canceled, TimeSpan.FromSeconds(40));
         var stillRuns = await scenario.Lab.TryAsync("h1", InitRuns);
         var leftBehind = (await scenario.Lab.RunAsync("h1", "ls /var/lib/clusterpanel/run | grep kubeadm-init || :")).Trim();
-        await scenario.Lab.RunAsync("h1", "rm -f /etc/stand-in/faults");
+        await scenario.Lab.RunAsync("h1", "rm -f /etc/simulator/faults");
         await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
         await scenario.PassesAsync(deployment, "kubeadm-init", Limit);
 
@@ -63,7 +63,7 @@ public sealed class OperatorTests
     {
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         await scenario.Lab.DoAsync("kill", "h3");
         var deployment = await scenario.StartAsync(request);
         var dead = hosts.Single(h => h.Name == "h3").Id;
@@ -92,7 +92,7 @@ public sealed class OperatorTests
             "h1",
             $"mkdir -p /var/lib/clusterpanel; echo '{panel} {cluster} 41 elsewhere:1:beef' > /var/lib/clusterpanel/lease"
         );
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
 
         var refused = await scenario.EndsAsync(deployment, DeploymentStatus.Failed, Limit);
         await scenario.Backend.Deployments.TakeOverAsync(deployment.Id, hosts[0].Id, None);
@@ -113,7 +113,7 @@ public sealed class OperatorTests
     {
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: slow=20");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
         await scenario.UntilHostAsync("h1", InitRuns, Limit);
         return deployment;
     }

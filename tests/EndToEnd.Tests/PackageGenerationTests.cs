@@ -12,10 +12,10 @@ public sealed class PackageGenerationTests
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task Life_StandInWithDocker_WorksAndRestoresTheHosts()
+    public async Task Life_SimulatorWithDocker_WorksAndRestoresTheHosts()
     {
         await using var scenario = await Scenario.BeginAsync(2);
-        var life = await Life.BeginAsync(scenario, "h2", await LabPackage.StandInAsync("1.16.0"), 12 * Minute);
+        var life = await Life.BeginAsync(scenario, "h2", await LabPackage.SimulatorAsync("1.16.0"), 12 * Minute);
 
         Assert.Equal("docker://19.3.12 docker://19.3.12", await RuntimesAsync(life));
         Assert.Empty(await life.DriftAsync());

@@ -69,7 +69,7 @@ public sealed class PlantedFaultsTests
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 2, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 2, Scenario.Simulator!);
         var preflight = scenario.Backend.Preflight;
         Assert.DoesNotContain(Findings(await preflight.RunAsync(request, null, None)), f => f.Check != SharedDisk);
 

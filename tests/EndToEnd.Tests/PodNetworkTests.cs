@@ -36,7 +36,7 @@ public sealed class PodNetworkTests
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync([.. hosts.Take(2)], 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync([.. hosts.Take(2)], 1, Scenario.Simulator!);
         request.CniManifest = ClusterSpec.OwnNetwork;
 
         var deployment = await scenario.StartAsync(request);
@@ -64,7 +64,7 @@ public sealed class PodNetworkTests
         await using var scenario = await Scenario.BeginAsync(real ? 3 : 2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var package = await NetworkPackage.MakeAsync(
-            await RealPackage.OrStandInAsync(real),
+            await RealPackage.OrSimulatorAsync(real),
             network == "Calico" ? NetworkPackage.Calico : NetworkPackage.Flannel,
             scenario.DataDirectory
         );

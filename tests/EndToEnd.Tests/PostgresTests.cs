@@ -15,7 +15,7 @@ public sealed class PostgresTests
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(5, postgres.ConnectionString);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 3, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 3, Scenario.Simulator!);
         var report = await scenario.Backend.Preflight.RunAsync(request, null, CancellationToken.None);
 
         var deployment = await scenario.StartAsync(request);
@@ -28,7 +28,7 @@ public sealed class PostgresTests
         var cluster = await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, CancellationToken.None);
         var state = await scenario.Backend.Api.ReadAsync(cluster!, CancellationToken.None);
         Assert.Equal(5, state.Nodes.Count(n => n.Ready == true));
-        Assert.True(cluster!.Spec.StandIn);
+        Assert.True(cluster!.Spec.Simulator);
         var members = await scenario.Lab.RunAsync("h2", $"{LabHosts.Etcdctl} member list");
         Assert.Equal(3, members.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
         await scenario.LogAsync(deployment);

@@ -23,7 +23,7 @@ public sealed class PowerTests
         await using var scenario = await Scenario.BeginAsync(5);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.EndsAsync(
-            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrStandInAsync(real))),
+            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrSimulatorAsync(real))),
             DeploymentStatus.Succeeded,
             TimeSpan.FromMinutes(15)
         );
@@ -82,7 +82,7 @@ public sealed class PowerTests
         }
 
         await File.AppendAllTextAsync(
-            Path.Combine(Repository.Output, $"power-{(real ? "real" : "stand-in")}.md"),
+            Path.Combine(Repository.Output, $"power-{(real ? "real" : "simulator")}.md"),
             string.Create(
                 System.Globalization.CultureInfo.InvariantCulture,
                 $"| {after} | {ready.TotalSeconds:0} | {(DateTimeOffset.UtcNow - began).TotalSeconds:0} |\n"

@@ -26,7 +26,7 @@ public sealed class PreflightTableTests : IAsyncDisposable
     public async Task Preflight_Of3And30And300Hosts_ShowsThemInBothThemes()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        Assert.SkipWhen(Scenario.StandIn is null, "needs the stand-in package: run it by ./test, which sets CLUSTERPANEL_STANDIN_PACKAGE");
+        Assert.SkipWhen(Scenario.Simulator is null, "needs the simulator: run it by ./test, which sets CLUSTERPANEL_SIMULATOR_PACKAGE");
         var facts = Enumerable.Range(1, Most).ToDictionary(i => $"n{i}", Facts);
         var plan = new FaultPlan(Directory.CreateDirectory(Path.Combine(_data, "faults")).FullName);
         plan.Write([]);
@@ -69,7 +69,7 @@ public sealed class PreflightTableTests : IAsyncDisposable
     private async Task SeedAsync(Dictionary<string, string> facts)
     {
         await using var backend = await PanelBackend.OpenAsync(_data, null);
-        await backend.Packages.RegisterAsync(Scenario.StandIn!, Token);
+        await backend.Packages.RegisterAsync(Scenario.Simulator!, Token);
         var credential = await backend.Credentials.AddAsync(
             "root",
             "root",

@@ -23,7 +23,7 @@ public sealed class QuorumRecoveryTests
         var (lab, limit) = (scenario.Lab, TimeSpan.FromMinutes(real ? 20 : 6));
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrStandInAsync(real)));
+        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrSimulatorAsync(real)));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var cluster = $"api/v1/clusters/{created.ClusterId}";
         var early = await api.PostAsync($"{cluster}/etcd/recover?dryRun=true", JsonContent.Create(new { }), None);

@@ -27,7 +27,7 @@ public sealed class RestoreTests
         await using var scenario = await Scenario.BeginAsync(2, postgres?.ConnectionString);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: slow=10");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
         await scenario.UntilHostAsync("h1", "pgrep -f '[k]ubeadm init --config'", Limit);
 
         var other = Directory.CreateTempSubdirectory("clusterpanel-e2e-").FullName;

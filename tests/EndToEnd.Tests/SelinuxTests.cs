@@ -28,7 +28,7 @@ public sealed class SelinuxTests
 
         """;
 
-    private const string Labels = """find /etc /opt /root /srv /usr -xdev ! -path '/etc/stand-in*' -printf 'label %Z %p\n'""";
+    private const string Labels = """find /etc /opt /root /srv /usr -xdev ! -path '/etc/simulator*' -printf 'label %Z %p\n'""";
 
     // The panel's services and SSH sessions run in the first two domains, but some commands in others, such as ip and modprobe. Those are
     // denied the files that the shell had open, and do not need them. Such a denial has a path. One for a file that a command opens has a
@@ -47,7 +47,7 @@ public sealed class SelinuxTests
         await guest.RunAsync("chpasswd", scenario.Passwords);
         await guest.RunAsync(OperatorsThings.Text);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         var before = await LookAsync();
         var began = (await guest.RunAsync("date +%s")).Trim();
         Assert.NotEqual("", await guest.RunAsync("journalctl -q -n 1 _TRANSPORT=audit"));

@@ -24,7 +24,7 @@ public sealed class TwoPanelsTests
         await using var scenario = await Scenario.BeginAsync(2, postgres.ConnectionString);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: slow=10");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
         await scenario.UntilHostAsync("h1", "pgrep -f '[k]ubeadm init --config'", Limit);
         await using var other = new PanelProcess(scenario.DataDirectory, postgres.ConnectionString);
         await other.StartAsync();
@@ -49,7 +49,7 @@ public sealed class TwoPanelsTests
         await using var scenario = await Scenario.BeginAsync(2, postgres.ConnectionString, [frozen]);
         var plan = new FaultPlan(scenario.Panel.FaultFolder!);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.StandIn!));
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
         await Poll.UntilAsync(() => Task.FromResult(plan.ReachedAt(frozen) is not null), "the panel to freeze", Limit);
 
         await using var other = new PanelProcess(scenario.DataDirectory, postgres.ConnectionString);
@@ -79,7 +79,7 @@ public sealed class TwoPanelsTests
     {
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var first = await scenario.RequestAsync(hosts, 1, Scenario.StandIn!);
+        var first = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
         var second = new ClusterRequest
         {
             Name = "second",

@@ -51,8 +51,8 @@ public sealed class UpgradeCompletionTests
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, hosts, 2, await LabPackage.StandInAsync("1.30.0"));
-        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync("1.31.0"));
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 2, await LabPackage.SimulatorAsync("1.30.0"));
+        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync("1.31.0"));
         var upgrade = new UpgradeCluster(id, [next.Id]);
         var plan = (await scenario.Backend.Changes.PreviewAsync(upgrade, CancellationToken.None)).Plan;
         var masters = plan.Stages.Where(s => s.Step == "upgrade-control-plane").Select(s => s.Hosts[0].Member).ToList();

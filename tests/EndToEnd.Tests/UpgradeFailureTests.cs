@@ -5,7 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>An upgrade fails on a master, which goes back by itself. The stand-in exists of all versions.</summary>
+/// <summary>An upgrade fails on a master, which goes back by itself. The simulator exists of all versions.</summary>
 public sealed class UpgradeFailureTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -26,12 +26,12 @@ public sealed class UpgradeFailureTests
     private static async Task FailAndRetryAsync(Scenario scenario, IReadOnlyList<Host> hosts, string from, string to)
     {
         var master = hosts[0].Name;
-        var request = await scenario.RequestAsync([.. hosts.Take(2)], 1, await LabPackage.StandInAsync(from));
+        var request = await scenario.RequestAsync([.. hosts.Take(2)], 1, await LabPackage.SimulatorAsync(from));
         request.Name = $"of-{master}";
         var created = await scenario.StartAsync(request);
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, 10 * Minute);
         var id = created.ClusterId;
-        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync(to));
+        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync(to));
         await scenario.Lab.SetFaultAsync(master, $"kube-scheduler: exit=v{to}");
 
         var upgrade = await scenario.StartAsync(new UpgradeCluster(id, [next.Id]));
@@ -45,7 +45,7 @@ public sealed class UpgradeFailureTests
         );
         await scenario.UntilHostAsync(master, "curl -sk https://127.0.0.1:10259/healthz | grep -qx ok", Minute);
 
-        await scenario.Lab.RunAsync(master, "rm /etc/stand-in/faults");
+        await scenario.Lab.RunAsync(master, "rm /etc/simulator/faults");
         await scenario.Backend.Deployments.RetryAsync(upgrade.Id, null, None);
         await scenario.EndsAsync(upgrade, DeploymentStatus.Succeeded, 10 * Minute);
         await UpgradeLab.RunsAsync(scenario, id, next, 2, master);

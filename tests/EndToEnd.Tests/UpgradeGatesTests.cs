@@ -16,8 +16,8 @@ public sealed class UpgradeGatesTests
     {
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await LabPackage.StandInAsync("1.33.0"));
-        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync("1.34.0"));
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await LabPackage.SimulatorAsync("1.33.0"));
+        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync("1.34.0"));
         Assert.Empty(await UpgradeLab.ClosedAsync(scenario, id, next));
 
         await scenario.Lab.SetFaultAsync("h1", "etcdctl: version=3.5.21");
@@ -35,7 +35,7 @@ public sealed class UpgradeGatesTests
         Assert.Equal(["etcd-version", "kubelet-flags"], closed.Select(g => g.Key).Order(StringComparer.Ordinal));
         Assert.Contains("h2", Assert.Single(closed, g => g.Key == "kubelet-flags").Items[0], StringComparison.Ordinal);
         Assert.All(attempts, a => Assert.StartsWith("upgrade-check-", a.Stage, StringComparison.Ordinal));
-        await scenario.Lab.RunAsync("h1", "rm /etc/stand-in/faults");
+        await scenario.Lab.RunAsync("h1", "rm /etc/simulator/faults");
         await scenario.Lab.RunAsync("h2", "rm /etc/default/kubelet");
         Assert.Empty(await UpgradeLab.ClosedAsync(scenario, id, next));
     }

@@ -152,10 +152,10 @@ public abstract class WebTestContext : BunitContext
     }
 
     /// <summary>A cluster of the usable hosts with its queued deployment.</summary>
-    protected async Task<(Cluster Cluster, Deployment Deployment, Plan Plan)> AddDeploymentAsync(bool standIn = false)
+    protected async Task<(Cluster Cluster, Deployment Deployment, Plan Plan)> AddDeploymentAsync(bool isSimulator = false)
     {
         var hosts = await AddUsableHostsAsync();
-        var package = Samples.Package(standIn);
+        var package = Samples.Package(isSimulator);
         await Packages.AddAsync(package, Samples.Seeded, Token);
         var request = new ClusterRequest
         {

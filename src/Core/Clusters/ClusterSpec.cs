@@ -20,8 +20,9 @@ public sealed record ClusterSpec
     /// <summary>The Kubernetes version of the package.</summary>
     public required KubernetesVersion Version { get; init; }
 
-    /// <summary>True if the package contains a stand-in for Kubernetes. Every page of such a cluster says so.</summary>
-    public bool StandIn { get; init; }
+    /// <summary>True if the package contains a simulator of Kubernetes. Every page of such a cluster says so.</summary>
+    [JsonPropertyName("StandIn")]
+    public bool IsSimulator { get; init; }
 
     /// <summary>Masters in the order in which they join, then workers.</summary>
     public required IReadOnlyList<ClusterMember> Members { get; init; }

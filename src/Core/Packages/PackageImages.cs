@@ -37,7 +37,7 @@ public static class PackageImages
     /// <summary>Images that kubeadm needs but the package lacks. Names without a tag stand for any tag.</summary>
     /// <param name="version">The Kubernetes version.</param>
     /// <param name="images">The images of the package.</param>
-    /// <param name="anyTag">True for a stand-in, whose images can have any tag.</param>
+    /// <param name="anyTag">True for a simulator, whose images can have any tag.</param>
     public static IReadOnlyList<string> Missing(KubernetesVersion version, IEnumerable<string> images, bool anyTag = false) =>
         Missing(version, images, version, anyTag ? null : Tags(version));
 

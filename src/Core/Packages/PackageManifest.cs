@@ -15,8 +15,9 @@ public sealed record PackageManifest
     /// <summary>Name of the pod network, from <c>kube/Metadata</c> or its manifest. Can be empty.</summary>
     public string CniName { get; init; } = "";
 
-    /// <summary>True if the package contains a stand-in for Kubernetes.</summary>
-    public bool StandIn { get; init; }
+    /// <summary>True if the package contains a simulator of Kubernetes.</summary>
+    [JsonPropertyName("StandIn")]
+    public bool IsSimulator { get; init; }
 
     /// <summary>Paths of the CNI manifests in the package, for example <c>conf/net/cni.yaml</c>.</summary>
     public required IReadOnlyList<string> CniManifests { get; init; }

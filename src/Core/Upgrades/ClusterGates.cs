@@ -132,7 +132,7 @@ internal static class ClusterGates
     private static GateFinding OfPackage(OfflinePackage package)
     {
         var manifest = package.Manifest;
-        var missing = PackageImages.Missing(manifest.Version, manifest.Images, manifest.StandIn);
+        var missing = PackageImages.Missing(manifest.Version, manifest.Images, manifest.IsSimulator);
         var found = new GateFinding(Gates.Package, package.FileName);
         return package.Obstacle is { } obstacle ? found with { Blocks = true, Fix = obstacle }
             : missing.Count > 0 ? found with { Blocks = true, Fix = UpgradesMessages.ImagesMissing, Items = missing }

@@ -34,7 +34,7 @@ internal static class PackageCheck
             throw new PackageProblemException($"it {reason}");
         }
 
-        CheckImages(version, images, metadata?.StandIn == true, notes);
+        CheckImages(version, images, metadata?.IsSimulator == true, notes);
         notes.AddRange(layout.AddOns.Notes(images));
         notes.AddRange(OldFlags(layout, version));
 
@@ -50,7 +50,7 @@ internal static class PackageCheck
             Version = version,
             Architecture = architecture,
             CniName = string.IsNullOrWhiteSpace(metadata?.CniName) ? Networks(texts.Values) : metadata.CniName,
-            StandIn = metadata?.StandIn == true,
+            IsSimulator = metadata?.IsSimulator == true,
             CniManifests = cni,
             CniTexts = texts,
             AddOns = layout.AddOns.In(images),
@@ -138,9 +138,9 @@ internal static class PackageCheck
         return architecture;
     }
 
-    private static void CheckImages(KubernetesVersion version, IReadOnlyList<string> images, bool standIn, List<string> notes)
+    private static void CheckImages(KubernetesVersion version, IReadOnlyList<string> images, bool isSimulator, List<string> notes)
     {
-        if (PackageImages.Missing(version, images, anyTag: standIn) is { Count: > 0 } missing)
+        if (PackageImages.Missing(version, images, anyTag: isSimulator) is { Count: > 0 } missing)
         {
             if (PackageImages.MadeFor(version, images) is { } source)
             {
@@ -158,7 +158,7 @@ internal static class PackageCheck
             );
         }
 
-        if (!standIn && PackageImages.OtherEtcd(version, images) is { } etcd)
+        if (!isSimulator && PackageImages.OtherEtcd(version, images) is { } etcd)
         {
             notes.Add(
                 $"It contains etcd {etcd.Found}, and the published kubeadm {version} requires etcd {etcd.Needed}. "

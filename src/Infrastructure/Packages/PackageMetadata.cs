@@ -16,7 +16,7 @@ internal sealed record PackageMetadata
     public string? Architecture { get; init; }
 
     [JsonPropertyName("standIn")]
-    public bool StandIn { get; init; }
+    public bool IsSimulator { get; init; }
 
     /// <summary>The metadata, or null if the text is not valid JSON.</summary>
     public static PackageMetadata? Read(string text)

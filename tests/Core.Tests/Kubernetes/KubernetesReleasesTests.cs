@@ -69,11 +69,11 @@ public sealed class KubernetesReleasesTests
             (Release(version).OldestContainerd.ToString(), Release(version).FirstUnusableContainerd?.ToString())
         );
 
-    // The stand-in has its own table, so that a wrong row in one is found by the other.
+    // The simulator has its own table, so that a wrong row in one is found by the other.
     [Fact]
-    public void Images_EachVersion_AreThoseOfTheStandIn()
+    public void Images_EachVersion_AreThoseOfTheSimulator()
     {
-        var rows = File.ReadLines(StandInVersions()).Where(l => l[0] != '#').Select(l => l.Split(' ')).ToList();
+        var rows = File.ReadLines(SimulatorVersions()).Where(l => l[0] != '#').Select(l => l.Split(' ')).ToList();
 
         Assert.Equal(KubernetesReleases.All.Where(r => r.Minor >= 16).Select(r => $"1.{r.Minor}"), rows.Select(r => r[0]));
         Assert.All(rows, r => Assert.Contains((r[1], r[2], r[3]), Release(r[0] + ".0").Images.Select(i => (i.Pause, i.Etcd, i.CoreDns))));
@@ -115,8 +115,8 @@ public sealed class KubernetesReleasesTests
     public void Notes_OfAPackageNewerThanThePanel_BeginWithTheNotice() =>
         Assert.Equal([KubernetesReleases.Notice(KubernetesVersion.Parse("v1.99.0"))!], Samples.Package("v1.99.0").Notes);
 
-    private static string StandInVersions([CallerFilePath] string here = "") =>
-        Path.GetFullPath(Path.Combine(here, "..", "..", "..", "..", "lab", "stand-in", "versions"));
+    private static string SimulatorVersions([CallerFilePath] string here = "") =>
+        Path.GetFullPath(Path.Combine(here, "..", "..", "..", "..", "lab", "simulator", "versions"));
 
     private static KubernetesRelease Release(string version) => KubernetesVersion.Parse(version).Release;
 }

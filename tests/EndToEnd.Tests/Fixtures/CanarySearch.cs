@@ -126,7 +126,7 @@ internal sealed class CanarySearch(Canaries canaries)
                 {
                     // The list of packages in a folder needs the folder.
                     var query = one.EndsWith("/packages/files", StringComparison.Ordinal)
-                        ? $"?path={Path.GetDirectoryName(Scenario.StandIn)}"
+                        ? $"?path={Path.GetDirectoryName(Scenario.Simulator)}"
                         : "";
                     using var answer = await api.GetAsync(one.TrimStart('/') + query);
                     answers.Add((one, answer.StatusCode));

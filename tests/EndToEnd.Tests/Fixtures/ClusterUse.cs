@@ -8,7 +8,7 @@ internal static class ClusterUse
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
     /// <summary>
-    /// A new pod on every node runs, finds Kubernetes' Service by its name, and reaches the others. The stand-in's pods have no network.
+    /// A new pod on every node runs, finds Kubernetes' Service by its name, and reaches the others. The simulator's pods have no network.
     /// </summary>
     public static async Task PodsRunAsync(Scenario scenario, string master, IReadOnlyList<string> nodes, bool real)
     {
@@ -47,7 +47,7 @@ internal static class ClusterUse
         await scenario.Lab.RunAsync(master, $"{kubectl} delete pod {string.Join(' ', nodes.Select(n => $"on-{n}"))}");
     }
 
-    /// <summary>A new Service responds on these hosts. The stand-in has none.</summary>
+    /// <summary>A new Service responds on these hosts. The simulator has none.</summary>
     public static async Task ServiceAnswersAsync(Scenario scenario, string master, IReadOnlyList<string> from)
     {
         var kubectl = Life.Kubectl;

@@ -31,7 +31,7 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
         Assert.SkipWhen(database && PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = database ? await PostgresServer.StartAsync(PostgresServer.Programs!) : null;
         await using var scenario = await Scenario.BeginAsync(4, postgres?.ConnectionString, [.. points.Select(p => p.Place)]);
-        return await new CrashRun(scenario, postgres, points).RunAsync(package ?? Scenario.StandIn!);
+        return await new CrashRun(scenario, postgres, points).RunAsync(package ?? Scenario.Simulator!);
     }
 
     /// <summary>Prepares new hosts: counts kubeadm's runs, and gives them small disks if one gets full.</summary>

@@ -45,7 +45,7 @@ internal sealed class DisturbedCluster(Scenario scenario, CrashRun run, IReadOnl
         var run = new CrashRun(scenario, null, points) { ExpiresLeases = true };
         await run.PrepareAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, Scenario.StandIn!);
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, Scenario.Simulator!);
 
         var cluster = new DisturbedCluster(scenario, run, hosts, id);
         await cluster.MaintainAsync(maintenance, restarts);
@@ -88,7 +88,7 @@ internal sealed class DisturbedCluster(Scenario scenario, CrashRun run, IReadOnl
 
     private async Task UpgradeAsync(IReadOnlyList<CrashPoint> points)
     {
-        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.StandInAsync("1.21.0"));
+        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync("1.21.0"));
         await FinishAsync(await scenario.StartAsync(new UpgradeCluster(id, [next.Id])), points);
         Assert.Equal(next.Manifest.Version, (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec.Version);
     }

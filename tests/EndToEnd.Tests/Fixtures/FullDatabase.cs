@@ -18,7 +18,7 @@ internal static class FullDatabase
         + "curl -sf -o /dev/null \"http://127.0.0.1:2381$path\"";
 
     /// <summary>
-    /// Fills the database of the stand-in's etcd and frees it again, once for each version of etcdctl that then reports all members as
+    /// Fills the database of the simulator's etcd and frees it again, once for each version of etcdctl that then reports all members as
     /// unhealthy. The newest has the peculiarities of the others, so it suffices for every day.
     /// </summary>
     public static async Task IsFixedAsync(Scenario scenario, Guid id, IReadOnlyList<Host> masters)
@@ -29,7 +29,7 @@ internal static class FullDatabase
         foreach (var version in versions)
         {
             await Task.WhenAll(masters.Select(m => lab.SetFaultAsync(m.Name, $"etcdctl: version={version}")));
-            await lab.RunAsync(first, $"{LabHosts.Etcdctl} stand-in fill {2L << 30}");
+            await lab.RunAsync(first, $"{LabHosts.Etcdctl} simulator fill {2L << 30}");
             await scenario.UntilHostAsync(first, $"{LabHosts.Etcdctl} alarm list | grep NOSPACE", TimeSpan.FromMinutes(1));
 
             Assert.False(await lab.TryAsync(first, "curl -sf -o /dev/null http://127.0.0.1:2381/health"));
@@ -65,7 +65,7 @@ internal static class FullDatabase
             );
         }
 
-        await Task.WhenAll(masters.Select(m => lab.RunAsync(m.Name, "rm -r /etc/stand-in")));
+        await Task.WhenAll(masters.Select(m => lab.RunAsync(m.Name, "rm -r /etc/simulator")));
         await scenario.UntilHostAsync(first, $"! {Life.Kubectl} get nodes --no-headers | grep NotReady", TimeSpan.FromMinutes(1));
     }
 }

@@ -24,7 +24,7 @@ internal static class HostSnapshot
     private const string NoState =
         "! -path '/var/lib/systemd/*' ! -path '/var/lib/dpkg/*' ! -path '/var/lib/private/*' ! -path '/var/lib/apt/*'";
 
-    private const string NoStandIn = "! -path '/etc/stand-in*'";
+    private const string NoSimulator = "! -path '/etc/simulator*'";
 
     // Omits what changes by itself: counters, process IDs, logs, the journal, caches of the machine, and the credentials that systemd
     // mounts while systemd-tmpfiles-clean runs, 15 minutes after a start.
@@ -50,9 +50,9 @@ internal static class HostSnapshot
         sysctl -a 2>/dev/null | grep -E '^({{Settings}})' | grep -v sync_qlen_max | sed 's/^/sysctl /'
         cat /proc/swaps | sed 's/^/swap /'
         find /etc /usr /opt /root /srv /var/lib /var/spool /var/log/pods /var/log/containers -xdev \
-          {{NoState}} ! -path '/etc/machine-id' {{NoStandIn}} \
+          {{NoState}} ! -path '/etc/machine-id' {{NoSimulator}} \
           -printf '%y %M %u %g %p %l\n' 2>/dev/null | sed 's/^/file /'
-        find /etc /root /opt /usr/local /usr/bin /usr/sbin -xdev -type f {{NoStandIn}} -exec sha256sum {} + 2>/dev/null | sed 's/^/sum /'
+        find /etc /root /opt /usr/local /usr/bin /usr/sbin -xdev -type f {{NoSimulator}} -exec sha256sum {} + 2>/dev/null | sed 's/^/sum /'
         """;
 
     /// <summary>The lines, sorted.</summary>

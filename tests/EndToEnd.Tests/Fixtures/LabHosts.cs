@@ -84,9 +84,9 @@ internal sealed class LabHosts : IAsyncDisposable
     public async Task<bool> TryAsync(string host, string script) =>
         (await Shell.TryAsync(_tool, ["exec", host, "sh", "-c", script], TimeSpan.FromMinutes(2))).Code == 0;
 
-    /// <summary>Sets a fault of the stand-in on a host; lab/stand-in/README.md lists them.</summary>
+    /// <summary>Sets a fault of the simulator on a host; lab/simulator/README.md lists them.</summary>
     public Task SetFaultAsync(string host, string fault) =>
-        RunAsync(host, $"mkdir -p /etc/stand-in; echo '{fault}' > /etc/stand-in/faults");
+        RunAsync(host, $"mkdir -p /etc/simulator; echo '{fault}' > /etc/simulator/faults");
 
     /// <summary>Runs a command on another computer in the hosts' network.</summary>
     public Task<string> OutsideAsync(params string[] command) => Shell.RunAsync(_tool, ["outside", .. command], TimeSpan.FromMinutes(2));

@@ -7,6 +7,6 @@ internal static class LabPackage
     public static async Task<string> MakeAsync(string tool, params string[] arguments) =>
         (await Shell.RunAsync(Path.Combine(Repository.Root, "lab", tool), arguments, TimeSpan.FromMinutes(30))).Trim();
 
-    /// <summary>The stand-in for a version of Kubernetes, such as 1.21.0.</summary>
-    public static Task<string> StandInAsync(string version) => MakeAsync("stand-in/make-package", "--as", version);
+    /// <summary>The simulator for a version of Kubernetes, such as 1.21.0.</summary>
+    public static Task<string> SimulatorAsync(string version) => MakeAsync("simulator/make-package", "--as", version);
 }

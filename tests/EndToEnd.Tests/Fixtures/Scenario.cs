@@ -45,8 +45,8 @@ internal sealed class Scenario : IAsyncDisposable
     public string Passwords => $"root:{Password}\nops:{Password}\n";
 
     /// <summary>The package for quick scenarios, or null.</summary>
-    public static string? StandIn =>
-        Environment.GetEnvironmentVariable("CLUSTERPANEL_STANDIN_PACKAGE") is { Length: > 0 } path ? path : null;
+    public static string? Simulator =>
+        Environment.GetEnvironmentVariable("CLUSTERPANEL_SIMULATOR_PACKAGE") is { Length: > 0 } path ? path : null;
 
     /// <summary>Why tests that are too slow for every day are skipped, or null.</summary>
     public static string? NotFull =>
@@ -71,7 +71,7 @@ internal sealed class Scenario : IAsyncDisposable
     )
     {
         Assert.SkipWhen(LabHosts.Missing is not null, LabHosts.Missing ?? "");
-        Assert.SkipWhen(StandIn is null, "needs the stand-in package: run it by ./test, which sets CLUSTERPANEL_STANDIN_PACKAGE");
+        Assert.SkipWhen(Simulator is null, "needs the simulator: run it by ./test, which sets CLUSTERPANEL_SIMULATOR_PACKAGE");
         var data = Directory.CreateTempSubdirectory("clusterpanel-e2e-").FullName;
         File.SetUnixFileMode(data, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
         if (connectionString is not null)

@@ -27,7 +27,7 @@ internal static class UpgradeWithClients
             scenario,
             [.. hosts.Take(5)],
             3,
-            real ? await RealPackage.OfAsync("1.33") : Scenario.StandIn!
+            real ? await RealPackage.OfAsync("1.33") : Scenario.Simulator!
         );
         var version = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec.Version;
         await scenario.Lab.ApplyAsync("h1", Life.Deployment("guarded", 3, "") + Life.Budget(version, 2));
@@ -36,14 +36,14 @@ internal static class UpgradeWithClients
         var kept = await KeptAsync(scenario);
         var next = await UpgradeLab.RegisterAsync(
             scenario,
-            real ? await RealPackage.OfAsync("1.34") : await LabPackage.StandInAsync("1.21.0")
+            real ? await RealPackage.OfAsync("1.34") : await LabPackage.SimulatorAsync("1.21.0")
         );
         var target = Assert.Single(await scenario.Backend.Upgrades.TargetsAsync(id, None));
         Assert.Null(target.Obstacle);
         Assert.Equal([next.Id], target.Hops);
         Assert.Empty(await UpgradeLab.ClosedAsync(scenario, id, next));
 
-        // Their measurements with the stand-in do not count.
+        // Their measurements with the simulator do not count.
         var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", Vip, real ? 10 : 2);
         await WatchPodsAsync(scenario);
         await WatchDnsAsync(scenario);
@@ -59,7 +59,7 @@ internal static class UpgradeWithClients
         var moved = (await scenario.LogAsync(upgrade)).Count(l => l.Text.StartsWith("pod \"coredns-", StringComparison.Ordinal));
         var table = $"{VipClients.Table(phases)}\n{moved} pods of the DNS moved; {unanswered} of {queries.Length} queries got no answer.\n";
         await File.WriteAllTextAsync(
-            Path.Combine(Repository.Output, $"vip-clients-upgrade-{(real ? "real" : "stand-in")}.md"),
+            Path.Combine(Repository.Output, $"vip-clients-upgrade-{(real ? "real" : "simulator")}.md"),
             table,
             None
         );
@@ -70,7 +70,7 @@ internal static class UpgradeWithClients
         Assert.True(await FewestPodsAsync(scenario) >= 2, "the budget of the pods was not respected");
         if (real)
         {
-            // The stand-in elects leaders more slowly than etcd, and runs in parallel with all other tests.
+            // The simulator elects leaders more slowly than etcd, and runs in parallel with all other tests.
             Assert.All(phases, p => Assert.True(p is { Failed: 0, Gap: <= 1 }, table));
             Assert.True(queries.Length > 100 && unanswered <= 2 * moved, table);
         }

@@ -86,7 +86,7 @@ public sealed class PackageFilesTests : IDisposable
     public void StoredManifest_OfAnEarlierVersion_IsRead()
     {
         const string Old =
-            """{"Version":"v1.20.2","Architecture":"amd64","CniName":"calico","StandIn":false,"CniManifests":"""
+            """{"Version":"v1.20.2","Architecture":"amd64","CniName":"calico","IsSimulator":false,"CniManifests":"""
             + """["conf/net/cni.yaml"],"Binaries":["kubeadm"],"Images":["k8s.gcr.io/pause:3.2"],"Files":"""
             + """{"bin/kubeadm":5,"containerd/cri-containerd-cni-linux.tar.gz":7}}""";
 

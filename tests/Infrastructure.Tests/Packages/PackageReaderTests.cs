@@ -34,7 +34,7 @@ public sealed class PackageReaderTests : IDisposable
         Assert.Equal(Convert.ToHexStringLower(SHA256.HashData(bytes)), package.Sha256);
         var manifest = package.Manifest;
         Assert.Equal(new KubernetesVersion(1, 20, 2), manifest.Version);
-        Assert.Equal(("amd64", "calico", false), (manifest.Architecture, manifest.CniName, manifest.StandIn));
+        Assert.Equal(("amd64", "calico", false), (manifest.Architecture, manifest.CniName, manifest.IsSimulator));
         Assert.Equal(["conf/net/calico.yaml"], manifest.CniManifests);
         Assert.Equal(["kubeadm", "kubectl", "kubelet", "kubelet-pre-start.sh"], manifest.Binaries);
         Assert.Equal(12, manifest.Images.Count);
@@ -251,7 +251,7 @@ public sealed class PackageReaderTests : IDisposable
     }
 
     [Fact]
-    public async Task Read_StandIn_IsMarkedAndNeedsNoTags()
+    public async Task Read_Simulator_IsMarkedAndNeedsNoTags()
     {
         var package = await ReadAsync(
             PackageBuilder
@@ -264,7 +264,7 @@ public sealed class PackageReaderTests : IDisposable
                 .TarGz()
         );
 
-        Assert.True(package.Manifest.StandIn);
+        Assert.True(package.Manifest.IsSimulator);
     }
 
     [Fact]

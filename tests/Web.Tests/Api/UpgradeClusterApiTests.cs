@@ -14,9 +14,9 @@ public sealed class UpgradeClusterApiTests(SeededPanel panel) : IClassFixture<Se
     [Fact]
     public async Task Upgrade_VersionOfSeveralPackages_TakesTheOneForTheCluster()
     {
-        await AddAsync('a', standIn: false);
+        await AddAsync('a', isSimulator: false);
         // The list begins with the newest one.
-        await AddAsync('b', standIn: true);
+        await AddAsync('b', isSimulator: true);
 
         using var response = await panel.SendAsync(
             BadNodes.Upgrade.At(BadNodes.Upgrade.Path + "?dryRun=true").With("packages", "[\"v1.21.2\"]")
@@ -28,7 +28,7 @@ public sealed class UpgradeClusterApiTests(SeededPanel panel) : IClassFixture<Se
     [Fact]
     public async Task Upgrade_AllowsCgroupV1InAVersionWithoutIt_NamesTheField()
     {
-        await AddAsync('c', standIn: false, "v1.39.0");
+        await AddAsync('c', isSimulator: false, "v1.39.0");
 
         using var response = await panel.SendAsync(
             BadNodes.Upgrade.At(BadNodes.Upgrade.Path + "?dryRun=true").With("packages", "[\"v1.39.0\"]").With("allowCgroupV1", "true")
@@ -37,7 +37,7 @@ public sealed class UpgradeClusterApiTests(SeededPanel panel) : IClassFixture<Se
         Assert.Contains("\"allowCgroupV1\":", await response.Content.ReadAsStringAsync(Stop), StringComparison.Ordinal);
     }
 
-    private async Task AddAsync(char name, bool standIn, string version = "v1.21.2")
+    private async Task AddAsync(char name, bool isSimulator, string version = "v1.21.2")
     {
         var path = Path.Combine(panel.DataDirectory, $"{name}.tar.gz");
         await File.WriteAllTextAsync(path, "x", Stop);
@@ -50,11 +50,11 @@ public sealed class UpgradeClusterApiTests(SeededPanel panel) : IClassFixture<Se
                     Path = path,
                     Size = 1,
                     Sha256 = new string(name, 64),
-                    RegisteredAt = standIn ? Samples.Noon.AddDays(1) : Samples.Noon,
+                    RegisteredAt = isSimulator ? Samples.Noon.AddDays(1) : Samples.Noon,
                     Manifest = Samples.Package().Manifest with
                     {
                         Version = KubernetesVersion.Parse(version),
-                        StandIn = standIn,
+                        IsSimulator = isSimulator,
                         FileTime = File.GetLastWriteTimeUtc(path),
                     },
                 },

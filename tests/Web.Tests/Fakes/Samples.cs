@@ -40,11 +40,11 @@ public static class Samples
     /// <summary>A cluster's administrator.</summary>
     public static AdminKubeconfig Kubeconfig { get; } = MakeKubeconfig();
 
-    public static OfflinePackage Package(bool standIn = false) =>
+    public static OfflinePackage Package(bool isSimulator = false) =>
         new()
         {
-            FileName = standIn ? "kube1.20.2-stand-in.tar.gz" : "kube1.20.2-amd64.tar.gz",
-            Path = standIn ? "/srv/packages/kube1.20.2-stand-in.tar.gz" : "/srv/packages/kube1.20.2-amd64.tar.gz",
+            FileName = isSimulator ? "kube1.20.2-simulator.tar.gz" : "kube1.20.2-amd64.tar.gz",
+            Path = isSimulator ? "/srv/packages/kube1.20.2-simulator.tar.gz" : "/srv/packages/kube1.20.2-amd64.tar.gz",
             Size = 262_481_920,
             Sha256 = "9b74c9897bac770ffc029102a200c5de3a54bba5b6e3d6f2f27c1a6c3a6a2c11",
             RegisteredAt = Noon,
@@ -53,7 +53,7 @@ public static class Samples
                 Version = KubernetesVersion.Parse("v1.20.2"),
                 Architecture = "amd64",
                 CniName = "calico",
-                StandIn = standIn,
+                IsSimulator = isSimulator,
                 CniManifests = ["conf/net/calico.yaml"],
                 CniTexts = new Dictionary<string, string> { ["conf/net/calico.yaml"] = Calico },
                 Binaries = ["conntrack", "containerd", "crictl", "kubeadm", "kubectl", "kubelet", "runc"],

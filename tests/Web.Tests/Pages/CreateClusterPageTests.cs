@@ -64,15 +64,15 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
     }
 
     [Fact]
-    public async Task Wizard_StandInPackage_IsMarkedFromTheFirstStepOn()
+    public async Task Wizard_SimulatorPackage_IsMarkedFromTheFirstStepOn()
     {
         await AddUsableHostsAsync();
-        await Packages.AddAsync(Samples.Package(standIn: true), Samples.Seeded, Token);
+        await Packages.AddAsync(Samples.Package(isSimulator: true), Samples.Seeded, Token);
 
         var page = Render<CreateClusterPage>();
 
         Assert.Contains(
-            "Stand-in: not Kubernetes, for trying out the panel",
+            "Simulator: not Kubernetes, for trying out the panel",
             page.Find("header.page-head").TextContent,
             StringComparison.Ordinal
         );

@@ -76,13 +76,13 @@ public sealed class DeploymentPageTests : DeploymentPageContext
     }
 
     [Fact]
-    public async Task Page_StandInCluster_IsMarked()
+    public async Task Page_SimulatorCluster_IsMarked()
     {
-        var (_, deployment, _) = await AddDeploymentAsync(standIn: true);
+        var (_, deployment, _) = await AddDeploymentAsync(isSimulator: true);
 
         var page = await OpenAsync(deployment.Id);
 
-        Assert.Contains("Stand-in: not Kubernetes", page.Find("header.page-head").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Simulator: not Kubernetes", page.Find("header.page-head").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

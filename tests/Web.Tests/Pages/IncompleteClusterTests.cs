@@ -13,7 +13,7 @@ public sealed class IncompleteClusterTests : ClusterPageContext
     [Fact]
     public async Task Page_CreationFailed_LeadsToItsDeployment()
     {
-        var (cluster, deployment, _) = await AddDeploymentAsync(standIn: true);
+        var (cluster, deployment, _) = await AddDeploymentAsync(isSimulator: true);
         Deployments.Set(deployment.Id, DeploymentStatus.Failed, "x");
 
         var page = Render<ClusterPage>(p => p.Add(c => c.Id, cluster.Id));
@@ -24,7 +24,7 @@ public sealed class IncompleteClusterTests : ClusterPageContext
         );
         Assert.Equal($"/clusters/{cluster.Id}/reset", Button(page, "Clean up").GetAttribute("href"));
         Assert.True(Button(page, "Download kubeconfig").HasAttribute("disabled"));
-        Assert.Contains("Stand-in: not Kubernetes", page.Find("header.page-head").TextContent, StringComparison.Ordinal);
+        Assert.Contains("Simulator: not Kubernetes", page.Find("header.page-head").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

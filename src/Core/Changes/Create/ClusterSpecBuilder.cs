@@ -91,7 +91,7 @@ public static class ClusterSpecBuilder
             Name = request.Name,
             PackageId = package.Id,
             Version = package.Manifest.Version,
-            StandIn = package.Manifest.StandIn,
+            IsSimulator = package.Manifest.IsSimulator,
             Members =
             [
                 .. masters.Select(h => Member(request, h, NodeRole.ControlPlane, null)),

@@ -36,7 +36,7 @@ internal sealed class JoiningMembers(RunningCluster running, ClusterHealthServic
     public async Task<OfflinePackage?> PackageAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
         var matching = (await packages.ListAsync(cancellationToken))
-            .Where(p => p.Manifest.Version == spec.Version && p.Manifest.StandIn == spec.StandIn)
+            .Where(p => p.Manifest.Version == spec.Version && p.Manifest.IsSimulator == spec.IsSimulator)
             .ToList();
         var own = matching.Find(p => p.Id == spec.PackageId);
         if (own is { Obstacle: null })
@@ -55,9 +55,9 @@ internal sealed class JoiningMembers(RunningCluster running, ClusterHealthServic
     /// <summary>The packages from which the cluster's nodes could be installed, its own first.</summary>
     public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
-        var wanted = (spec.Version, spec.StandIn, spec.Runtime, spec.ArchitectureIn(await hosts.ListAsync(cancellationToken)));
+        var wanted = (spec.Version, spec.IsSimulator, spec.Runtime, spec.ArchitectureIn(await hosts.ListAsync(cancellationToken)));
         return (await packages.ListAsync(cancellationToken))
-            .Where(p => (p.Manifest.Version, p.Manifest.StandIn, p.Manifest.Runtime, p.Manifest.Architecture) == wanted)
+            .Where(p => (p.Manifest.Version, p.Manifest.IsSimulator, p.Manifest.Runtime, p.Manifest.Architecture) == wanted)
             .OrderBy(p => p.Id != spec.PackageId);
     }
 

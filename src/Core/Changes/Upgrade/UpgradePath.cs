@@ -47,7 +47,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
                 gaps.Add(minor);
             }
 
-            if (spec is { StandIn: false, Runtime: RuntimeKind.Containerd } && gaps.FirstOrDefault(minor) >= BuildOrder.OldestMinor)
+            if (spec is { IsSimulator: false, Runtime: RuntimeKind.Containerd } && gaps.FirstOrDefault(minor) >= BuildOrder.OldestMinor)
             {
                 missing.Add(new($"1.{minor}", [.. gaps.DefaultIfEmpty(minor).Select(Order)]));
             }
@@ -154,7 +154,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
         return
         [
             .. (await packages.ListAsync(cancellationToken)).Where(p =>
-                p.Manifest.StandIn == spec.StandIn
+                p.Manifest.IsSimulator == spec.IsSimulator
                 && p.Manifest.Runtime == spec.Runtime
                 && (architecture is null || p.Manifest.Architecture == architecture)
             ),

@@ -9,7 +9,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="VirtualIp">Virtual IP of the API server on workers.</param>
 /// <param name="PodSubnet">Pod CIDR.</param>
 /// <param name="ServiceSubnet">Service CIDR.</param>
-/// <param name="StandIn">True for the lab's stand-in, which is not Kubernetes.</param>
+/// <param name="StandIn">True for the lab's simulator, which is not Kubernetes.</param>
 /// <param name="Members">Masters in join order, then workers.</param>
 /// <param name="NotCleaned">Hosts that left the cluster and are not cleaned.</param>
 /// <param name="CreatedAt">When it was requested.</param>
@@ -38,7 +38,7 @@ internal sealed record ClusterAnswer(
             cluster.Spec.VirtualIp,
             cluster.Spec.PodSubnet,
             cluster.Spec.ServiceSubnet,
-            cluster.Spec.StandIn,
+            cluster.Spec.IsSimulator,
             [.. cluster.Spec.Members.Select(ClusterMember.Of)],
             [.. cluster.Spec.NotCleaned.Select(ClusterMember.Of)],
             cluster.CreatedAt

@@ -9,7 +9,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Version">Kubernetes version.</param>
 /// <param name="Architecture">CPU architecture of its binaries.</param>
 /// <param name="SupportEnds">Last day on which the Kubernetes project publishes patches for its version; null if unknown.</param>
-/// <param name="StandIn">True for the lab's stand-in, which is not Kubernetes.</param>
+/// <param name="StandIn">True for the lab's simulator, which is not Kubernetes.</param>
 /// <param name="CniManifests">CNI manifests in the package.</param>
 /// <param name="AddOns">Names of the add-ons in the package.</param>
 /// <param name="Runtime">Container runtime in the package.</param>
@@ -44,7 +44,7 @@ internal record PackageAnswer(
             package.Manifest.Version.ToString(),
             package.Manifest.Architecture,
             package.Manifest.Version.Release.SupportEnds,
-            package.Manifest.StandIn,
+            package.Manifest.IsSimulator,
             package.Manifest.CniManifests,
             [.. package.Manifest.AddOns.Select(a => a.Name)],
             package.Manifest.Runtime.ToContract(),

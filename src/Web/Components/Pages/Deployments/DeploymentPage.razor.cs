@@ -22,7 +22,7 @@ public sealed partial class DeploymentPage : IDisposable
     private LogTail? _tail;
     private (string?, string?, string?) _filter;
     private DateTimeOffset _now;
-    private bool _standIn;
+    private bool _isSimulator;
     private bool _busy;
     private string? _error;
 
@@ -138,7 +138,7 @@ public sealed partial class DeploymentPage : IDisposable
             _grid = _snapshot is null ? DeploymentGrid.Empty : DeploymentGrid.Of(_snapshot);
             if (first && _snapshot is not null)
             {
-                _standIn = (await Clusters.FindAsync(_snapshot.Deployment.ClusterId, cancellationToken))?.Spec.StandIn == true;
+                _isSimulator = (await Clusters.FindAsync(_snapshot.Deployment.ClusterId, cancellationToken))?.Spec.IsSimulator == true;
             }
         }
 

@@ -128,5 +128,5 @@ public sealed partial class HomePage
         ];
     }
 
-    private bool IsStandIn(Guid clusterId) => _clusters.FirstOrDefault(c => c.Id == clusterId)?.Spec.StandIn == true;
+    private bool IsSimulator(Guid clusterId) => _clusters.FirstOrDefault(c => c.Id == clusterId)?.Spec.IsSimulator == true;
 }

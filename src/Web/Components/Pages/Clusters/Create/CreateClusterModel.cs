@@ -49,7 +49,7 @@ public sealed class CreateClusterModel
 
     public OfflinePackage? Package => Packages.FirstOrDefault(p => p.Id == Request.PackageId);
 
-    public bool StandIn => Package?.Manifest.StandIn == true;
+    public bool IsSimulator => Package?.Manifest.IsSimulator == true;
 
     public Cluster? ClusterOf(Host host) => Clusters.FirstOrDefault(c => c.Spec.Holds(host.Id));
 
