@@ -28,7 +28,7 @@ public sealed class PostgresTests
         var cluster = await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, CancellationToken.None);
         var state = await scenario.Backend.Api.ReadAsync(cluster!, CancellationToken.None);
         Assert.Equal(5, state.Nodes.Count(n => n.Ready == true));
-        Assert.True(cluster!.Spec.Simulator);
+        Assert.True(cluster!.Spec.IsSimulator);
         var members = await scenario.Lab.RunAsync("h2", $"{LabHosts.Etcdctl} member list");
         Assert.Equal(3, members.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length);
         await scenario.LogAsync(deployment);

@@ -46,7 +46,7 @@ internal sealed class Life(
         var hosts = (await scenario.AddHostsAsync(await scenario.RootPasswordAsync())).ToDictionary(h => h.Name);
         var created = await scenario.StartAsync(await scenario.RequestAsync([hosts["h1"], hosts[worker]], 1, package));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
-        var shared = !(await scenario.Backend.Clusters.FindAsync(created.ClusterId, None))!.Spec.Simulator;
+        var shared = !(await scenario.Backend.Clusters.FindAsync(created.ClusterId, None))!.Spec.IsSimulator;
         return new Life(scenario, hosts, before, created.ClusterId, limit, shared);
     }
 
