@@ -43,7 +43,7 @@ public sealed partial class DocumentTests
     public void Documents_CrashMatrix_NamesEveryStage()
     {
         var page = File.ReadAllText(Path.Combine(Root(), "docs", "crash-matrix.md"));
-        var points = File.ReadAllText(Path.Combine(Root(), "tests", "EndToEnd.Tests", "Fixtures", "CrashPoint.cs"));
+        var points = File.ReadAllText(Path.Combine(Root(), "tests", "EndToEnd.Tests", "Fixtures", "Failures", "CrashPoint.cs"));
         var stages = CrashStagePattern().Matches(points).Select(m => m.Groups[1].Value).ToHashSet();
 
         Assert.Contains("kubeadm-init", stages);

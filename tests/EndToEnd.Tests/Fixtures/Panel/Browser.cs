@@ -25,7 +25,7 @@ internal sealed class Browser : IAsyncDisposable
         }
         """;
 
-    private static readonly string Starter = Path.Combine(Repository.Root, "tests", "EndToEnd.Tests", "Fixtures", "chromium");
+    private static readonly string Starter = Path.Combine(Repository.Root, "tests", "EndToEnd.Tests", "Fixtures", "Panel", "chromium");
 
     private static readonly string[] Arguments =
     [
