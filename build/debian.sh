@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # Packages of Debian for any architecture, whatever the distribution of this machine is. Sourced by container-image and balancer.
-# Needs debian-archive-keyring, and lab/lib/apt.sh, which finds the mirror.
+# Needs debian-archive-keyring, and build/apt.sh, which finds the mirror.
 
 # extract_debian SUITE ARCH WORK ROOT NAME…: extracts packages with their security updates to ROOT. WORK is a new directory for its files.
 extract_debian() {

@@ -2,7 +2,7 @@
 # Paths of the lab, and small functions that every part uses. Sourced by lab/hosts and lab/guest.
 # shellcheck disable=SC2034  # used by the files that source this one
 
-. "${BASH_SOURCE[0]%/*}/apt.sh"
+. "${BASH_SOURCE[0]%/*}/../../build/apt.sh"
 
 LAB_DIR=$(readlink -m "${CLUSTERPANEL_LAB_DIR:-/var/lib/clusterpanel-lab}")
 SUITE=${CLUSTERPANEL_LAB_SUITE:-bookworm}
