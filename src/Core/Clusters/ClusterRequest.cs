@@ -73,7 +73,7 @@ public sealed class ClusterRequest
     /// <summary>What serves the virtual IP. Null selects it for each worker by its kernel and tools.</summary>
     public LoadBalancerKind? LoadBalancer { get; set; }
 
-    /// <summary>How kube-proxy leads connections to Services to their pods.</summary>
+    /// <summary>How kube-proxy routes Service traffic to pods.</summary>
     public KubeProxyMode KubeProxyMode { get; set; }
 
     /// <summary>Validity of the certificates, in years.</summary>

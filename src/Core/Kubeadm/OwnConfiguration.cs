@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Kubeadm;
 
 /// <summary>
 /// A user's own kubeadm configuration, whose settings are added to the generated ones. All masters are equal, so an
-/// <c>InitConfiguration</c> counts for each of them, and a <c>JoinConfiguration</c> for each worker. kubeadm stores the other documents in
+/// <c>InitConfiguration</c> applies to each of them, and a <c>JoinConfiguration</c> to each worker. kubeadm stores the other documents in
 /// the cluster, where later joins and upgrades read them.
 /// </summary>
 internal sealed class OwnConfiguration

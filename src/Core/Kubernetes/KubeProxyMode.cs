@@ -1,6 +1,6 @@
 namespace ClusterPanel.Core.Kubernetes;
 
-/// <summary>How kube-proxy leads connections to a Service to its pods.</summary>
+/// <summary>How kube-proxy routes Service traffic to pods.</summary>
 public enum KubeProxyMode
 {
     /// <summary>Rules of iptables, the default before Kubernetes 1.40.</summary>

@@ -5,7 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>A user's own kubeadm configuration counts for the first master, and for nodes that join later.</summary>
+/// <summary>A user's own kubeadm configuration applies to the first master, and to nodes that join later.</summary>
 public sealed class KubeadmConfigurationTests
 {
     private const string Configuration = """

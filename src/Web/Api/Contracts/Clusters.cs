@@ -92,7 +92,7 @@ internal enum NodeRole
     Worker,
 }
 
-/// <summary>How kube-proxy leads connections to Services to their pods.</summary>
+/// <summary>How kube-proxy routes Service traffic to pods.</summary>
 internal enum KubeProxyMode
 {
     Iptables,

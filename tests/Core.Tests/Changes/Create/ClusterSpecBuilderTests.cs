@@ -61,7 +61,7 @@ public sealed class ClusterSpecBuilderTests
         _bench.Fails("kubeadmConfiguration");
     }
 
-    // Otherwise nodes could not be added later, because the same rule counts for the cluster's names.
+    // Otherwise nodes could not be added later, because the same rule applies to the cluster's names.
     [Fact]
     public void Build_TooManyApiServerNamesTogether_IsRefused()
     {
