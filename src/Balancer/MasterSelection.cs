@@ -4,8 +4,8 @@ using System.Text;
 namespace ClusterPanel.Balancer;
 
 /// <summary>
-/// Selects the masters that serve the virtual IP. It decides, logs and writes its state like the script <c>apilb</c>, which does the same
-/// on hosts where this program does not run. In addition, it pauses new connections to a master as soon as it is in doubt.
+/// Selects the masters that serve the virtual IP. It writes its state in the same form as its fallback, the script
+/// <c>apilb</c>, so that each can continue the work of the other.
 /// </summary>
 internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFolder folder, TimeProvider time, Action<string> log)
 {
@@ -58,11 +58,11 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
         masters.Ask([.. settings.Masters.Union(_leaving)]);
 
         // While etcd changes its leader, healthy masters respond with 500 for some milliseconds. Their connections can stay.
-        var doubtful = _active.Union(_busy).Where(m => !Lives(m) && masters.Code(m) != 0).ToList();
-        if (doubtful.Count > 0)
+        var suspects = _active.Union(_busy).Where(m => !Lives(m) && masters.Code(m) != 0).ToList();
+        if (suspects.Count > 0)
         {
-            Pause(doubtful);
-            masters.AskAgain(doubtful);
+            Pause(suspects);
+            masters.AskAgain(suspects);
         }
 
         // Busy masters keep their connections and get no new ones. While no master lives, nothing changes.
@@ -70,7 +70,7 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
         var busy = settings.Masters.Where(m => !ready.Contains(m) && (_isKept ? _busy.Contains(m) : Lives(m))).ToList();
         var failed = _active.Union(_busy).Where(m => settings.Masters.Contains(m) && !ready.Contains(m) && !busy.Contains(m)).ToList();
         var staying = Staying(ready, failed);
-        var paused = InDoubt(ready, []);
+        var paused = ToPause(ready, []);
         if (_isSet && !kernel.IsAsSet)
         {
             log($"the rules for {settings.Vip} were gone; setting them again");
@@ -104,17 +104,17 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
     private bool Lives(string master) => masters.Code(master) is 200 or 401 or 403 or 429;
 
     // Those of the masters that get no new connections for the moment. That costs clients nothing and is mostly over within a second, so
-    // neither the journal nor the state shows it. If all are in doubt, the fault may be this host's.
-    private List<string> InDoubt(List<string> serving, List<string> doubtful)
+    // neither the journal nor the state shows it. If all are suspect, the fault may be this host's.
+    private List<string> ToPause(List<string> serving, List<string> suspects)
     {
-        var paused = serving.FindAll(m => doubtful.Contains(m) || masters.IsOverdue(m));
+        var paused = serving.FindAll(m => suspects.Contains(m) || masters.IsOverdue(m));
         return serving.Exists(m => !paused.Contains(m) && Lives(m)) ? paused : [];
     }
 
-    private void Pause(List<string> doubtful)
+    private void Pause(List<string> suspects)
     {
         var serving = _active.FindAll(m => !_leaving.Contains(m));
-        var paused = InDoubt(serving, doubtful);
+        var paused = ToPause(serving, suspects);
 
         // Setting the rules now would hide that somebody has changed them.
         if (_isSet && paused.Count > 0 && !paused.SequenceEqual(_paused) && kernel.IsAsSet)

@@ -22,10 +22,6 @@ public sealed partial class ArchitectureTests
     // The compiler and Entity Framework generate these.
     private static readonly string[] GeneratedFolders = ["bin", "obj", "Migrations"];
 
-    // Workers store the script with this part, and the panel compares its hash. Other line breaks would cause drift on every existing
-    // cluster.
-    private const string KeptByHosts = "apilb-kernel.sh";
-
     // A folder may use those before it, and none after it.
     private static readonly Dictionary<string, string[]> Layers = new()
     {
@@ -49,6 +45,7 @@ public sealed partial class ArchitectureTests
             "Programs",
             "Steps",
             "Plans",
+            "Compatibility",
             "Preflight",
             "Monitoring",
             "Changes",
@@ -207,7 +204,6 @@ public sealed partial class ArchitectureTests
             .EnumerateFiles(Path.Combine(root, "src"), "*", SearchOption.AllDirectories)
             .Select(f => Path.GetRelativePath(root, f))
             .Where(f => Extensions.Contains(Path.GetExtension(f)))
-            .Where(f => Path.GetFileName(f) != KeptByHosts)
             .Where(f => !f.Split(Path.DirectorySeparatorChar).Intersect(GeneratedFolders).Any())
             .Order(StringComparer.Ordinal)
             .ToList();

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.LoadBalancing;
 
 /// <summary>
 /// The systemd unit that serves the virtual IP in a worker's kernel. Needs sh, curl, awk, ip, ss, and either nft with conntrack or ipvsadm.
-/// The program in <c>src/Balancer</c> does the same work for less CPU time.
+/// The program in <c>src/Balancer</c> watches the masters.
 /// </summary>
 public static class ApiLoadBalancer
 {
@@ -78,11 +78,8 @@ public static class ApiLoadBalancer
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(UnitText.TrimEnd('\n') + "\n")));
 
     /// <summary>
-    /// The script. Every second it probes /readyz of all masters in parallel. It verifies TLS with the cluster's CA and the master's
-    /// address, and updates the kernel's list to the masters that are ready. A master that reports "not ready" is probed twice, because
-    /// before Kubernetes 1.23 healthy ones do so for some milliseconds whenever etcd changes its leader (kubernetes/kubernetes#105069). The
-    /// script never empties the list. It closes connections to a failed master at once. A master that leaves the list keeps its connections
-    /// for a minute. The script restores rules that somebody has flushed, and logs only changes.
+    /// The script that sets the rules before kubelet starts. It is also the fallback for the program: it removes dead masters, brings back
+    /// live ones and never empties the list (docs/adr/0007-a-program-balances-the-api-server.md).
     /// </summary>
     public static string Script { get; } = ShellScript.Text("apilb");
 

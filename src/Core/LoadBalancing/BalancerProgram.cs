@@ -4,7 +4,7 @@ namespace ClusterPanel.Core.LoadBalancing;
 
 /// <summary>
 /// The load balancer's program for workers. The panel contains it if <c>build/balancer</c> has run before the panel was published, as
-/// <c>./package</c> and the Dockerfile do.
+/// <c>./package</c>, <c>./start --lab</c> and the Dockerfile do.
 /// </summary>
 internal static class BalancerProgram
 {

@@ -1,5 +1,7 @@
-## What the kernel does for the virtual IP. The script apilb has this text, and hosts keep that script: the panel compares its hash, so that
-## every change would show as configuration drift on all existing clusters.
+## The kernel's rules for the virtual IP, for apilb and apilb-rules.
+expected='' homeless='' failed=''
+among() { case " $2 " in *" $1 "*) return 0 ;; *) return 1 ;; esac; }
+
 # The interface that holds our address; the VIP has no interface of its own, only a route that fixes the source address.
 device() { ip -o -4 addr show | awk -v a="$SOURCE" '{ split($4, p, "/"); if (p[1] == a) { print $2; exit } }'; }
 set_route() {
@@ -29,7 +31,10 @@ table ip clusterpanel_apilb {
 NFT
 }
 # Local ports of the connections to a master.
-nftables_ports() { conntrack -L -p tcp --orig-dst "$VIP" --reply-src "$1" 2>/dev/null | awk '!/ (TIME_WAIT|CLOSE) / { for (i = 1; i <= NF; i++) if ($i ~ /^sport=/) { print substr($i, 7); next } }'; }
+nftables_ports() {
+  conntrack -L -p tcp --orig-dst "$VIP" --reply-src "$1" 2>/dev/null |
+    awk '!/ (TIME_WAIT|CLOSE) / { for (i = 1; i <= NF; i++) if ($i ~ /^sport=/) { print substr($i, 7); next } }'
+}
 nftables_forget() { conntrack -D -p tcp --orig-dst "$VIP" --reply-src "$1" >/dev/null 2>&1; }
 nftables_clean() { nft delete table ip clusterpanel_apilb 2>/dev/null; }
 
@@ -59,7 +64,10 @@ ipvs_set() {
     fi
   done
 }
-ipvs_ports() { ipvsadm -Lcn 2>/dev/null | awk -v v="$VIP:$PORT" -v d="$1:$PORT" '$5 == v && $6 == d && $3 !~ /^(TIME_WAIT|CLOSE)$/ { sub(/.*:/, "", $4); print $4 }'; }
+ipvs_ports() {
+  ipvsadm -Lcn 2>/dev/null |
+    awk -v v="$VIP:$PORT" -v d="$1:$PORT" '$5 == v && $6 == d && $3 !~ /^(TIME_WAIT|CLOSE)$/ { sub(/.*:/, "", $4); print $4 }'
+}
 ipvs_forget() { :; } # expire_nodest_conn does it
 ipvs_clean() { ipvsadm -D -t "$VIP:$PORT" 2>/dev/null; }
 
@@ -84,4 +92,12 @@ set_rules() {
   fi
   failed=
   expected=$(kernel)
+}
+
+# READY LEAVING FAILED: failed masters first get no new connections, then lose their open ones, and then leave the rules.
+serve() {
+  set_rules "$1" "$2 $3" || return 1
+  for m in $3; do cut_off "$m"; done
+  [ -z "$3" ] || set_rules "$1" "$2"
+  [ -n "$expected" ]
 }

@@ -7,11 +7,8 @@
 . environment.sh
 . /etc/clusterpanel/apilb.conf
 
-among() { case " $2 " in *" $1 "*) return 0 ;; *) return 1 ;; esac; }
-
 . apilb-kernel.sh
 
-homeless='' failed=''
 case ${1:-} in
   start)
     # The program deletes this file as soon as it has worked for ten seconds.
@@ -21,12 +18,7 @@ case ${1:-} in
     echo "apilb-program has failed three times in a row; the script apilb does its work until this unit is restarted"
     rm -f "$starts"
     exec /bin/sh /usr/local/lib/clusterpanel/apilb 2>/dev/null ;;
-  set)
-    # First no new ones, then an end to the old ones, then out.
-    set_rules "$2" "$3 $4" || exit 1
-    for m in $4; do cut_off "$m"; done
-    [ -z "$4" ] || set_rules "$2" "$3"
-    [ -n "$expected" ] ;;
+  set) serve "$2" "$3" "$4" ;;
   connections) "${MODE}_ports" "$2" | wc -l ;;
   clear) "$2_clean" ;;
 esac

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
@@ -25,7 +26,7 @@ internal static class ClusterHealthScript
     private static string LoadBalancer { get; } =
         ShellScript.Text(
             "load-balancer-health",
-            ("HASH", ApiLoadBalancer.ScriptHash),
+            ("HASHES", string.Join('|', [ApiLoadBalancer.ScriptHash, .. EarlierBalancerScripts.Hashes])),
             ("SCRIPT", ApiLoadBalancer.ScriptPath),
             ("CA_IS_THE_CLUSTERS", ApiLoadBalancer.CaIsTheClusters)
         );

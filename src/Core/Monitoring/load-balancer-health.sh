@@ -1,6 +1,6 @@
-## Only runs a script of this version, because an earlier one may not support "status". The load balancer writes its state only after a
-## change, and the files of its probes in every round. Their age therefore tells whether it still works.
-if echo "@HASH@  @SCRIPT@" | sha256sum -c --status 2>/dev/null; then
+## Only runs a known script, because another one may not support "status". The load balancer writes the files of its probes in every
+## round, so their age shows whether it still works.
+if sha256sum @SCRIPT@ 2>/dev/null | grep -qE '^(@HASHES@) '; then
   @SCRIPT@ status
   stat -c 'probed %Y' /run/clusterpanel-apilb/probe-* 2>/dev/null
 else

@@ -108,14 +108,14 @@ public abstract class ApiLoadBalancerShellTests : IDisposable
     [Theory]
     [InlineData("401")]
     [InlineData("403")]
-    public async Task Script_AnonymousRequestsAreForbidden_CountsAsHealthyAndSaysSoOnce(string code)
+    [InlineData("429")]
+    public async Task Script_MasterRejectsTheRequest_CountsAsAlive(string code)
     {
         await StartAsync();
 
         _bench.Answer("10.0.0.13", code);
 
-        Assert.Equal($"10.0.0.13 answers {code} to an anonymous /readyz: alive, but not known to be ready", await _bench.LineAsync());
-        await _bench.RoundsAsync(3, 3);
+        await _bench.StateAsync($"master 10.0.0.13 in {code}");
         Assert.Contains("10.0.0.13", Rules);
         Assert.Equal("", await _bench.StopAsync());
     }
@@ -144,72 +144,17 @@ public abstract class ApiLoadBalancerShellTests : IDisposable
         Assert.True(File.Exists(_bench.Folder["route"]));
     }
 
-    [Fact]
-    public async Task Script_ListIsRewritten_UsesItWithoutARestart()
-    {
-        await StartAsync();
-
-        _bench.Configure("nftables", "10.0.0.11", "10.0.0.13");
-
-        Assert.Equal("10.103.97.2:6443 is served by: 10.0.0.11 10.0.0.13 (nftables)", await _bench.LineAsync());
-    }
-
     [Theory]
     [InlineData("nftables")]
     [InlineData("ipvs")]
-    public async Task Script_MasterIsRemovedFromTheList_KeepsItsConnectionsUntilTheyEnd(string mode)
+    public async Task Script_MasterIsRemovedFromTheList_ItsConnectionsAreClosed(string mode)
     {
         await StartAsync(mode);
         _bench.Connect("10.0.0.12", 41001);
 
         _bench.Configure(mode, "10.0.0.11", "10.0.0.13");
+
         Assert.Equal($"10.103.97.2:6443 is served by: 10.0.0.11 10.0.0.13 ({mode})", await _bench.LineAsync());
-        await _bench.StateAsync("master 10.0.0.12 leaving 200");
-        await _bench.RoundsAsync(3, 3);
-        Assert.Equal("10.0.0.12 41001 ESTABLISHED\n", _bench.Folder.Read("connections"));
-        if (mode == "ipvs")
-        {
-            Assert.Equal("10.0.0.11:6443 1\n10.0.0.12:6443 0\n10.0.0.13:6443 1\n", _bench.Folder.Read("servers"));
-        }
-
-        _bench.Folder.Write("connections", "");
-        await _bench.StateAsync("master 10.0.0.12", isThere: false);
-
-        Assert.DoesNotContain(Calls, c => c.StartsWith("ss ", StringComparison.Ordinal));
-        Assert.Equal("", await _bench.StopAsync());
-        if (mode == "ipvs")
-        {
-            Assert.Equal("10.0.0.11:6443 1\n10.0.0.13:6443 1\n", _bench.Folder.Read("servers"));
-        }
-    }
-
-    [Theory]
-    [InlineData("nftables")]
-    [InlineData("ipvs")]
-    public async Task Script_MasterRemovedFromTheListFails_ItsConnectionsAreClosed(string mode)
-    {
-        await StartAsync(mode);
-        _bench.Connect("10.0.0.12", 41001);
-        _bench.Configure(mode, "10.0.0.11", "10.0.0.13");
-        await _bench.StateAsync("master 10.0.0.12 leaving 200");
-
-        _bench.Answer("10.0.0.12", "000");
-        await _bench.StateAsync("master 10.0.0.12", isThere: false);
-
-        Assert.Equal("", _bench.Folder.Read("connections"));
-    }
-
-    [Fact]
-    public async Task Script_MasterWasRemovedFromTheListLongAgo_ItsConnectionsAreClosed()
-    {
-        await StartAsync();
-        _bench.Connect("10.0.0.12", 41001);
-        _bench.Configure("nftables", "10.0.0.11", "10.0.0.13");
-        await _bench.StateAsync("master 10.0.0.12 leaving 200");
-
-        _bench.Folder.Write("run/clusterpanel-apilb/until-10.0.0.12", "1700000000\n");
-        await _bench.StateAsync("master 10.0.0.12", isThere: false);
-
         Assert.Equal("", _bench.Folder.Read("connections"));
     }
 
@@ -232,21 +177,25 @@ public abstract class ApiLoadBalancerShellTests : IDisposable
     }
 
     [Fact]
-    public async Task Script_StartedAgainWithAnotherList_LetsConnectionsEnd()
+    public async Task Begin_WithAnotherList_LeavesConnectionsToWhatStartsNext()
     {
         await StartAsync("ipvs");
+        await _bench.StateAsync("master 10.0.0.12 in 200");
         _bench.Connect("10.0.0.12", 41001);
         await _bench.StopAsync();
         _bench.Configure("ipvs", "10.0.0.11", "10.0.0.13");
 
         await _bench.RunAsync("begin");
-        _bench.Start();
-        await _bench.RoundsAsync(3, 3);
 
+        Assert.Contains("master 10.0.0.12 leaving", _bench.Folder.Read("run/clusterpanel-apilb/state"), StringComparison.Ordinal);
+        Assert.Matches(@"^\d{10}$", _bench.Folder.Read("run/clusterpanel-apilb/until-10.0.0.12"));
         Assert.Equal("10.0.0.11:6443 1\n10.0.0.12:6443 0\n10.0.0.13:6443 1\n", _bench.Folder.Read("servers"));
         Assert.Equal("10.0.0.12 41001 ESTABLISHED\n", _bench.Folder.Read("connections"));
-        _bench.Folder.Write("connections", "");
+
+        _bench.Start();
         await _bench.StateAsync("master 10.0.0.12", isThere: false);
+
+        Assert.Equal("", _bench.Folder.Read("connections"));
         Assert.Equal("10.0.0.11:6443 1\n10.0.0.13:6443 1\n", _bench.Folder.Read("servers"));
     }
 
@@ -264,44 +213,6 @@ public abstract class ApiLoadBalancerShellTests : IDisposable
         await _bench.RoundsAsync(4, 3);
 
         Assert.Equal("", await _bench.StopAsync());
-    }
-
-    [Theory]
-    [InlineData("7.29", "--max-time 2 -o /dev/null https://10.0.0.12:6443/readyz\n")]
-    [InlineData("7.61", "--max-time 1.4 -o /dev/null https://10.0.0.12:6443/readyz\n")]
-    [InlineData(
-        "7.88",
-        "--max-time 1.4 --parallel --parallel-immediate -o /dev/null https://10.0.0.11:6443/readyz "
-            + "-o /dev/null https://10.0.0.12:6443/readyz -o /dev/null https://10.0.0.13:6443/readyz\n"
-    )]
-    public async Task Script_EachVersionOfCurl_GetsOnlyOptionsThatItSupports(string version, string expected)
-    {
-        // One request for the version, and those for the masters.
-        _bench.Folder.Program(
-            "curl",
-            $"""
-            case "{version} $*" in 7.29*1.4*--version | 7.[26]*--parallel*--version) exit 2 ;; *--version) exit ;; esac
-            echo "$*" >> {_bench.Folder.Path}/asked
-            for u; do case $u in https://*) echo "200 $u" ;; esac; done
-            """
-        );
-        await StartAsync();
-        await _bench.StateAsync("master 10.0.0.12 in 200");
-
-        var asked = await File.ReadAllTextAsync(_bench.Folder["asked"], TestContext.Current.CancellationToken);
-        Assert.Contains(expected, asked, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Script_CurlWithoutParallelRequests_ReadsTheStatusOfEachMaster()
-    {
-        _bench.Folder.Write("one-at-a-time", "");
-        await StartAsync();
-
-        _bench.Answer("10.0.0.12", "500");
-
-        Assert.Equal("10.103.97.2:6443 is served by: 10.0.0.11 10.0.0.13 (nftables)", await _bench.LineAsync());
-        await _bench.StateAsync("master 10.0.0.12 out 500");
     }
 
     [Fact]

@@ -26,19 +26,16 @@ internal sealed class BalancerBench : IDisposable
         Directory.CreateDirectory(_box.Folder["run"]);
         _box.Folder.Write("proc/sys/net/ipv4/vs/expire_nodest_conn", "0\n");
         _box.Folder.Write("proc/sys/net/ipv4/vs/sloppy_tcp", "0\n");
-        // In the test for its version, it accepts every option, or like a version before 7.68 none for parallel requests.
         _box.Folder.Program(
             "curl",
             $$"""
-            case "$*" in *--parallel*--version*) [ ! -e {{f}}/one-at-a-time ]; exit ;; *--version*) exit ;; esac
+            for url; do :; done
+            h=${url#https://} h=${h%%:*}
             cd {{f}}/codes
-            for u; do
-              case $u in https://*) ;; *) continue ;; esac
-              h=${u#https://} h=${h%%:*}
-              echo "$h" >> {{f}}/probes
-              echo "$(head -n 1 "$h") $u"
-              [ "$(grep -c '' "$h")" = 1 ] || sed -i 1d "$h"
-            done
+            echo "$h" >> {{f}}/probes
+            codes=$(cat "$h")
+            echo "$codes" | head -n 1
+            [ "$(echo "$codes" | wc -l)" = 1 ] || sed -i 1d "$h"
             """
         );
         _box.Folder.Program(
@@ -216,7 +213,12 @@ internal sealed class BalancerBench : IDisposable
     }
 
     private string Script() =>
-        _box.Folder.Write("apilb", _box.Localize(ApiLoadBalancer.Script).Replace("sleep 1 &", "sleep 0.05 &", StringComparison.Ordinal));
+        _box.Folder.Write(
+            "apilb",
+            _box.Localize(ApiLoadBalancer.Script)
+                .Replace("sleep 2 &", "sleep 0.05 &", StringComparison.Ordinal)
+                .Replace("sleep 1;", "", StringComparison.Ordinal)
+        );
 
     private int Probes() => File.Exists(Folder["probes"]) ? File.ReadAllLines(Folder["probes"]).Length : 0;
 }

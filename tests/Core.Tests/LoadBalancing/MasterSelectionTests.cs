@@ -98,7 +98,7 @@ public sealed class MasterSelectionTests : IDisposable
     }
 
     [Fact]
-    public void Round_AllMastersAreInDoubt_PausesNone()
+    public void Round_AllMastersAreSuspect_PausesNone()
     {
         Round();
 

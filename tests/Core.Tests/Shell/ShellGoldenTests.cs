@@ -43,11 +43,6 @@ public sealed class ShellGoldenTests
     [InlineData("start-docker-undo")]
     public void Text_EachPart_MatchesTheGoldenFile(string name) => Golden.Match(name, ShellTexts.All[name]);
 
-    // Workers of existing clusters have this script. With another hash, each of them would show configuration drift.
-    [Fact]
-    public void ScriptHash_OfTheLoadBalancer_IsThatOfEarlierVersions() =>
-        Assert.Equal("899d84dade55585ec9f2c53a3baa3203c047bf02281a10821a71fb9eae65d7a9", ApiLoadBalancer.ScriptHash);
-
     [Fact]
     public void UnitText_OfTheLoadBalancer_MatchesTheGoldenFile() => Golden.Match("load-balancer.unit", ApiLoadBalancer.UnitText);
 
