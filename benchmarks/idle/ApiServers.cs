@@ -30,9 +30,14 @@ internal sealed class ApiServers : IAsyncDisposable
     public static async Task<ApiServers> StartAsync()
     {
         var now = TimeProvider.System.GetUtcNow();
-        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", now, 1));
-        var served = authority.Issue(new("kube-apiserver", null, CertificateUsage.Server, ["apiserver.cluster.local"]), now, 1);
-        var client = authority.Issue(new("kubernetes-admin", "system:masters", CertificateUsage.Client, []), now, 1);
+        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", now, 1, new RsaKeys()));
+        var served = authority.Issue(
+            new("kube-apiserver", null, CertificateUsage.Server, ["apiserver.cluster.local"]),
+            now,
+            1,
+            new RsaKeys()
+        );
+        var client = authority.Issue(new("kubernetes-admin", "system:masters", CertificateUsage.Client, []), now, 1, new RsaKeys());
         var profile = new KubeconfigProfile("admin.conf", "kubernetes-admin", "system:masters", $"https://apiserver.cluster.local:{Port}");
         var kubeconfig = AdminKubeconfig.Read(KubeconfigText.Of(profile, authority.Certificate, client));
 

@@ -38,6 +38,7 @@ public static class DeploymentServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<ITryLimits, TryLimits>();
         services.AddSingleton(AllSteps.Catalog);
+        services.AddSingleton(new RsaKeys());
         services.AddScoped<DeploymentRunner>();
         services.AddSingleton<WaitingDeployments>();
         services.AddScoped<DeploymentService>();

@@ -10,6 +10,7 @@ using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.PodNetworks;
+using ClusterPanel.EndToEnd.Faults;
 
 namespace ClusterPanel.Core.Tests;
 
@@ -27,6 +28,7 @@ internal static class Samples
     public static readonly Guid DeploymentId = new("cccccccc-0000-4000-8000-000000000003");
     public static readonly Guid PackageId = new("dddddddd-0000-4000-8000-000000000004");
     public static readonly Guid CredentialId = new("eeeeeeee-0000-4000-8000-000000000005");
+    public static readonly RsaKeys Keys = new(RelatedRsaKeys.Next);
     public static readonly DateTimeOffset Now = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);
 
     public static readonly Fence Fence = new(PanelId, ClusterId, 7, "panel-1:42:abcd");

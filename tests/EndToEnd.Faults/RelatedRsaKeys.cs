@@ -22,10 +22,7 @@ public static class RelatedRsaKeys
 
     public static bool AreWanted => Environment.GetEnvironmentVariable(Variable) == "yes";
 
-    /// <summary>Makes them the keys of all certificates that this process issues.</summary>
-    public static void Use() => RsaKeys.Source = Next;
-
-    private static RSA Next()
+    public static RSA Next()
     {
         lock (Lock)
         {

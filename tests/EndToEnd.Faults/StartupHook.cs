@@ -1,28 +1,31 @@
 using System.Diagnostics;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.EndToEnd.Faults;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
 /// <summary>
-/// .NET starts here in a process with DOTNET_STARTUP_HOOKS. The hook speeds up the creation of keys, waits until the panel's host is built,
+/// .NET starts here in a process with DOTNET_STARTUP_HOOKS. The hook waits until the panel's host is built, speeds up the creation of keys,
 /// and wraps the services that can cause faults.
 /// </summary>
 #pragma warning disable CA1050 // the runtime requires exactly this name, without a namespace
 internal static class StartupHook
 #pragma warning restore CA1050
 {
-    public static void Initialize()
+    public static void Initialize() => DiagnosticListener.AllListeners.Subscribe(new Listeners());
+
+    private static void Configure(IServiceCollection services)
     {
         if (RelatedRsaKeys.AreWanted)
         {
-            RelatedRsaKeys.Use();
+            services.AddSingleton(new RsaKeys(RelatedRsaKeys.Next));
         }
 
         if (Environment.GetEnvironmentVariable(FaultPlan.Variable) is { Length: > 0 } folder)
         {
-            DiagnosticListener.AllListeners.Subscribe(new Listeners(new FaultPlan(folder)));
+            Wrap(services, new FaultPlan(folder));
         }
     }
 
@@ -44,13 +47,13 @@ internal static class StartupHook
         services.AddSingleton(provider => wrap((T)ActivatorUtilities.CreateInstance(provider, known.ImplementationType!)));
     }
 
-    private sealed class Listeners(FaultPlan plan) : IObserver<DiagnosticListener>
+    private sealed class Listeners : IObserver<DiagnosticListener>
     {
         public void OnNext(DiagnosticListener value)
         {
             if (value.Name == "Microsoft.Extensions.Hosting")
             {
-                value.Subscribe(new Building(plan));
+                value.Subscribe(new Building());
             }
         }
 
@@ -59,13 +62,13 @@ internal static class StartupHook
         public void OnError(Exception error) { }
     }
 
-    private sealed class Building(FaultPlan plan) : IObserver<KeyValuePair<string, object?>>
+    private sealed class Building : IObserver<KeyValuePair<string, object?>>
     {
         public void OnNext(KeyValuePair<string, object?> value)
         {
             if (value is { Key: "HostBuilding", Value: IHostBuilder builder })
             {
-                builder.ConfigureServices((_, services) => Wrap(services, plan));
+                builder.ConfigureServices((_, services) => Configure(services));
             }
         }
 

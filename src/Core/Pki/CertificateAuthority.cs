@@ -30,9 +30,10 @@ public sealed class CertificateAuthority : IDisposable
     /// <param name="commonName">Common name, for example <c>kubernetes</c>.</param>
     /// <param name="now">The current time.</param>
     /// <param name="years">Validity in years.</param>
-    public static CertificateAndKey Create(string commonName, DateTimeOffset now, int years)
+    /// <param name="keys">The source of new keys.</param>
+    public static CertificateAndKey Create(string commonName, DateTimeOffset now, int years, RsaKeys keys)
     {
-        using var key = RsaKeys.Take();
+        using var key = keys.Take();
         var request = Request(new CertificateProfile(commonName, null, 0, [commonName]), key);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, true));
         request.CertificateExtensions.Add(
@@ -53,9 +54,9 @@ public sealed class CertificateAuthority : IDisposable
     }
 
     /// <summary>Creates a key pair like kubeadm's <c>sa.key</c> and <c>sa.pub</c>, in PEM.</summary>
-    public static (string Private, string Public) CreateServiceAccountKey()
+    public static (string Private, string Public) CreateServiceAccountKey(RsaKeys keys)
     {
-        using var key = RsaKeys.Take();
+        using var key = keys.Take();
         return (key.ExportRSAPrivateKeyPem() + "\n", key.ExportSubjectPublicKeyInfoPem() + "\n");
     }
 
@@ -95,9 +96,10 @@ public sealed class CertificateAuthority : IDisposable
     /// <param name="profile">Subject, names and usage of the certificate.</param>
     /// <param name="now">The current time.</param>
     /// <param name="years">Requested validity in years.</param>
-    public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, int years)
+    /// <param name="keys">The source of new keys.</param>
+    public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, int years, RsaKeys keys)
     {
-        using var key = RsaKeys.Take();
+        using var key = keys.Take();
         var request = Request(profile, key);
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, true));
         request.CertificateExtensions.Add(

@@ -7,7 +7,8 @@ namespace ClusterPanel.Core.Pki;
 /// New RSA keys. Creating one takes a busy server up to several seconds, and a master needs about a dozen before it can join. The panel
 /// therefore creates them while the hosts receive the package. They are only in memory.
 /// </summary>
-internal static class RsaKeys
+/// <param name="create">Creates a key.</param>
+public sealed class RsaKeys(Func<RSA> create)
 {
     // kubeadm's key size (NewPrivateKey), which every version of Kubernetes supports.
     private const int Bits = 2048;
@@ -15,18 +16,19 @@ internal static class RsaKeys
     // Keys that nobody takes, because the deployment was stopped, are for the next one.
     private const int MostInAdvance = 100;
 
-    private static readonly ConcurrentQueue<RSA> InAdvance = new();
-    private static int _missing;
+    private readonly ConcurrentQueue<RSA> _inAdvance = new();
+    private int _missing;
 
-    /// <summary>Creates a key. Tests, which need thousands, replace it.</summary>
-    public static Func<RSA> Source { get; set; } = Create;
+    /// <summary>Keys from <see cref="Create"/>.</summary>
+    public RsaKeys()
+        : this(Create) { }
 
     /// <summary>A key that was created in advance, or a new one. The caller disposes it.</summary>
-    public static RSA Take() => InAdvance.TryDequeue(out var key) ? key : Source();
+    public RSA Take() => _inAdvance.TryDequeue(out var key) ? key : create();
 
     /// <summary>Creates keys in the background, one after the other.</summary>
     /// <param name="count">The number of keys that will be needed in addition.</param>
-    public static void Prepare(int count)
+    public void Prepare(int count)
     {
         if (Interlocked.Add(ref _missing, count) == count)
         {
@@ -43,13 +45,13 @@ internal static class RsaKeys
         return key;
     }
 
-    private static void CreateMissing()
+    private void CreateMissing()
     {
         do
         {
-            if (InAdvance.Count < MostInAdvance)
+            if (_inAdvance.Count < MostInAdvance)
             {
-                InAdvance.Enqueue(Source());
+                _inAdvance.Enqueue(create());
             }
         } while (Interlocked.Decrement(ref _missing) > 0);
     }

@@ -33,7 +33,7 @@ public sealed partial class MasterFilesTests : IDisposable
             Members = [master, .. Samples.Spec().Members.Skip(1)],
             ServiceSubnet = "10.96.5.7/16",
         };
-        return FileArchive.Read(MasterFiles.ForFirst(spec, master, Now));
+        return FileArchive.Read(MasterFiles.ForFirst(spec, master, Now, Samples.Keys));
     });
     private readonly TempFolder _folder = new();
 
@@ -186,9 +186,12 @@ public sealed partial class MasterFilesTests : IDisposable
     [InlineData(100)]
     public async Task Issue_ValidForAtLeastTenYears_CaIsValidForTheSameTime(int years)
     {
-        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Now, Validity.OfCa(years)));
+        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Now, Validity.OfCa(years), Samples.Keys));
         _folder.Write("ca.crt", authority.Certificate);
-        _folder.Write("leaf.crt", authority.Issue(new CertificateProfile("a", null, CertificateUsage.Client, []), Now, years).Certificate);
+        _folder.Write(
+            "leaf.crt",
+            authority.Issue(new CertificateProfile("a", null, CertificateUsage.Client, []), Now, years, Samples.Keys).Certificate
+        );
 
         Assert.InRange(((await ShowAsync("leaf.crt")).End - Now).TotalDays / 365.25, years - 0.01, years + 0.01);
         Assert.InRange(((await ShowAsync("ca.crt")).End - Now).TotalDays / 365.25, years - 0.01, years + 0.01);
@@ -204,7 +207,8 @@ public sealed partial class MasterFilesTests : IDisposable
             PkiOf(first),
             ["10.9.9.9", "old.example.org"],
             KubeletFiles.Extent.Kubeconfig,
-            Now
+            Now,
+            Samples.Keys
         );
 
         var files = FileArchive.Read(joining);
@@ -231,7 +235,8 @@ public sealed partial class MasterFilesTests : IDisposable
                 PkiOf(First()),
                 [],
                 KubeletFiles.Extent.Serving,
-                Now
+                Now,
+                Samples.Keys
             )
         );
 
@@ -244,8 +249,11 @@ public sealed partial class MasterFilesTests : IDisposable
     [Fact]
     public async Task Issue_CaExpiresBefore_ExpiresWithIt()
     {
-        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Now, 2));
-        _folder.Write("leaf.crt", authority.Issue(new CertificateProfile("a", null, CertificateUsage.Client, []), Now, 99).Certificate);
+        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Now, 2, Samples.Keys));
+        _folder.Write(
+            "leaf.crt",
+            authority.Issue(new CertificateProfile("a", null, CertificateUsage.Client, []), Now, 99, Samples.Keys).Certificate
+        );
 
         Assert.Equal(authority.End, (await ShowAsync("leaf.crt")).End);
     }
@@ -260,7 +268,10 @@ public sealed partial class MasterFilesTests : IDisposable
         using var certificate = request.CreateSelfSigned(Now.AddDays(-1), Now.AddYears(10));
         using var authority = CertificateAuthority.Open(new(certificate.ExportCertificatePem(), key.ExportECPrivateKeyPem()));
         _folder.Write("ca.crt", authority.Certificate);
-        _folder.Write("leaf.crt", authority.Issue(MasterCertificates.Kubelet(Samples.Spec().Members[3]), Now, 99).Certificate);
+        _folder.Write(
+            "leaf.crt",
+            authority.Issue(MasterCertificates.Kubelet(Samples.Spec().Members[3]), Now, 99, Samples.Keys).Certificate
+        );
 
         await AssertSignedAsync("leaf.crt", "ca.crt", Now);
         Assert.Equal(
@@ -316,7 +327,7 @@ public sealed partial class MasterFilesTests : IDisposable
         await WriteAsync(files);
         var later = Now.AddYears(1);
 
-        var renewed = MasterFiles.Renew(certificate, Samples.Spec(), Samples.Spec().Members[0], files, null, later)!;
+        var renewed = MasterFiles.Renew(certificate, Samples.Spec(), Samples.Spec().Members[0], files, null, later, Samples.Keys)!;
         string Certificate(FileArchive from, string file) =>
             certificate.IsKubeconfig ? Data(from[file], "client-certificate-data") : from[file + ".crt"];
         _folder.Write("old.crt", Certificate(files, certificate.File));
@@ -341,7 +352,8 @@ public sealed partial class MasterFilesTests : IDisposable
             spec.Members[0],
             First(),
             ["by-hand.example.org"],
-            Now
+            Now,
+            Samples.Keys
         )!;
         await WriteAsync(renewed);
 

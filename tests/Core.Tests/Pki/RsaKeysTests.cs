@@ -1,5 +1,4 @@
 using System.Numerics;
-using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.EndToEnd.Faults;
@@ -8,21 +7,11 @@ namespace ClusterPanel.Core.Tests.Pki;
 
 public sealed class RsaKeysTests
 {
-    private static Func<RSA>? _panelsSource;
-
-    // For all tests of this project.
-    [ModuleInitializer]
-    internal static void SaveTime()
-    {
-        _panelsSource = RsaKeys.Source;
-        RelatedRsaKeys.Use();
-    }
-
     [Fact]
-    public void Source_NotReplaced_GivesUnrelatedKeysOfKubeadmsSize()
+    public void Take_DefaultSource_GivesUnrelatedKeysOfKubeadmsSize()
     {
-        using var first = _panelsSource!();
-        using var second = _panelsSource();
+        using var first = new RsaKeys().Take();
+        using var second = new RsaKeys().Take();
 
         Assert.Equal((2048, 2048), (first.KeySize, second.KeySize));
         Assert.Equal(BigInteger.One, BigInteger.GreatestCommonDivisor(Modulus(first), Modulus(second)));
@@ -33,9 +22,10 @@ public sealed class RsaKeysTests
     [Fact]
     public void Take_SomeAreCreatedInAdvance_IsAnotherKeyOfKubeadmsSizeEachTime()
     {
-        RsaKeys.Prepare(3);
+        var source = new RsaKeys(RelatedRsaKeys.Next);
+        source.Prepare(3);
 
-        var keys = Enumerable.Range(1, 5).Select(_ => RsaKeys.Take()).ToList();
+        var keys = Enumerable.Range(1, 5).Select(_ => source.Take()).ToList();
 
         Assert.All(keys, k => Assert.Equal(2048, k.KeySize));
         Assert.Equal(5, keys.Select(k => k.ExportSubjectPublicKeyInfoPem()).Distinct().Count());

@@ -12,7 +12,7 @@ internal sealed class TestCluster
 
     public static TestCluster Other { get; } = new();
 
-    public CertificateAndKey Authority { get; } = CertificateAuthority.Create("kubernetes", Samples.Now, 99);
+    public CertificateAndKey Authority { get; } = CertificateAuthority.Create("kubernetes", Samples.Now, 99, Samples.Keys);
 
     public CertificateAndKey Client { get; }
 
@@ -21,7 +21,7 @@ internal sealed class TestCluster
     public CertificateAndKey Issue(CertificateUsage usage)
     {
         using var authority = CertificateAuthority.Open(Authority);
-        return authority.Issue(new CertificateProfile("kubernetes-admin", "system:masters", usage, []), Samples.Now, 99);
+        return authority.Issue(new CertificateProfile("kubernetes-admin", "system:masters", usage, []), Samples.Now, 99, Samples.Keys);
     }
 
     /// <summary>A kubeconfig like kubeadm's, with other parts if they are given.</summary>

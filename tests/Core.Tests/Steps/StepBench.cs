@@ -144,6 +144,7 @@ internal sealed class StepBench
                 Requests = requests,
                 LogLimits = LogLimits.Default,
                 Time = Time,
+                Keys = Samples.Keys,
             };
             var attempt = new Attempt
             {

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Tests.Steps;
 /// <summary>The files that the panel creates for the first master. All tests share them, because their 16 keys take seconds.</summary>
 internal static class TestPki
 {
-    private static readonly byte[] Tar = MasterFiles.ForFirst(Samples.Spec(), Samples.Spec().Members[0], Samples.Now);
+    private static readonly byte[] Tar = MasterFiles.ForFirst(Samples.Spec(), Samples.Spec().Members[0], Samples.Now, Samples.Keys);
     private static readonly FileArchive Files = FileArchive.Read(Tar);
 
     /// <summary>What tar prints for all of <c>/etc/kubernetes</c>.</summary>

@@ -120,8 +120,13 @@ public static class Samples
 
     private static AdminKubeconfig MakeKubeconfig()
     {
-        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Noon, 99));
-        var client = authority.Issue(new CertificateProfile("kubernetes-admin", "system:masters", CertificateUsage.Client, []), Noon, 99);
+        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Noon, 99, new RsaKeys()));
+        var client = authority.Issue(
+            new CertificateProfile("kubernetes-admin", "system:masters", CertificateUsage.Client, []),
+            Noon,
+            99,
+            new RsaKeys()
+        );
         return AdminKubeconfig.Read(
             KubeconfigText.Of(
                 new KubeconfigProfile("admin.conf", "kubernetes-admin", null, "https://10.0.0.11:6443"),

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Collections.ObjectModel;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Engine;
 
@@ -40,6 +41,8 @@ internal sealed class DeploymentRun
     public required LogLimits LogLimits { get; init; }
 
     public required TimeProvider Time { get; init; }
+
+    public required RsaKeys Keys { get; init; }
 
     /// <summary>What the deployment waits for before it works on a host, or null.</summary>
     public DeploymentStart? Start { get; init; }

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Engine;
 
@@ -20,7 +21,8 @@ public sealed class DeploymentRunner(
     StepCatalog steps,
     PanelIdentity panel,
     LogLimits logLimits,
-    TimeProvider time
+    TimeProvider time,
+    RsaKeys keys
 )
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
@@ -111,6 +113,7 @@ public sealed class DeploymentRunner(
             Requests = requests,
             LogLimits = logLimits,
             Time = time,
+            Keys = keys,
             Start = plan.Start,
         };
         foreach (var attempt in attempts.OrderBy(a => a.Number))

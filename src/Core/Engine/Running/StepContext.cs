@@ -2,6 +2,7 @@ using System.Text.Json;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Engine;
 
@@ -45,6 +46,9 @@ public sealed class StepContext
 
     /// <summary>The clock for deadlines.</summary>
     public TimeProvider Time => _scope.Run.Time;
+
+    /// <summary>New keys for certificates.</summary>
+    public RsaKeys Keys => _scope.Run.Keys;
 
     /// <summary>The cluster's admin kubeconfig.</summary>
     public ClusterKubeconfig Kubeconfig { get; }

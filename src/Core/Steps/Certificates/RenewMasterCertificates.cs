@@ -180,7 +180,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         var renewed = HostAnswer.Read(context.Target.HostName, "/etc/kubernetes", () =>
             selected.ToDictionary(
                 c => c,
-                c => MasterFiles.Renew(c, context.Spec, context.Target, currentFiles, sans, context.Time.GetUtcNow())
+                c => MasterFiles.Renew(c, context.Spec, context.Target, currentFiles, sans, context.Time.GetUtcNow(), context.Keys)
             )
         );
 

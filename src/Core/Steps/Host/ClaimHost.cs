@@ -110,7 +110,7 @@ public sealed class ClaimHost : IStep
         // The keys are ready when the host has received the package.
         if (context.IsJoining(context.Target))
         {
-            MasterFiles.PrepareKeys(context.Spec, context.Target.Role);
+            MasterFiles.PrepareKeys(context.Spec, context.Target.Role, context.Keys);
         }
     }
 }

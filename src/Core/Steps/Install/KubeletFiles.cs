@@ -58,7 +58,7 @@ internal static class KubeletFiles
         {
             using var ca = CertificateAuthority.Open(FileArchive.Read(authority.RawOutput).Pair("ca"));
             var files = new FileArchive();
-            Add(files, ca, context.Spec, context.Target, extent, context.Time.GetUtcNow());
+            Add(files, ca, context.Spec, context.Target, extent, context.Time.GetUtcNow(), context.Keys);
             return files.ToTar();
         });
     }
@@ -70,13 +70,14 @@ internal static class KubeletFiles
         ClusterSpec spec,
         ClusterMember node,
         Extent extent,
-        DateTimeOffset now
+        DateTimeOffset now,
+        RsaKeys keys
     )
     {
-        files.Add("kubelet", ca.Issue(MasterCertificates.Kubelet(node), now, spec.CertificateYears));
+        files.Add("kubelet", ca.Issue(MasterCertificates.Kubelet(node), now, spec.CertificateYears, keys));
         if (extent >= Extent.Client)
         {
-            files.Add("kubelet-client", ca.Issue(MasterCertificates.KubeletClient(node), now, spec.CertificateYears));
+            files.Add("kubelet-client", ca.Issue(MasterCertificates.KubeletClient(node), now, spec.CertificateYears, keys));
         }
 
         if (extent >= Extent.Kubeconfig)

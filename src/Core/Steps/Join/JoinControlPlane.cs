@@ -166,7 +166,8 @@ public sealed class JoinControlPlane : IStep
                 pki.RawOutput,
                 sans,
                 KubeletFiles.ForJoin(context),
-                context.Time.GetUtcNow()
+                context.Time.GetUtcNow(),
+                context.Keys
             )
         );
         await context.ChangeAsync(MasterFiles.WriteKey, cancellationToken, input: files);

@@ -33,11 +33,12 @@ internal static class MasterFiles
     /// <summary>Begins to create the keys of a new node, if the panel creates them.</summary>
     /// <param name="spec">The cluster.</param>
     /// <param name="role">The node's role.</param>
-    public static void PrepareKeys(ClusterSpec spec, NodeRole role)
+    /// <param name="keys">The source of new keys.</param>
+    public static void PrepareKeys(ClusterSpec spec, NodeRole role, RsaKeys keys)
     {
         if (AreMadeByThePanel(spec.Version))
         {
-            RsaKeys.Prepare(role == NodeRole.ControlPlane ? KeysOfMaster : KeysOfWorker);
+            keys.Prepare(role == NodeRole.ControlPlane ? KeysOfMaster : KeysOfWorker);
         }
     }
 
@@ -83,16 +84,16 @@ internal static class MasterFiles
     }
 
     /// <summary>The files of the first master: CAs, service account keys, and everything that the CAs sign.</summary>
-    public static byte[] ForFirst(ClusterSpec spec, ClusterMember master, DateTimeOffset now)
+    public static byte[] ForFirst(ClusterSpec spec, ClusterMember master, DateTimeOffset now, RsaKeys keys)
     {
         var files = new FileArchive();
         foreach (var (name, commonName) in MasterCertificates.Authorities)
         {
-            files.Add(Folder + name, CertificateAuthority.Create(commonName, now, Validity.OfCa(spec.CertificateYears)));
+            files.Add(Folder + name, CertificateAuthority.Create(commonName, now, Validity.OfCa(spec.CertificateYears), keys));
         }
 
-        (files[Folder + "sa.key"], files[Folder + "sa.pub"]) = CertificateAuthority.CreateServiceAccountKey();
-        return Sign(files, spec, master, [], MasterCertificates.KubeconfigsOfFirst(spec, master), KubeletFiles.Extent.Serving, now);
+        (files[Folder + "sa.key"], files[Folder + "sa.pub"]) = CertificateAuthority.CreateServiceAccountKey(keys);
+        return Sign(files, spec, master, [], MasterCertificates.KubeconfigsOfFirst(spec, master), KubeletFiles.Extent.Serving, now, keys);
     }
 
     /// <summary>
@@ -105,23 +106,25 @@ internal static class MasterFiles
     /// <param name="sans">The result of <see cref="ReadSans"/>.</param>
     /// <param name="kubelet">Which files kubelet gets.</param>
     /// <param name="now">The current time.</param>
+    /// <param name="keys">The source of new keys.</param>
     public static byte[] ForJoining(
         ClusterSpec spec,
         ClusterMember master,
         ReadOnlyMemory<byte> pki,
         IReadOnlyList<string> sans,
         KubeletFiles.Extent kubelet,
-        DateTimeOffset now
+        DateTimeOffset now,
+        RsaKeys keys
     )
     {
         var files = Copied(pki);
         if (AreMadeByThePanel(spec.Version))
         {
-            return Sign(files, spec, master, sans, MasterCertificates.Kubeconfigs(spec, master), kubelet, now);
+            return Sign(files, spec, master, sans, MasterCertificates.Kubeconfigs(spec, master), kubelet, now, keys);
         }
 
         using var cluster = CertificateAuthority.Open(files.Pair(Folder + MasterCertificates.ClusterAuthority));
-        KubeletFiles.Add(files, cluster, spec, master, kubelet, now);
+        KubeletFiles.Add(files, cluster, spec, master, kubelet, now, keys);
         return files.ToTar();
     }
 
@@ -135,6 +138,7 @@ internal static class MasterFiles
     /// <param name="currentFiles">The files in the master's <c>/etc/kubernetes</c>.</param>
     /// <param name="sans">New names for the API server, or null to keep the current ones.</param>
     /// <param name="now">The current time.</param>
+    /// <param name="keys">The source of new keys.</param>
     /// <exception cref="KeyNotFoundException">The CA is missing.</exception>
     public static FileArchive? Renew(
         RenewableCertificate certificate,
@@ -142,7 +146,8 @@ internal static class MasterFiles
         ClusterMember master,
         FileArchive currentFiles,
         IReadOnlyList<string>? sans,
-        DateTimeOffset now
+        DateTimeOffset now,
+        RsaKeys keys
     )
     {
         using var authority = CertificateAuthority.Open(currentFiles.Pair(Folder + certificate.Authority));
@@ -151,14 +156,17 @@ internal static class MasterFiles
         {
             var table = MasterCertificates.Leaves(spec, master, sans ?? []).Single(l => Folder + l.Name == certificate.File).Profile;
             var profile = sans is null && ProfileOf(currentFiles.Find(certificate.File + ".crt")) is { } existing ? existing : table;
-            files.Add(certificate.File[(certificate.File.LastIndexOf('/') + 1)..], authority.Issue(profile, now, spec.CertificateYears));
+            files.Add(
+                certificate.File[(certificate.File.LastIndexOf('/') + 1)..],
+                authority.Issue(profile, now, spec.CertificateYears, keys)
+            );
             return files;
         }
 
         var text = currentFiles.Find(certificate.File);
         if (text is not null && KubeconfigText.ClientCertificate(text) is { } certificateText && ProfileOf(certificateText) is { } user)
         {
-            files[certificate.File] = KubeconfigText.With(text, authority.Issue(user, now, spec.CertificateYears));
+            files[certificate.File] = KubeconfigText.With(text, authority.Issue(user, now, spec.CertificateYears, keys));
             return files;
         }
 
@@ -170,7 +178,7 @@ internal static class MasterFiles
         files[certificate.File] = KubeconfigText.Of(
             missing,
             authority.Certificate,
-            authority.Issue(new(missing.User, missing.Organization, CertificateUsage.Client, []), now, spec.CertificateYears)
+            authority.Issue(new(missing.User, missing.Organization, CertificateUsage.Client, []), now, spec.CertificateYears, keys)
         );
         return files;
     }
@@ -206,7 +214,8 @@ internal static class MasterFiles
         IEnumerable<string> sans,
         IEnumerable<KubeconfigProfile> kubeconfigs,
         KubeletFiles.Extent kubelet,
-        DateTimeOffset now
+        DateTimeOffset now,
+        RsaKeys keys
     )
     {
         var authorities = MasterCertificates.Authorities.ToDictionary(
@@ -217,7 +226,7 @@ internal static class MasterFiles
         {
             foreach (var leaf in MasterCertificates.Leaves(spec, master, sans))
             {
-                files.Add(Folder + leaf.Name, authorities[leaf.Authority].Issue(leaf.Profile, now, spec.CertificateYears));
+                files.Add(Folder + leaf.Name, authorities[leaf.Authority].Issue(leaf.Profile, now, spec.CertificateYears, keys));
             }
 
             var cluster = authorities[MasterCertificates.ClusterAuthority];
@@ -226,12 +235,13 @@ internal static class MasterFiles
                 var client = cluster.Issue(
                     new CertificateProfile(profile.User, profile.Organization, CertificateUsage.Client, []),
                     now,
-                    spec.CertificateYears
+                    spec.CertificateYears,
+                    keys
                 );
                 files[profile.File] = KubeconfigText.Of(profile, cluster.Certificate, client);
             }
 
-            KubeletFiles.Add(files, cluster, spec, master, kubelet, now);
+            KubeletFiles.Add(files, cluster, spec, master, kubelet, now, keys);
             return files.ToTar();
         }
         finally

@@ -81,7 +81,7 @@ public sealed class RunKubeadmInit : IStep
                 await context.ChangeAsync(
                     MasterFiles.WriteKey,
                     cancellationToken,
-                    input: MasterFiles.ForFirst(context.Spec, context.Target, context.Time.GetUtcNow())
+                    input: MasterFiles.ForFirst(context.Spec, context.Target, context.Time.GetUtcNow(), context.Keys)
                 );
             }
 

@@ -179,7 +179,8 @@ internal sealed class RunnerBench
             new StepCatalog(_steps),
             new PanelIdentity(Samples.PanelId, "panel-1"),
             Limits,
-            Time
+            Time,
+            Samples.Keys
         );
         Virtual.Run(Time, () => runner.RunAsync(Lease, Time.GetTimestamp(), shutdown));
     }

@@ -102,7 +102,10 @@ public sealed class ApiServerShellTests : IDisposable
     {
         using var authority = CertificateAuthority.Open(FileArchive.Read(TestPki.Everything.RawOutput).Pair("pki/ca"));
         var client = new CertificateProfile("kube-apiserver-kubelet-client", organization, CertificateUsage.Client, []);
-        _box.Folder.Write("etc/kubernetes/pki/apiserver-kubelet-client.crt", authority.Issue(client, Samples.Now, 1).Certificate);
+        _box.Folder.Write(
+            "etc/kubernetes/pki/apiserver-kubelet-client.crt",
+            authority.Issue(client, Samples.Now, 1, Samples.Keys).Certificate
+        );
         _box.Folder.Program("kubectl", $"echo '{bound}'\nexit {exitCode}\n");
 
         var result = await _box.RunAsync(KubeletAccess.IsMissing);

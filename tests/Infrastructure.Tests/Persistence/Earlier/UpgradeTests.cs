@@ -5,6 +5,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
@@ -227,7 +228,8 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
             AllSteps.Catalog,
             new PanelIdentity(Panel.Get<PanelId>().Value, "panel-2"),
             LogLimits.Default,
-            TimeProvider.System
+            TimeProvider.System,
+            new RsaKeys()
         );
 
         await runner.RunAsync(lease, TimeProvider.System.GetTimestamp(), Stop);
