@@ -11,7 +11,9 @@ internal static class SourceTree
                 && !f.Contains($"{Path.DirectorySeparatorChar}obj{Path.DirectorySeparatorChar}", StringComparison.Ordinal)
             );
 
+    public static string Root() => Above();
+
     // The sources exist wherever the tests are built. A published test run would have to contain them.
-    public static string Root([System.Runtime.CompilerServices.CallerFilePath] string here = "") =>
+    private static string Above([System.Runtime.CompilerServices.CallerFilePath] string here = "") =>
         Path.GetFullPath(Path.Combine(here, "..", "..", ".."));
 }
