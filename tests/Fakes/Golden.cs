@@ -7,12 +7,17 @@ public static class Golden
 {
     private const int ShownLines = 60;
 
+    public static string Folder { get; } = FindFolder();
+
+    public static bool IsUpdating => Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1";
+
     public static void Match(string name, string actual)
     {
-        var path = Path.Combine(Folder(), name + ".golden");
+        var path = Path.Combine(Folder, name + ".golden");
         actual = actual.TrimEnd('\n') + "\n";
-        if (Environment.GetEnvironmentVariable("UPDATE_GOLDEN") == "1")
+        if (IsUpdating)
         {
+            Directory.CreateDirectory(Path.GetDirectoryName(path)!);
             File.WriteAllText(path, actual);
             return;
         }
@@ -25,12 +30,14 @@ public static class Golden
         }
     }
 
-    /// <summary>Names of the files that match a pattern.</summary>
-    public static IEnumerable<string> Names(string pattern) =>
-        Directory.GetFiles(Folder(), pattern + ".golden").Select(f => Path.GetFileNameWithoutExtension(f));
+    /// <summary>Names of the files in and below a folder.</summary>
+    public static IEnumerable<string> Names(string folder) =>
+        Directory
+            .GetFiles(Path.Combine(Folder, folder), "*.golden", SearchOption.AllDirectories)
+            .Select(f => Path.ChangeExtension(Path.GetRelativePath(Folder, f), null));
 
     /// <summary>The text of a golden file.</summary>
-    public static string Read(string name) => File.ReadAllText(Path.Combine(Folder(), name + ".golden"));
+    public static string Read(string name) => File.ReadAllText(Path.Combine(Folder, name + ".golden"));
 
     // Lines of both texts. Common lines appear only next to a difference. Uses the longest common subsequence.
     private static string Difference(string[] expected, string[] actual)
@@ -63,6 +70,6 @@ public static class Golden
         return string.Join('\n', lines.Where((_, line) => Differs(line - 1) || Differs(line) || Differs(line + 1)).Take(ShownLines));
     }
 
-    private static string Folder([CallerFilePath] string file = "") =>
+    private static string FindFolder([CallerFilePath] string file = "") =>
         Path.GetFullPath(Path.Combine(file, "..", "..", "Core.Tests", "Golden"));
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Tests.Shell;
 using YamlDotNet.RepresentationModel;
 
 namespace ClusterPanel.Core.Tests.Kubeadm;
@@ -24,14 +25,12 @@ public sealed class InitConfigurationTests
             { "v1.38.0", "v1beta4", 3 },
         };
 
-    [Theory]
-    [MemberData(nameof(Cases))]
-    public void Text_EachVersion_MatchesTheGoldenFile(string version, string api, int masters)
-    {
-        Assert.EndsWith("/" + api, KubeadmApi.For(KubernetesVersion.Parse(version)));
-
-        Golden.Match($"kubeadm-init.{version}.{masters}-masters", Text(version, masters));
-    }
+    [Fact]
+    public void Text_EachVersion_MatchesTheGoldenFile() =>
+        Golden.Match(
+            "Kubeadm/init",
+            new Abridger().Show(Cases.Select(c => c.Data).Select(c => ($"{c.Item1}.{c.Item3}-masters", Text(c.Item1, c.Item3))))
+        );
 
     [Theory]
     [MemberData(nameof(Cases))]

@@ -1,34 +1,23 @@
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Tests.Shell;
+using ClusterPanel.Core.Tests.Steps;
 using YamlDotNet.RepresentationModel;
 
 namespace ClusterPanel.Core.Tests.Kubeadm;
 
 public sealed class JoinConfigurationTests
 {
-    [Theory]
-    [InlineData("v1.20.2", NodeRole.ControlPlane)]
-    [InlineData("v1.20.2", NodeRole.Worker)]
-    [InlineData("v1.22.17", NodeRole.ControlPlane)]
-    [InlineData("v1.22.17", NodeRole.Worker)]
-    [InlineData("v1.26.15", NodeRole.ControlPlane)]
-    [InlineData("v1.26.15", NodeRole.Worker)]
-    [InlineData("v1.28.0", NodeRole.ControlPlane)]
-    [InlineData("v1.28.0", NodeRole.Worker)]
-    [InlineData("v1.31.0", NodeRole.ControlPlane)]
-    [InlineData("v1.31.0", NodeRole.Worker)]
-    [InlineData("v1.34.0", NodeRole.ControlPlane)]
-    [InlineData("v1.34.0", NodeRole.Worker)]
-    [InlineData("v1.35.0", NodeRole.ControlPlane)]
-    [InlineData("v1.35.0", NodeRole.Worker)]
-    [InlineData("v1.36.0", NodeRole.ControlPlane)]
-    [InlineData("v1.36.0", NodeRole.Worker)]
-    [InlineData("v1.37.0", NodeRole.ControlPlane)]
-    [InlineData("v1.37.0", NodeRole.Worker)]
-    [InlineData("v1.38.0", NodeRole.ControlPlane)]
-    [InlineData("v1.38.0", NodeRole.Worker)]
-    public void Text_EachVersionAndRole_MatchesTheGoldenFile(string version, NodeRole role) =>
-        Golden.Match($"kubeadm-join.{version}.{(role == NodeRole.Worker ? "worker" : "master")}", Text(version, role));
+    [Fact]
+    public void Text_EachVersionAndRole_MatchesTheGoldenFile()
+    {
+        var texts = VersionTexts.Versions.SelectMany(
+            _ => Enum.GetValues<NodeRole>(),
+            (version, role) => ($"{version}.{role}", Text(version, role))
+        );
+
+        Golden.Match("Kubeadm/join", new Abridger().Show(texts));
+    }
 
     [Theory]
     [InlineData("v1.20.2", "v1beta2")]

@@ -76,7 +76,7 @@ public sealed partial class OldProgramsTests
     public void Scripts_OfAllCommands_UseOnlyOptionsOfCentOs7()
     {
         // The golden files also have the scripts of other projects and versions.
-        var texts = ShellTexts.All.Values.Concat(Golden.Names("*").Select(Golden.Read));
+        var texts = ShellTexts.All.Values.Concat(GoldenTexts.Scripts);
 
         var unknown = texts.SelectMany(Lines).Distinct().SelectMany(l => Unknown(l).Select(o => $"{o} in: {l}")).ToList();
 

@@ -6,49 +6,26 @@ namespace ClusterPanel.Core.Tests.Shell;
 
 public sealed class ShellGoldenTests
 {
+    public static TheoryData<string> Files => [.. GoldenTexts.Files.Keys];
+
     [Theory]
-    [InlineData("fence")]
-    [InlineData("fence-take-over")]
-    [InlineData("detached-start")]
-    [InlineData("detached-follow")]
-    [InlineData("detached-ends")]
-    [InlineData("detached-stop")]
-    [InlineData("detached-forget")]
-    [InlineData("detached-list")]
-    [InlineData("facts")]
-    [InlineData("health-etcd")]
-    [InlineData("health-lost-masters")]
-    [InlineData("health-master")]
-    [InlineData("health-worker")]
-    [InlineData("etcd-disk")]
-    [InlineData("evidence")]
-    [InlineData("fix-host")]
-    [InlineData("fix-host-undo")]
-    [InlineData("hosts-keeper")]
-    [InlineData("load-balancer")]
-    [InlineData("load-balancer-rules")]
-    [InlineData("install-public-key")]
-    [InlineData("node-network")]
-    [InlineData("preflight-network")]
-    [InlineData("reconfigure-containerd")]
-    [InlineData("reconfigure-containerd-undo")]
-    [InlineData("install-conntrack")]
-    [InlineData("set-containerd-aside")]
-    [InlineData("set-containerd-aside-undo")]
-    [InlineData("install-debs")]
-    [InlineData("install-debs-undo")]
-    [InlineData("install-rpms")]
-    [InlineData("install-rpms-undo")]
-    [InlineData("start-docker")]
-    [InlineData("start-docker-undo")]
-    public void Text_EachPart_MatchesTheGoldenFile(string name) => Golden.Match(name, ShellTexts.All[name]);
+    [MemberData(nameof(Files))]
+    public void Texts_ForHosts_MatchTheGoldenFile(string file) => Golden.Match(file, GoldenTexts.Files[file]);
 
-    [Fact]
-    public void UnitText_OfTheLoadBalancer_MatchesTheGoldenFile() => Golden.Match("load-balancer.unit", ApiLoadBalancer.UnitText);
+    [Theory]
+    [InlineData("Scripts")]
+    [InlineData("Steps")]
+    public void GoldenFiles_OfAFolder_AreAllCompared(string folder)
+    {
+        if (Golden.IsUpdating)
+        {
+            Unused().ForEach(name => File.Delete(Path.Combine(Golden.Folder, $"{name}.golden")));
+        }
 
-    [Fact]
-    public void UnitTexts_OfTheHostsFile_MatchTheGoldenFiles() =>
-        Golden.Match("hosts-keeper.units", HostsFile.UnitText + HostsFile.PathUnitText);
+        Assert.Empty(Unused());
+
+        List<string> Unused() => [.. Golden.Names(folder).Except(GoldenTexts.Files.Keys)];
+    }
 
     // SELinux does not let systemd execute a file that is not in a folder for programs.
     [Fact]
@@ -70,6 +47,9 @@ public sealed class ShellGoldenTests
     {
         var worker = Samples.Member(4, NodeRole.Worker, kind);
 
-        Golden.Match($"load-balancer.conf.{kind.ToString().ToLowerInvariant()}", ApiLoadBalancer.Configuration(Samples.Spec(), worker));
+        Golden.Match(
+            $"Balancer/load-balancer.conf.{kind.ToString().ToLowerInvariant()}",
+            ApiLoadBalancer.Configuration(Samples.Spec(), worker)
+        );
     }
 }

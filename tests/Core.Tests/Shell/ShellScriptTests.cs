@@ -48,7 +48,7 @@ public sealed partial class ShellScriptTests
     {
         var parts = NotInTheText().Split(File.ReadAllText(Path.Combine(Source(), script)).TrimEnd('\n'));
 
-        Assert.Contains(Golden.Names("*").Select(Golden.Read), text => Has(text, parts));
+        Assert.Contains(GoldenTexts.Scripts, text => Has(text, parts));
     }
 
     // All parts, one after the other.

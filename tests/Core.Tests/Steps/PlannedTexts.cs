@@ -24,7 +24,7 @@ internal static class PlannedTexts
     ];
 
     /// <summary>
-    /// One entry for each golden file, with its name, stage and host: a master, a worker with nftables, and one with IPVS if its script
+    /// One entry for each golden text, with its name, stage and host: a master, a worker with nftables, and one with IPVS if its script
     /// differs.
     /// </summary>
     public static IEnumerable<(string Name, Stage Stage, StageHost Host)> Files()

@@ -5,24 +5,9 @@ namespace ClusterPanel.Core.Tests.Steps;
 
 public sealed class StepGoldenTests
 {
-    public static TheoryData<string> Names => [.. PlannedTexts.Files().Select(f => f.Name)];
-
-    [Theory]
-    [MemberData(nameof(Names))]
-    public void Commands_EachStepAndRole_MatchTheGoldenFile(string name)
-    {
-        var (_, stage, host) = PlannedTexts.Files().Single(f => f.Name == name);
-
-        Golden.Match(name, PlannedTexts.Show(stage, host));
-    }
-
     [Fact]
     public void Files_OfAllSteps_CoverEveryStep() =>
         Assert.Equal(AllSteps.Catalog.Keys.Order(), PlannedTexts.Files().Select(f => f.Stage.Step).Distinct().Order());
-
-    [Fact]
-    public void GoldenFiles_OfSteps_AreAllCompared() =>
-        Assert.Equal(PlannedTexts.Files().Select(f => f.Name).Order(), Golden.Names("step.*").Order());
 
     [Fact]
     public void Commands_OfOneStageHost_HaveUniqueKeysAndADescription()

@@ -49,7 +49,7 @@ public sealed class RequestsFromHostTests(SshLab lab)
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, $"https://{Name}:6443/api/v1/nodes?limit=500");
 
-        Golden.Match("api-request", RequestsFromHost.Script(request, "10.0.0.11"));
+        Golden.Match("Infrastructure/api-request", RequestsFromHost.Script(request, "10.0.0.11"));
     }
 
     private async Task<ClusterState> ReadAsync(FakeApiServer api, TestAuthority authority)

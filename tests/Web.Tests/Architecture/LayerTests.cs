@@ -30,6 +30,7 @@ public sealed class LayerTests
             "Programs",
             "Steps",
             "Plans",
+            "Compatibility",
             "Preflight",
             "Monitoring",
             "Changes",

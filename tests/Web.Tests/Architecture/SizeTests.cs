@@ -13,10 +13,6 @@ public sealed class SizeTests
     // The compiler and Entity Framework generate these.
     private static readonly string[] GeneratedFolders = ["bin", "obj", "Migrations"];
 
-    // Workers store the script with this part, and the panel compares its hash. Other line breaks would cause drift on every existing
-    // cluster.
-    private const string KeptByHosts = "apilb-kernel.sh";
-
     [Fact]
     public void Source_EveryFile_IsShortEnoughToRead()
     {
@@ -25,7 +21,6 @@ public sealed class SizeTests
             .EnumerateFiles(Path.Combine(root, "src"), "*", SearchOption.AllDirectories)
             .Select(f => Path.GetRelativePath(root, f))
             .Where(f => Extensions.Contains(Path.GetExtension(f)))
-            .Where(f => Path.GetFileName(f) != KeptByHosts)
             .Where(f => !f.Split(Path.DirectorySeparatorChar).Intersect(GeneratedFolders).Any())
             .Order(StringComparer.Ordinal)
             .ToList();

@@ -12,8 +12,8 @@ public sealed class UploadScriptsTests
     [Fact]
     public void Texts_OfAnUpload_MatchTheGoldenFiles()
     {
-        Golden.Match("upload-check", Scripts.Check);
-        Golden.Match("upload-append", Scripts.Append(0) + "\n# goes on\n" + Scripts.Append(1048576));
-        Golden.Match("upload-finish", Scripts.Finish);
+        Golden.Match("Infrastructure/upload-check", Scripts.Check);
+        Golden.Match("Infrastructure/upload-append", Scripts.Append(0) + "\n# goes on\n" + Scripts.Append(1048576));
+        Golden.Match("Infrastructure/upload-finish", Scripts.Finish);
     }
 }
