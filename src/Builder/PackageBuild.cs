@@ -74,7 +74,7 @@ public sealed class PackageBuild
             var existing = await Cache.HashAsync(path, cancellationToken);
             if (existing is not null && existing != package.Sha256)
             {
-                throw new InvalidInputException("output", $"{path} exists with other contents. Delete it, or choose another folder.");
+                throw new InvalidInputException("output", BuilderMessages.PackageFileExists(path));
             }
 
             await File.WriteAllTextAsync($"{path}.manifest.json", list.ToJson(), cancellationToken);

@@ -1,6 +1,7 @@
 using System.Text;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
@@ -31,7 +32,7 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
         var patches = await Task.WhenAll(minors.Select(m => ReadVersionAsync(Upstream.NewestPatch(m), cancellationToken)));
         return patches.OfType<KubernetesVersion>().Distinct().OrderDescending().ToList() is { Count: > 0 } found
             ? found
-            : throw new SourceException($"{Mirrors.NameOf(AddressOf(Upstream.Newest))} lists no supported version.", passes: false);
+            : throw new SourceException(BuilderMessages.NoSupportedVersion(Mirrors.NameOf(AddressOf(Upstream.Newest))), passes: false);
     }
 
     /// <summary>Asks the source of each of upstream's servers for a part of the newest version.</summary>
@@ -52,21 +53,21 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
         return await Task.WhenAll(
             File("kubeadm, kubelet, kubectl", files.First(f => f.Kind == PartKind.Program).ChecksumUrl!),
             File("containerd, runc, CNI plugins, crictl", files.First(f => f.Kind == PartKind.Crictl).ChecksumUrl!),
-            File("Image tags, manifests", Upstream.Constants(version)),
-            Image("Images of Kubernetes", $"registry.k8s.io/kube-apiserver:{version}"),
-            Image("Images of Calico", $"quay.io/calico/node:v{versions[BuildRequest.Calico]}"),
-            Image("Images of Flannel", $"ghcr.io/flannel-io/flannel:v{versions[BuildRequest.Flannel]}"),
-            Image("Images of local-path and older Calico", "docker.io/library/busybox:1.37.0")
+            File(BuilderMessages.TagsAndManifests, Upstream.Constants(version)),
+            Image(BuilderMessages.KubernetesImages, $"registry.k8s.io/kube-apiserver:{version}"),
+            Image(BuilderMessages.CalicoImages, $"quay.io/calico/node:v{versions[BuildRequest.Calico]}"),
+            Image(BuilderMessages.FlannelImages, $"ghcr.io/flannel-io/flannel:v{versions[BuildRequest.Flannel]}"),
+            Image(BuilderMessages.DockerHubImages, "docker.io/library/busybox:1.37.0")
         );
 
-        Task<SourceTest> File(string purpose, string url) =>
+        Task<SourceTest> File(Message purpose, string url) =>
             TestAsync(purpose, url["https://".Length..], AddressOf(url), cancellationToken);
 
-        Task<SourceTest> Image(string purpose, string name) =>
+        Task<SourceTest> Image(Message purpose, string name) =>
             TestAsync(purpose, name, new Repository(name, mirrors).Manifest(null), cancellationToken);
     }
 
-    private async Task<SourceTest> TestAsync(string purpose, string name, Uri address, CancellationToken cancellationToken)
+    private async Task<SourceTest> TestAsync(Message purpose, string name, Uri address, CancellationToken cancellationToken)
     {
         var test = new SourceTest(purpose, name.Split('/')[0], Mirrors.NameOf(address), true, null);
         try
@@ -76,7 +77,7 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
         }
         catch (SourceException e)
         {
-            return test with { Responds = e.IsMissing, Problem = e.IsMissing ? $"It lacks {address}." : e.Message };
+            return test with { Responds = e.IsMissing, Problem = e.IsMissing ? BuilderMessages.SampleMissing(address) : e.Reason };
         }
     }
 
@@ -84,7 +85,9 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
     {
         try
         {
-            var text = Encoding.UTF8.GetString(await _downloader.ReadAsync("the list of versions", AddressOf(url), cancellationToken));
+            var text = Encoding.UTF8.GetString(
+                await _downloader.ReadAsync(BuilderMessages.VersionList.English, AddressOf(url), cancellationToken)
+            );
             return KubernetesVersion.TryParse(text.Trim(), out var version) && version.Minor >= BuildOrder.OldestMinor ? version : null;
         }
         catch (SourceException e) when (e.IsMissing)

@@ -156,7 +156,7 @@ internal sealed class PackageWriter(PartList list, Cache cache, string path, Can
         }
         catch (Exception e) when (e is InvalidDataException or EndOfStreamException)
         {
-            throw new SourceException($"{part.Source} is no archive of programs. Use another version or mirror.", passes: false, e);
+            throw new SourceException(BuilderMessages.NoProgramArchive(part.Source), passes: false, e);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core;
 
 namespace ClusterPanel.Builder.Parts;
 
@@ -18,7 +19,7 @@ internal sealed partial record PackedManifest(string Text, IReadOnlyList<string>
             case { IsDownload: true, Name: BuildRequest.MetricsServer }:
                 text = FirstArgumentPattern().IsMatch(text)
                     ? FirstArgumentPattern().Replace(text, "$1--kubelet-insecure-tls\n$0")
-                    : throw new FormatException("has no list of arguments to which --kubelet-insecure-tls can be added");
+                    : throw new MalformedException(BuilderMessages.ArgumentsMissing);
                 break;
 
             // The pod that makes a volume's folder is a text in a ConfigMap, and its image has no tag.

@@ -36,7 +36,7 @@ internal sealed class PartFetcher(Mirrors mirrors, Downloader downloader, Cache 
     {
         var address = mirrors.OfFile(url) ?? new Uri(url);
         return ChecksumFile.Find(Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken)), file)
-            ?? throw new SourceException($"{address} has no checksum of {file}. Use another version or mirror.", passes: false);
+            ?? throw new SourceException(BuilderMessages.ChecksumMissing(address, file), passes: false);
     }
 
     private async Task<Part> FetchImageAsync(Part image, ImageManifest.Platform platform, CancellationToken cancellationToken)
@@ -60,10 +60,7 @@ internal sealed class PartFetcher(Mirrors mirrors, Downloader downloader, Cache 
             || ImageManifest.PlatformOf(await ReadAsync(repository.Blob(config.Sha256), config.Sha256)) != platform
         )
         {
-            throw new SourceException(
-                $"{server} has no {image.Name} for {platform.Architecture}. Use another version or mirror.",
-                passes: false
-            );
+            throw new SourceException(BuilderMessages.ImageLacksArchitecture(server, image.Name, platform.Architecture), passes: false);
         }
 
         foreach (var (index, layer) in (manifest.Layers ?? []).Index())
@@ -85,10 +82,7 @@ internal sealed class PartFetcher(Mirrors mirrors, Downloader downloader, Cache 
 
         async Task<ImageManifest> ReadManifestAsync(string digest) =>
             ImageManifest.Parse(await ReadAsync(repository.Manifest(digest), digest))
-            ?? throw new SourceException(
-                $"{server} sent no manifest of OCI or Docker for {image.Name}. Use another mirror.",
-                passes: false
-            );
+            ?? throw new SourceException(BuilderMessages.ImageManifestInvalid(server, image.Name), passes: false);
 
         async Task<string> ReadAsync(Uri address, string digest) =>
             await File.ReadAllTextAsync(

@@ -65,10 +65,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
     {
         var address = mirrors.OfFile(url) ?? new Uri(url);
         return parse(Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken)))
-            ?? throw new SourceException(
-                $"{address} does not describe {name}. Use another mirror, or a newer ClusterPanel.",
-                passes: false
-            );
+            ?? throw new SourceException(BuilderMessages.VersionNotDescribed(address, name), passes: false);
     }
 
     private static List<Part> ImagesOf(Part manifest, string path)
@@ -79,7 +76,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         }
         catch (FormatException e)
         {
-            throw new InvalidInputException(FieldOf(manifest), $"{manifest.Source} {e.Message}. Take a manifest that kubectl can apply.");
+            throw new InvalidInputException(FieldOf(manifest), BuilderMessages.ManifestInvalid(manifest.Source, e.Reason));
         }
     }
 
@@ -88,7 +85,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         {
             "amd64" or "x86_64" => "amd64",
             "arm64" or "aarch64" => "arm64",
-            _ => throw new InvalidInputException("arch", $"\"{InputText.Shown(name)}\" is neither amd64 nor arm64."),
+            _ => throw new InvalidInputException("arch", BuilderMessages.ArchitectureUnknown(InputText.Shown(name))),
         };
 
     private static (int Minor, KubernetesVersion? Patch) Version(string text)
@@ -99,35 +96,26 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             && KubernetesVersion.TryParse(isMinor ? $"{text}.0" : text, out var version)
             && version is { Major: 1, Minor: >= BuildOrder.OldestMinor }
             ? (version.Minor, isMinor ? null : version)
-            : throw new InvalidInputException(
-                "version",
-                $"\"{InputText.Shown(text)}\" is no Kubernetes from 1.{BuildOrder.OldestMinor} on, such as 1.34 or 1.34.3."
-            );
+            : throw new InvalidInputException("version", BuilderMessages.VersionInvalid(InputText.Shown(text), BuildOrder.OldestMinor));
     }
 
     private static Part Program(string path) =>
         File.Exists(path) && PartList.IsFileName(Path.GetFileName(path))
             ? new(PartKind.Program, Path.GetFileName(path), "", Path.GetFullPath(path))
-            : throw new InvalidInputException("include", $"\"{path}\" is no file whose name has only letters, digits and . _ + -");
+            : throw new InvalidInputException("include", BuilderMessages.IncludedFileInvalid(path));
 
     private static Part[] OwnNetwork(string network, string name) =>
         network is BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork ? []
         : File.Exists(network) ? [new(PartKind.PodNetwork, name, "", Path.GetFullPath(network))]
-        : throw new InvalidInputException("pod-network", $"\"{network}\" is not calico, flannel, none or an existing file.");
+        : throw new InvalidInputException("pod-network", BuilderMessages.PodNetworkUnknown(network));
 
     private static Part[] OwnAddOn(string addOn) =>
         Path.GetFileNameWithoutExtension(addOn) switch
         {
             _ when addOn is BuildRequest.MetricsServer or BuildRequest.LocalPath => [],
-            _ when !File.Exists(addOn) => throw new InvalidInputException(
-                "add-on",
-                $"\"{addOn}\" is not metrics-server, local-path or an existing file."
-            ),
+            _ when !File.Exists(addOn) => throw new InvalidInputException("add-on", BuilderMessages.AddOnUnknown(addOn)),
             var name when PartList.IsFileName(name) => [new(PartKind.AddOn, name, "", Path.GetFullPath(addOn))],
-            var name => throw new InvalidInputException(
-                "add-on",
-                $"\"{name}\" cannot be an add-on's name. Rename the file with up to 64 letters, digits and . _ + -"
-            ),
+            var name => throw new InvalidInputException("add-on", BuilderMessages.AddOnNameInvalid(name)),
         };
 
     private static string FieldOf(Part part) =>
@@ -140,11 +128,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         };
 
     private static Part Image(string name, string field) =>
-        ImageReference.Parse(name)
-        ?? throw new InvalidInputException(
-            field,
-            $"\"{InputText.Shown(name)}\" is no image with a tag, such as docker.io/library/busybox:1.37."
-        );
+        ImageReference.Parse(name) ?? throw new InvalidInputException(field, BuilderMessages.ImageNameInvalid(InputText.Shown(name)));
 
     // Of several parts with one name.
     private static Part One(IEnumerable<Part> parts) =>
@@ -154,7 +138,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             [var only] => only,
             [var one, var other, ..] => throw new InvalidInputException(
                 FieldOf(one),
-                $"A package has only one {one.Name}. Choose {one.Source} or {other.Source}."
+                BuilderMessages.PartChosenTwice(one.Name, one.Source, other.Source)
             ),
         };
 

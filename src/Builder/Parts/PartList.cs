@@ -45,14 +45,14 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
         }
         catch (Exception e) when (e is JsonException or FormatException or ArgumentException)
         {
-            throw Invalid(e is JsonException { LineNumber: { } line } ? $"line {line + 1}" : "\"kubernetes\"");
+            throw Invalid(e is JsonException { LineNumber: { } line } ? BuilderMessages.Line(line + 1) : "\"kubernetes\"");
         }
 
         return list switch
         {
             not { Format: CurrentFormat } => throw Invalid("\"format\""),
             not { Architecture: "amd64" or "arm64" } => throw Invalid("\"architecture\""),
-            _ when list.Parts.ToList().FindIndex(p => !IsValid(p)) is >= 0 and var index => throw Invalid($"part {index + 1}"),
+            _ when list.Parts.ToList().FindIndex(p => !IsValid(p)) is >= 0 and var index => throw Invalid(BuilderMessages.Part(index + 1)),
             _ when Once.Any(k => list.Parts.Count(p => p.Kind == k) != 1) => throw Invalid("\"parts\""),
             _ => list.WithOwnFilesIn(folder),
         };
@@ -81,11 +81,7 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
         && (!part.IsDownload || Uri.IsWellFormedUriString(part.Source, UriKind.Absolute))
         && (part.Kind == PartKind.Image ? ImageReference.Parse(part.Name)?.Name == part.Name : IsFileName(part.Name));
 
-    private static InvalidInputException Invalid(string where) =>
-        new(
-            "from",
-            $"The file cannot be used because of {where}. Take the unchanged manifest.json of a build by this or an earlier version."
-        );
+    private static InvalidInputException Invalid(Message where) => new("from", BuilderMessages.PartListInvalid(where));
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._+-]{0,63}\z", RegexOptions.CultureInvariant)]
     private static partial Regex FileNamePattern();

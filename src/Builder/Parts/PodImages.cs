@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
@@ -20,7 +21,7 @@ internal static class PodImages
             switch (next)
             {
                 case MappingStart or SequenceStart when path.Count == Deepest:
-                    throw new FormatException($"has more than {Deepest} levels in line {next.Start.Line}");
+                    throw new MalformedException(BuilderMessages.ManifestTooDeep(Deepest, next.Start.Line));
                 case MappingStart or SequenceStart:
                     path.Add(new(next is MappingStart, null));
                     break;
@@ -37,7 +38,7 @@ internal static class PodImages
             }
         }
 
-        return hasKind ? [.. images.Distinct()] : throw new FormatException("has no Kubernetes object");
+        return hasKind ? [.. images.Distinct()] : throw new MalformedException(BuilderMessages.ManifestEmpty);
 
         void See(string text)
         {
@@ -62,7 +63,7 @@ internal static class PodImages
         }
         catch (Exception e) when (e is YamlException or InvalidOperationException or ArgumentException)
         {
-            throw new FormatException($"is not valid YAML in line {(e as YamlException)?.Start.Line ?? parser.Current?.End.Line}", e);
+            throw new MalformedException(BuilderMessages.ManifestNotYaml((e as YamlException)?.Start.Line ?? parser.Current?.End.Line), e);
         }
     }
 

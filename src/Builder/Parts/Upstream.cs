@@ -132,10 +132,7 @@ internal static partial class Upstream
             var match = ChoicePattern().Match(choice);
             versions[match.Groups[1].Value] = versions.ContainsKey(match.Groups[1].Value)
                 ? match.Groups[2].Value
-                : throw new InvalidInputException(
-                    "with",
-                    $"\"{InputText.Shown(choice)}\" is not like runc={runc}. The names are {string.Join(", ", versions.Keys)}."
-                );
+                : throw new InvalidInputException("with", BuilderMessages.PartVersionInvalid(InputText.Shown(choice), runc, versions.Keys));
         }
 
         return versions;

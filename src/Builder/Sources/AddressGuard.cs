@@ -37,13 +37,7 @@ internal sealed class AddressGuard(IEnumerable<string> allowedServers)
     private static bool IsOwn(IPAddress address) =>
         NetworkInterface.GetAllNetworkInterfaces().Any(n => n.GetIPProperties().UnicastAddresses.Any(u => u.Address.Equals(address)));
 
-    public static SourceException Refusal(string host, int port) =>
-        new(
-            $"{host} is the panel's own server, or an address that only this server can reach, "
-                + "so the panel downloads nothing from it. For a package on this server, enter its path. "
-                + $"To allow a package server on it, use the setting Panel:LocalPackageServers:0={host}:{port}.",
-            passes: false
-        );
+    public static SourceException Refusal(string host, int port) => new(BuilderMessages.AddressLocal(host, port), passes: false);
 
     // IPv6 can contain an IPv4 address: mapped, compatible, translated (RFC 6052) or 6to4.
     private static IPAddress Inner(IPAddress address)

@@ -18,7 +18,7 @@ public static class Authorities
         }
         catch (CryptographicException)
         {
-            throw new InvalidInputException(field, "There is no valid certificate that begins with -----BEGIN CERTIFICATE-----.");
+            throw new InvalidInputException(field, BuilderMessages.CertificateInvalid);
         }
     }
 }

@@ -57,10 +57,7 @@ internal sealed class Cache(string folder, Downloader downloader)
             {
                 throw isPage
                     ? Downloader.WebPage(name, address)
-                    : new SourceException(
-                        $"{name} from {Mirrors.NameOf(address)} has the SHA-256 {actual} instead of {sha256}. Use another mirror.",
-                        passes: false
-                    );
+                    : new SourceException(BuilderMessages.ChecksumWrong(name, Mirrors.NameOf(address), actual, sha256), passes: false);
             }
 
             // The beginning was from an earlier build, and perhaps from another source.

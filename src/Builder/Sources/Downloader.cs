@@ -45,7 +45,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
         RetryAsync(name, content, () => ReceiveAsync(name, address, content, limit, report, cancellationToken), cancellationToken);
 
     public static SourceException WebPage(string name, Uri address) =>
-        new($"{Mirrors.NameOf(address)} sent a web page instead of {name}. Check the proxy, or use another mirror.", passes: false);
+        new(BuilderMessages.WebPageSent(Mirrors.NameOf(address), name), passes: false);
 
     private async Task RetryAsync(string name, Stream content, Func<Task> receive, CancellationToken cancellationToken)
     {
@@ -63,10 +63,10 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                 var pause = e.RetryAfter > TimeSpan.Zero ? e.RetryAfter.Value : TimeSpan.FromSeconds(1 << (failures - 1));
                 if (failures == Tries || pause > LongestWait)
                 {
-                    throw new SourceException($"{e.Message} Build again later, which resumes, or use another mirror.", passes: false, e);
+                    throw new SourceException(BuilderMessages.DownloadGivenUp(e.Reason), passes: false, e);
                 }
 
-                report(new(name, content.Length, null, 0, $"{e.Message} Trying again in {pause.TotalSeconds:0} s."));
+                report(new(name, content.Length, null, 0, BuilderMessages.DownloadRetried(e.Reason, pause.TotalSeconds).English));
                 await Task.Delay(pause, time, cancellationToken);
             }
         }
@@ -94,10 +94,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
         {
             if (content.Position + count > limit)
             {
-                throw new SourceException(
-                    $"{server} sends more than the {limit} bytes that {name} can have. Use another mirror.",
-                    passes: false
-                );
+                throw new SourceException(BuilderMessages.DownloadTooLarge(server, limit, name), passes: false);
             }
 
             await content.WriteAsync(buffer.AsMemory(0, count), cancellationToken);
@@ -125,7 +122,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
             catch (Exception e) when (e is IOException or HttpRequestException or OperationCanceledException)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                throw new SourceException($"{server} stopped sending {name}.", passes: true, e);
+                throw new SourceException(BuilderMessages.DownloadStalled(server, name), passes: true, e);
             }
         }
     }
@@ -143,28 +140,19 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                 return 0;
             case 206 or 416:
                 content.SetLength(0);
-                throw new SourceException($"{server} cannot send the rest of {name}.", passes: true);
+                throw new SourceException(BuilderMessages.RangeRefused(server, name), passes: true);
             case 429:
                 var wait = response.Headers.RetryAfter;
-                throw new SourceException($"{server} has had too many requests (429).", passes: true)
+                throw new SourceException(BuilderMessages.TooManyRequests(server), passes: true)
                 {
                     RetryAfter = wait?.Delta ?? wait?.Date - time.GetUtcNow() ?? UsualWait,
                 };
             case 408 or >= 500:
-                throw new SourceException($"{server} failed to send {name} ({code}).", passes: true);
+                throw new SourceException(BuilderMessages.ServerFailed(server, name, code), passes: true);
             case 404:
-                throw new SourceException(
-                    $"{name} is not at {address}. Check the version and the architecture, or use another mirror.",
-                    passes: false
-                )
-                {
-                    IsMissing = true,
-                };
+                throw new SourceException(BuilderMessages.FileNotFound(name, address), passes: false) { IsMissing = true };
             default:
-                throw new SourceException(
-                    $"{server} refuses {name} ({code}). Check the name and your credentials, or use another mirror.",
-                    passes: false
-                );
+                throw new SourceException(BuilderMessages.DownloadRefused(server, name, code), passes: false);
         }
     }
 

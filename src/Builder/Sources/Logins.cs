@@ -41,12 +41,7 @@ public sealed class Logins
             // Its message could quote a password.
         }
 
-        return logins._byServer.Count > 0
-            ? logins
-            : throw new InvalidInputException(
-                "auth-file",
-                """The file has no login. It needs {"auths": {"SERVER": {"auth": "USER:PASSWORD in Base64"}}}, not a credential helper."""
-            );
+        return logins._byServer.Count > 0 ? logins : throw new InvalidInputException("auth-file", BuilderMessages.LoginsInvalid);
     }
 
     internal AuthenticationHeaderValue? For(Uri address) =>

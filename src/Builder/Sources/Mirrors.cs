@@ -33,11 +33,7 @@ public sealed partial class Mirrors
             )
             {
                 // Without the rule, which may contain a password.
-                throw new InvalidInputException(
-                    field,
-                    "A mirror is \"china\" or FROM=TO. FROM is \"files\", \"images\" or a beginning such as registry.k8s.io. "
-                        + "TO is a server, a URL without password and query, or the absolute path of a folder."
-                );
+                throw new InvalidInputException(field, BuilderMessages.MirrorInvalid);
             }
 
             _targets[match.Groups["from"].Value] = uri;

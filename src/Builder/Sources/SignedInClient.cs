@@ -78,7 +78,7 @@ internal sealed partial class SignedInClient(SourceClient client, Logins logins)
             || (realm.Scheme != Uri.UriSchemeHttps && realm.Scheme != registry.Scheme)
         )
         {
-            throw new SourceException($"{registry.Authority} names no HTTPS address for its tokens. Use another mirror.", passes: false);
+            throw new SourceException(BuilderMessages.RealmInsecure(registry.Authority), passes: false);
         }
 
         var query = values.Where(v => v.Key is "service" or "scope").Select(v => $"{v.Key}={Uri.EscapeDataString(v.First())}");
@@ -96,10 +96,7 @@ internal sealed partial class SignedInClient(SourceClient client, Logins logins)
         }
         catch (JsonException)
         {
-            throw new SourceException(
-                $"{realm.Authority} sent something else than a token. Check the mirror and the proxy.",
-                passes: false
-            );
+            throw new SourceException(BuilderMessages.TokenInvalid(realm.Authority), passes: false);
         }
     }
 

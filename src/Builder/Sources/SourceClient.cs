@@ -98,8 +98,8 @@ public sealed class SourceClient : IDisposable
             {
                 throw new SourceException(
                     redirects == MaxRedirects
-                        ? $"{uri.Host} redirects more than {MaxRedirects} times. Enter the URL of the file itself."
-                        : $"{uri.Host} redirects to a URL without HTTPS. Enter the URL of the file itself.",
+                        ? BuilderMessages.TooManyRedirects(uri.Host, MaxRedirects)
+                        : BuilderMessages.RedirectInsecure(uri.Host),
                     passes: false
                 );
             }
@@ -161,21 +161,15 @@ public sealed class SourceClient : IDisposable
         }
         catch (HttpRequestException e) when (e.InnerException is AuthenticationException)
         {
-            throw new SourceException(
-                $"The certificate of {uri.Host} cannot be trusted: {Reason(e)} "
-                    + "Add the certificate of its CA to the trusted certificates of the panel's server, "
-                    + "or for a build to the package sources or --ca.",
-                passes: false,
-                e
-            );
+            throw new SourceException(BuilderMessages.CertificateUntrusted(uri.Host, Reason(e)), passes: false, e);
         }
         catch (HttpRequestException e)
         {
-            throw new SourceException($"{uri.Host} cannot be reached: {Reason(e)}", passes: true, e);
+            throw new SourceException(BuilderMessages.ServerUnreachable(uri.Host, Reason(e)), passes: true, e);
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new SourceException($"{uri.Host} has not responded for {2 * ConnectTimeout.TotalSeconds} seconds.", passes: true, e);
+            throw new SourceException(BuilderMessages.ServerSilent(uri.Host, 2 * ConnectTimeout.TotalSeconds), passes: true, e);
         }
     }
 

@@ -45,7 +45,7 @@ public sealed record Actor(string Id, string Name, Role Role, string? From, stri
             From = From,
             Action = "access.denied",
             Target = target,
-            Result = AccessMessages.RoleMissing(needed, Role),
+            Result = AccessMessages.RoleMissing(needed, Role).English,
         };
 
     /// <summary>The audit log entry for a completed action.</summary>
@@ -53,31 +53,31 @@ public sealed record Actor(string Id, string Name, Role Role, string? From, stri
     /// <param name="target">The object of the action, in words that an operator knows.</param>
     /// <param name="before">The previous state without secrets, or null.</param>
     /// <param name="after">The new state without secrets, or null.</param>
-    public AuditEntry Did(string action, string target, string? before = null, string? after = null) =>
+    public AuditEntry Did(string action, Message target, Message? before = null, Message? after = null) =>
         Entry(action, target, AuditEntry.Done, before, after);
 
     /// <summary>The audit log entry for a request that is carried out outside the database. Another entry for the result follows.</summary>
     /// <param name="action">The action, for example "node.uncordon".</param>
     /// <param name="target">The object of the action, in words that an operator knows.</param>
-    public AuditEntry Asked(string action, string target) => Entry(action, target, AuditEntry.AskedFor, null, null);
+    public AuditEntry Asked(string action, Message target) => Entry(action, target, AuditEntry.AskedFor, null, null);
 
     /// <summary>The audit log entry for an action that failed.</summary>
     /// <param name="action">The action, for example "node.uncordon".</param>
     /// <param name="target">The object of the action, in words that an operator knows.</param>
     /// <param name="why">The reason, without secrets.</param>
-    public AuditEntry Failed(string action, string target, string why) =>
+    public AuditEntry Failed(string action, Message target, Message why) =>
         Entry(action, target, AccessMessages.ActionFailed(why), null, null);
 
-    private AuditEntry Entry(string action, string target, string result, string? before, string? after) =>
+    private AuditEntry Entry(string action, Message target, Message result, Message? before, Message? after) =>
         new()
         {
             User = Name,
             Token = Token,
             From = From,
             Action = action,
-            Target = target,
-            Before = before,
-            After = after,
-            Result = result,
+            Target = target.English,
+            Before = before?.English,
+            After = after?.English,
+            Result = result.English,
         };
 }

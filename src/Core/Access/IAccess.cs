@@ -18,5 +18,5 @@ public interface IAccess
     /// <param name="act">The action, as the beginning of a sentence: "Resetting a cluster".</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">The password was not entered.</exception>
-    Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken);
+    Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken);
 }

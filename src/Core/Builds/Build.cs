@@ -32,7 +32,7 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
     public bool HasEnded => Status is BuildStatus.Succeeded or BuildStatus.Failed;
 
     /// <summary>The package, for people.</summary>
-    public string Title => $"Kubernetes {Version} for {Architecture}";
+    public string Title => BuildMessages.BuildTitle(Version, Architecture).English;
 }
 
 /// <summary>How far a build is.</summary>

@@ -2,21 +2,23 @@ namespace ClusterPanel.Core.Builds;
 
 internal static class BuildMessages
 {
-    public const string BuildMissing = "This build no longer exists. Start a new one.";
+    private static readonly MessageCatalog Texts = new(nameof(BuildMessages));
 
-    public const string BasisUnsuitable = "Choose a registered package for the same architecture.";
+    public static Message BuildMissing => Texts.Get();
+    public static Message BasisUnsuitable => Texts.Get();
 
-    public static string PasswordMissing(SourceCredential credential) => $"Enter the password of {credential}.";
+    public static Message PasswordMissing(SourceCredential credential) => Texts.Get([credential]);
 
-    public static string PasswordNeededAgain(SourceCredential credential) =>
-        $"Enter the password of {credential} again: with another proxy, other CAs or a new mirror without TLS, others could read it.";
+    public static Message PasswordNeededAgain(SourceCredential credential) => Texts.Get([credential]);
 
     // Parts of the audit log's entries.
-    public const string AuditedSources = "package sources";
+    public static Message AuditedSources => Texts.Get();
 
-    public static string Sources(PackageSources sources) =>
-        string.Join(", ", sources.Mirrors.DefaultIfEmpty("upstream"))
-        + (sources.Proxy.Length > 0 ? $"; proxy {sources.Proxy}" : "")
-        + (sources.Authorities.Length > 0 ? "; own CAs" : "")
-        + string.Concat(sources.Credentials.Select(c => $"; user {c}"));
+    public static Message Sources(PackageSources sources) =>
+        (sources.Mirrors.Count > 0 ? string.Join(", ", sources.Mirrors) : Texts.Variant("Upstream"))
+        + (sources.Proxy.Length > 0 ? Texts.Variant("Proxy", [sources.Proxy]) : "")
+        + (sources.Authorities.Length > 0 ? Texts.Variant("Authorities") : "")
+        + Message.Join("", sources.Credentials.Select(c => Texts.Variant("User", [c])));
+
+    public static Message BuildTitle(string version, string architecture) => Texts.Get([version, architecture]);
 }

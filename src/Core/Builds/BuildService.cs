@@ -27,7 +27,7 @@ public sealed class BuildService(
     /// <summary>The build with this ID.</summary>
     /// <exception cref="KeyNotFoundException">It does not exist.</exception>
     public async Task<Build> GetAsync(Guid id, CancellationToken cancellationToken) =>
-        (await ListAsync(cancellationToken)).FirstOrDefault(b => b.Id == id) ?? throw new KeyNotFoundException(BuildMessages.BuildMissing);
+        (await ListAsync(cancellationToken)).FirstOrDefault(b => b.Id == id) ?? throw new NotFoundException(BuildMessages.BuildMissing);
 
     /// <summary>The architecture of most hosts.</summary>
     public async Task<string> UsualArchitectureAsync(CancellationToken cancellationToken)

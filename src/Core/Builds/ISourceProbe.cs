@@ -23,4 +23,4 @@ public interface ISourceProbe
 /// <param name="Source">The server or folder that was asked for it.</param>
 /// <param name="Responds">True also if it only lacks the sample, as a mirror of other versions does.</param>
 /// <param name="Problem">Why the sample did not arrive, or null.</param>
-public sealed record SourceTest(string Purpose, string Upstream, string Source, bool Responds, string? Problem);
+public sealed record SourceTest(Message Purpose, string Upstream, string Source, bool Responds, Message? Problem);

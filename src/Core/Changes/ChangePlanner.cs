@@ -12,10 +12,10 @@ internal abstract class ChangePlanner
     public abstract string Action { get; }
 
     /// <summary>The action for which the user must enter the password again, or null if this is not necessary.</summary>
-    public virtual string? Confirms => null;
+    public virtual Message? Confirms => null;
 
     /// <summary>The same for planners that only need the password for some changes.</summary>
-    public virtual string? WhatToConfirm(ClusterChange change) => Confirms;
+    public virtual Message? WhatToConfirm(ClusterChange change) => Confirms;
 
     /// <summary>The user's command for hosts, without secrets, for the audit log. Null if the change has none.</summary>
     public virtual string? AuditedCommand(ClusterChange change) => null;

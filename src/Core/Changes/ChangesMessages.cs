@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -12,365 +11,261 @@ namespace ClusterPanel.Core.Changes;
 
 internal static class ChangesMessages
 {
+    private static readonly MessageCatalog Texts = new(nameof(ChangesMessages));
+
     private const int ShownAddresses = 10;
 
-    public static string ClusterNameTaken(string name) => $"A cluster named \"{name}\" already exists. Choose another name.";
+    public static Message ClusterNameTaken(string name) => Texts.Get([name]);
 
-    public const string NoPackageChosen = "Choose an offline package. If there is none, register one on the Packages page.";
+    public static Message NoPackageChosen => Texts.Get();
 
-    public static string DockerNotSupported(KubernetesVersion version) =>
-        $"The package contains Docker, which Kubernetes {version} does not support: "
-        + "v1.24 and later need containerd. Choose another package.";
+    public static Message DockerNotSupported(KubernetesVersion version) => Texts.Get([version]);
 
-    public const string NoMasterChosen = "Choose at least one master. Three tolerate the loss of one.";
+    public static Message NoMasterChosen => Texts.Get();
 
-    public static string PackageMissing(KubernetesVersion version) =>
-        $"The cluster runs Kubernetes {version}, but no package of that version is registered. Register one on the Packages page.";
+    public static Message PackageMissing(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string RuntimeDiffers(RuntimeKind package, RuntimeKind cluster) =>
-        $"The package contains {package}, but the cluster's nodes use {cluster}. "
-        + "Register the package that the cluster was created from.";
+    public static Message RuntimeDiffers(RuntimeKind package, RuntimeKind cluster) => Texts.Get([package, cluster]);
 
-    public const string NoHostChosen = "Choose at least one host to add.";
+    public static Message NoHostChosen => Texts.Get();
+    public static Message ChosenHostMissing => Texts.Get();
 
-    public const string ChosenHostMissing = "A chosen host is no longer in the inventory. Choose again.";
+    public static Message HostKeyNotApproved(Host host) => Texts.Get([host.Name]);
 
-    public static string HostKeyNotApproved(Host host) =>
-        $"The host key of {host.Name} is not approved. Verify and approve it on the Hosts page.";
+    public static Message HostNameHidden(Host host) => Texts.Get([host.Name, PreflightMessages.HostNameHidden]);
 
-    public static string HostNameHidden(Host host) => $"{host.Name} cannot be a node. {PreflightMessages.HostNameHidden}";
+    public static Message FactsMissing(Host host) => Texts.Get([host.Name]);
 
-    public static string FactsMissing(Host host) => $"The facts of {host.Name} have not been read. Refresh the host on the Hosts page.";
+    public static Message HostNameInvalid(Host host, string hostName) => Texts.Get([host.Name, hostName]);
 
-    public static string HostNameInvalid(Host host, string hostName) =>
-        $"{host.Name} has the hostname \"{hostName}\", which cannot be a node name. Set a hostname of letters, digits and hyphens.";
+    public static Message AddressMissing(Host host) => Texts.Get([host.Name, host.Address]);
 
-    public static string AddressMissing(Host host) =>
-        $"{host.Name} has no IPv4 address that other nodes could use: "
-        + $"neither {host.Address} nor an address on its default route's interface.";
+    public static Message ChosenAddressMissing(Host host, string address) =>
+        Texts.Get([
+            host.Name,
+            InputText.Shown(address),
+            ClusterMember.AddressesOf(host.Facts!).Take(ShownAddresses).Select(a => a.Address),
+        ]);
 
-    public static string ChosenAddressMissing(Host host, string address) =>
-        $"{host.Name} does not have the address {InputText.Shown(address)}. "
-        + $"Choose another: {string.Join(", ", ClusterMember.AddressesOf(host.Facts!).Take(ShownAddresses).Select(a => a.Address))}.";
+    public static Message HostHasTwoRoles(Host host) => Texts.Get([host.Name]);
 
-    public static string HostHasTwoRoles(Host host) => $"{host.Name} is selected as master and as worker. Choose one role.";
+    public static Message HostsShareName(IEnumerable<Host> hosts, string name) => Texts.Get([Names(hosts), name]);
 
-    public static string HostsShareName(IEnumerable<Host> hosts, string name) =>
-        $"{Names(hosts)} have the same hostname \"{name}\". Node names must be unique: give each host its own.";
+    public static Message HostsShareAddress(IEnumerable<Host> hosts, string address) => Texts.Get([Names(hosts), address]);
 
-    public static string HostsShareAddress(IEnumerable<Host> hosts, string address) =>
-        $"{Names(hosts)} have the same address {address}, but nodes use it to reach each other. "
-        + "Choose another address for them, or give each host its own.";
+    public static Message HostsShareMachineId(IEnumerable<Host> hosts) => PreflightMessages.MachineIdShared(Names(hosts));
 
-    public static string HostsShareMachineId(IEnumerable<Host> hosts) => PreflightMessages.MachineIdShared(Names(hosts));
+    public static Message ArchitectureDiffers(Host host, string architecture, string needed) =>
+        Texts.Get([host.Name, architecture, needed]);
 
-    public static string ArchitectureDiffers(Host host, string architecture, string needed) =>
-        $"{host.Name} is {architecture}, but the package is for {needed}.";
+    public static Message HostNameReserved(Host host, string hostName, Message owner) =>
+        Texts.Get([host.Name, InputText.Shown(hostName), owner]);
 
-    public static string HostNameReserved(Host host, string hostName, string owner) =>
-        $"{host.Name} has the hostname \"{InputText.Shown(hostName)}\", which is {owner}. "
-        + "Set a unique hostname: hostnamectl set-hostname.";
+    public static Message AddressReserved(Host host, string address) => Texts.Get([host.Name, address]);
 
-    public static string AddressReserved(Host host, string address) =>
-        $"{host.Name} has the address {address}, which no other node can reach. "
-        + "Add the host with the address that other nodes use to reach it.";
+    public static Message AddressOfApiServer(Host host, string address) => Texts.Get([host.Name, address]);
 
-    public static string AddressOfApiServer(Host host, string address) =>
-        $"{host.Name} has the address {address}, which the API server's certificate is for (extraSans). "
-        + "Add the host with the address that other nodes use to reach it.";
+    public static Message NameOfWorker(string name, ClusterMember worker) => Texts.Get([name, worker.HostName]);
 
-    public static string NameOfWorker(string name, ClusterMember worker) =>
-        $"{name} is also valid for worker {worker.HostName}, which could then impersonate the API server. "
-        + "Choose another name, or remove the worker.";
+    public static Message AddressClaimed(Host host, ClusterMember member) => Texts.Get([host.Name, host.Address, member.Address]);
 
-    public static string AddressClaimed(Host host, ClusterMember member) =>
-        $"{host.Name} is reached at {host.Address}, but reports {member.Address} as its address in the cluster. "
-        + "Certificates are issued for that address.";
+    public static Message AlreadyMember(Host host) => Texts.Get([host.Name]);
 
-    public static string AlreadyMember(Host host) => $"{host.Name} is already a member of the cluster.";
+    public static Message HostNotCleaned(Host host) => Texts.Get([host.Name]);
 
-    public static string HostNotCleaned(Host host) =>
-        $"{host.Name} left the cluster but still has its files. Clean it first, on the cluster's page.";
+    public static Message NodeNameTaken(Host host, ClusterMember member) => Texts.Get([host.Name, member.HostName, member.NodeName]);
 
-    public static string NodeNameTaken(Host host, ClusterMember member) =>
-        $"{host.Name} has the node name of {member.HostName}, \"{member.NodeName}\". "
-        + $"Remove or replace {member.HostName} first, or give the new host a unique hostname.";
+    public static Message AddressTaken(Host host, ClusterMember member) => Texts.Get([host.Name, member.HostName, member.Address]);
 
-    public static string AddressTaken(Host host, ClusterMember member) =>
-        $"{host.Name} has the address of {member.HostName}, {member.Address}. "
-        + $"Remove or replace {member.HostName} first, or give the new host another address.";
+    public static Message MachineIdTaken(Host host, Host member) => Texts.Get([host.Name, member.Name, PreflightMessages.CreateMachineId]);
 
-    public static string MachineIdTaken(Host host, Host member) =>
-        $"{host.Name} and {member.Name} have the same /etc/machine-id: one is a clone, or one host was added twice. "
-        + PreflightMessages.CreateMachineId;
+    public static Message PodCidrTooSmall(IPNetwork pods, long room, int needed) => Texts.Get([pods, room, needed]);
 
-    public static string PodCidrTooSmall(IPNetwork pods, long room, int needed) =>
-        $"The Pod CIDR {pods} has room for {room} nodes, a /24 each, but {needed} are needed. Choose a larger range.";
+    public static Message HostInPodCidr(Host host, string address, IPNetwork pods) => Texts.Get([host.Name, address, pods]);
 
-    public static string HostInPodCidr(Host host, string address, IPNetwork pods) =>
-        $"{host.Name} has the address {address}, which is in the Pod CIDR {pods}. Choose another range.";
+    public static Message HostInServiceCidr(Host host, string address, IPNetwork services) => Texts.Get([host.Name, address, services]);
 
-    public static string HostInServiceCidr(Host host, string address, IPNetwork services) =>
-        $"{host.Name} has the address {address}, which is in the Service CIDR {services}. Choose another range.";
+    public static Message VirtualIpInHostNetwork(Host host, IPNetwork network) => Texts.Get([network, host.Name]);
 
-    public static string VirtualIpInHostNetwork(Host host, IPNetwork network) =>
-        $"The virtual IP is in {network}, the network of {host.Name}. Choose an address outside of it.";
+    public static Message IpvsUnavailable(string host) => Texts.Get([host]);
 
-    public static string IpvsUnavailable(string host) =>
-        $"{host} cannot balance with IPVS: it needs the kernel module ip_vs and the command ipvsadm (package ipvsadm).";
+    public static Message NftablesUnavailable(string host) => Texts.Get([host]);
 
-    public static string NftablesUnavailable(string host) =>
-        $"{host} cannot balance with nftables: it needs the command nft (package nftables) and Linux 4.18 or later with "
-        + "nf_tables NAT.";
+    public static Message NoLabelChanged => Texts.Get();
 
-    public const string NoLabelChanged = "Send at least one label or taint to set, such as disk=ssd, or to remove, such as disk-.";
+    public static Message LabelsInvalid(Host host, Message why) => Texts.Get([host.Name, why]);
 
-    public static string LabelsInvalid(Host host, string why) => $"Labels and taints of {host.Name}: {why}";
+    public static Message LoadBalancerRequested => Texts.Get();
+    public static Message IpvsadmInstalled => Texts.Get();
+    public static Message IpvsadmInPackage => Texts.Get();
+    public static Message IpvsadmMissing => Texts.Get();
+    public static Message KernelWithoutIpvs => Texts.Get();
+    public static Message KubeProxyUsesNftables => Texts.Get();
 
-    public const string LoadBalancerRequested = "chosen for this cluster";
+    public static Message KubeProxyModeNotStable(KubernetesVersion version, KubeProxyMode mode) =>
+        Texts.Get([version, mode.Text(), ListMessages.Or(version.Release.KubeProxyModes.Select(m => m.Text()))]);
 
-    public const string IpvsadmInstalled = "its kernel has IPVS, and ipvsadm is installed";
+    public static Message ImagesAlwaysPulled => Texts.Get();
+    public static Message CreationPlanOutdated => Texts.Get();
+    public static Message ChangePlanOutdated => Texts.Get();
 
-    public const string IpvsadmInPackage = "its kernel has IPVS, and the package contains ipvsadm";
+    public static Message StoppedDeploymentReplaced(DeploymentKind kind, Cluster cluster) => Texts.Get([kind.Text(cluster.Name)]);
 
-    public const string IpvsadmMissing = "its kernel has IPVS, but ipvsadm is missing";
+    public static Message WaitingDeploymentOutdated(DeploymentKind kind, Cluster cluster) => Texts.Get([kind.Text(cluster.Name)]);
 
-    public const string KernelWithoutIpvs = "its kernel has no IPVS";
+    public static Message ClusterMissing => Texts.Get();
 
-    public const string KubeProxyUsesNftables = "kube-proxy uses nftables, too";
+    public static Message ClusterUnreadable(Cluster cluster, Message? lostQuorum, Message error) =>
+        Texts.Get([cluster.Name, lostQuorum is null ? "" : Texts.Variant("QuorumLost", [lostQuorum]), error]);
 
-    public static string KubeProxyModeNotStable(KubernetesVersion version, KubeProxyMode mode) =>
-        $"Kubernetes {version} has no stable mode {mode.Text()} of kube-proxy. "
-        + $"Choose {string.Join(" or ", version.Release.KubeProxyModes.Select(m => m.Text()))}.";
+    public static Message ClusterRecreated(Cluster cluster, string endpoint) =>
+        Texts.Get([cluster.Name, endpoint, cluster.Spec.ControlPlaneEndpoint]);
 
-    public const string ImagesAlwaysPulled =
-        "With AlwaysPullImages, nodes download the images of kube-proxy and cluster DNS. "
-        + "Without access to their registry, the cluster does not work.";
+    public static Message ClusterNetworkInvalid(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public const string CreationPlanOutdated =
-        "Something changed since this plan was shown (a host's facts, its address or the package). Review the new plan and start again.";
+    public static Message UpgradeIncomplete(Cluster cluster, KubernetesVersion version, NodeState master) =>
+        Texts.Get([cluster.Name, version, master.Name, master.Version]);
 
-    public const string ChangePlanOutdated =
-        "The cluster or a host has changed since this plan was shown. Review the new plan and start again.";
+    public static Message MasterNotAddable(Message why) => Texts.Get([why]);
 
-    public static string StoppedDeploymentReplaced(DeploymentKind kind, Cluster cluster) =>
-        $"\"{kind.Text(cluster.Name)}\" was stopped and can no longer be resumed after this.";
+    public static Message NodeReturned(ClusterMember added, NodeState node, ClusterMember left) =>
+        Texts.Get([added.HostName, node.Name, left.HostName]);
 
-    public static string WaitingDeploymentOutdated(DeploymentKind kind, Cluster cluster) =>
-        $"\"{kind.Text(cluster.Name)}\" waits. It will not start if this changes the cluster's nodes, version or settings.";
+    public static Message NodeNotManaged(ClusterMember added, NodeState node) => Texts.Get([added.HostName, node.Name, node.Address]);
 
-    public const string ClusterMissing = "This cluster no longer exists.";
+    public static Message ChosenHostNotMember => Texts.Get();
 
-    public static string ClusterUnreadable(Cluster cluster, string? lostQuorum, string error) =>
-        $"Cluster {cluster.Name} cannot be read, so it cannot be changed. "
-        + (lostQuorum is null ? "" : $"{lostQuorum} If the other masters are lost permanently, recover etcd on the cluster's page. ")
-        + error;
+    public static Message RoleDiffers(ClusterMember member, NodeRole expected) =>
+        Texts.Get([member.HostName, Name(member.Role), Name(expected)]);
 
-    public static string ClusterRecreated(Cluster cluster, string endpoint) =>
-        $"Cluster {cluster.Name} has the API endpoint {endpoint}, "
-        + $"not {cluster.Spec.ControlPlaneEndpoint}: it was recreated without the panel.";
+    public static Message DrainTimeoutInvalid => Texts.Get();
 
-    public static string ClusterNetworkInvalid(Cluster cluster) =>
-        $"Cluster {cluster.Name} has an invalid Pod CIDR, Service CIDR or DNS domain. "
-        + "Correct podSubnet, serviceSubnet and dnsDomain in the ConfigMap kubeadm-config in kube-system.";
+    public static Message HostNotPoweredOff(ClusterMember member) => Texts.Get([member.HostName]);
 
-    public static string UpgradeIncomplete(Cluster cluster, KubernetesVersion version, NodeState master) =>
-        $"Cluster {cluster.Name} is being upgraded: its configuration says {version}, "
-        + $"but kubelet on master {master.Name} is {master.Version}. Complete the upgrade on all masters first. "
-        + "If one of them is lost, remove it instead.";
+    public static Message HostUnreachable(ClusterMember member, string why) => Texts.Get([member.HostName, why]);
 
-    public static string MasterNotAddable(string why) => $"No master can be added now. {why}";
+    public static Message NoNodeChosen => Texts.Get();
 
-    public static string NodeReturned(ClusterMember added, NodeState node, ClusterMember left) =>
-        $"{added.HostName} has the name or address of the Node {node.Name}, "
-        + $"whose host {left.HostName} left the cluster and came back. Clean {left.HostName} first.";
+    public static Message NoMasterLeft(int removed) => Texts.Get([removed == 1 ? Texts.Variant("One") : Texts.Variant("Several")]);
 
-    public static string NodeNotManaged(ClusterMember added, NodeState node) =>
-        $"{added.HostName} has the name or address of the Node {node.Name} ({node.Address}), "
-        + $"which the panel does not manage. Delete it first: kubectl delete node {node.Name}";
+    public static Message PoweredOffNotRemoved => Texts.Get();
+    public static Message LastMasterReplaced => Texts.Get();
 
-    public const string ChosenHostNotMember = "A chosen host is not a member of the cluster. Choose again.";
+    public static Message MasterNotReinstalled(ClusterMember? master) => Texts.Get([master?.HostName]);
 
-    public static string RoleDiffers(ClusterMember member, NodeRole expected) =>
-        $"{member.HostName} is a {Name(member.Role)}, not a {Name(expected)}: choose it among the {Name(member.Role)}s.";
+    public static Message NodesNotOfReadyCluster(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public const string DrainTimeoutInvalid = "The drain timeout must be 1 to 120 minutes.";
+    public static Message CertificateUnknown(string name, IEnumerable<string> names) => Texts.Get([InputText.Shown(name), names]);
 
-    public static string HostNotPoweredOff(ClusterMember member) =>
-        $"{member.HostName} is reachable, so it is not powered off. "
-        + "Do not list it as powered off, so that it is drained and cleaned, or power it off.";
+    public static Message CertificateNotOnWorkers => Texts.Get();
+    public static Message RecoveringEtcd => Texts.Get();
 
-    public static string HostUnreachable(ClusterMember member, string why) =>
-        $"{member.HostName} is unreachable: {why} Bring it back, or power it off and list it as powered off. "
-        + "Its kubelet's certificate stays valid: while the host runs, so do its pods, and it would register again.";
-
-    public const string NoNodeChosen = "Choose at least one node to remove.";
-
-    public static string NoMasterLeft(int removed) =>
-        (removed == 1 ? "This is the last master" : "These are all masters")
-        + ", and a cluster needs at least one. To remove everything, reset the cluster.";
-
-    public const string PoweredOffNotRemoved = "Send only nodes that you remove and that are powered off.";
-
-    public const string LastMasterReplaced = "This is the last master. Add another one first, then remove this one.";
-
-    public static string MasterNotReinstalled(ClusterMember? master) =>
-        $"{master?.HostName} can replace itself only if it was reinstalled. Confirm that its previous data is gone (poweredOff).";
-
-    public static string NodesNotOfReadyCluster(Cluster cluster) => $"Send nodes of cluster {cluster.Name}. The cluster must be ready.";
-
-    public static string CertificateUnknown(string name, IEnumerable<string> names) =>
-        $"\"{InputText.Shown(name)}\" is not a certificate that can be renewed. Choose from: {string.Join(", ", names)}.";
-
-    public const string CertificateNotOnWorkers = "Workers only have kubelet's certificates. Send a master, or choose kubelet.";
-
-    public const string RecoveringEtcd = "Recovering etcd";
-
-    public static string LostMastersRespond(IReadOnlyList<ClusterMember> masters, ClusterMember survivor)
+    public static Message LostMastersRespond(IReadOnlyList<ClusterMember> masters, ClusterMember survivor)
     {
         var names = string.Join(", ", masters.Select(m => m.HostName));
-        return $"{survivor.HostName} reaches the etcd of {names}, which may still serve the cluster, and recovery would remove it. "
-            + $"Let the panel reach {names} again, or power off what has lost its data.";
+        return Texts.Get([survivor.HostName, names]);
     }
 
-    public static string EtcdHasQuorum(string master) =>
-        $"The cluster's API responds through {master}, so etcd has its quorum. There is nothing to recover.";
+    public static Message EtcdHasQuorum(string master) => Texts.Get([master]);
 
-    public const string NoUpgradeChosen = "Choose the version to upgrade to.";
+    public static Message NoUpgradeChosen => Texts.Get();
+    public static Message UpgradePackageUnsuitable => Texts.Get();
 
-    public const string UpgradePackageUnsuitable =
-        "A chosen package is not registered, or it is not for this cluster: it needs the same architecture and container runtime.";
+    public static Message PackageBetweenMissing(string version) => Texts.Get([version]);
 
-    public static string PackageBetweenMissing(string version) =>
-        $"Kubernetes cannot skip a minor version. Register a package of {version} first.";
+    public static Message KubeadmResetsConfiguration(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string KubeadmResetsConfiguration(KubernetesVersion version) =>
-        $"An upgrade by kubeadm {version} resets the configurations of kubelet and kube-proxy to their defaults. "
-        + "Register a package of v1.30.1 or a later patch.";
+    public static Message DowngradeNotSupported(KubernetesVersion current, KubernetesVersion next) => Texts.Get([current, next]);
 
-    public static string DowngradeNotSupported(KubernetesVersion current, KubernetesVersion next) =>
-        $"Kubernetes cannot be downgraded from {current} to {next}.";
+    public static Message VersionAlreadyRuns(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string VersionAlreadyRuns(KubernetesVersion version) => $"The cluster already runs {version}.";
+    public static Message UpgradeToBeCompleted(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string UpgradeToBeCompleted(KubernetesVersion version) =>
-        $"The upgrade to {version} is incomplete, because some masters have an older version. Choose {version} first.";
+    public static Message MinorSkipped(KubernetesVersion current, KubernetesVersion next) => Texts.Get([current, next, current.Minor + 1]);
 
-    public static string MinorSkipped(KubernetesVersion current, KubernetesVersion next) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"Kubernetes cannot skip a minor version: between {current} and {next}, choose a package of v1.{current.Minor + 1}."
-        );
+    public static Message CgroupV1NotSupported(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string CgroupV1NotSupported(KubernetesVersion version) =>
-        $"Kubernetes {version} does not support cgroup v1. Switch the hosts to cgroup v2 first.";
+    public static Message WorkersAtOnceInvalid(int most) => Texts.Get([most]);
 
-    public static string WorkersAtOnceInvalid(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"Choose 1 to {most} workers at once.");
+    public static Message MaxUnavailableInvalid(int most) => Texts.Get([most]);
 
-    public static string MaxUnavailableInvalid(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"Choose 1 to {most} unavailable nodes.");
+    public static Message HostUnreadable => Texts.Get();
+    public static Message RunningCommand => Texts.Get();
+    public static Message NothingToMaintain => Texts.Get();
 
-    public const string HostUnreadable = "unreachable";
+    public static Message CommandTimeoutInvalid(int most) => Texts.Get([most]);
 
-    public const string RunningCommand = "Running a command on hosts";
+    public static Message CommandInvalid(int most) => Texts.Get([most]);
 
-    public const string NothingToMaintain = "Choose what to do: drain the nodes, run a command or restart the hosts.";
+    public static Message CommandLineReserved(string beginning) => Texts.Get([beginning]);
 
-    public static string CommandTimeoutInvalid(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"The command timeout must be 1 to {most} minutes.");
+    public static Message HostNotMaintainable(ClusterMember node, string why) => Texts.Get([node.HostName, why]);
 
-    public static string CommandInvalid(int most) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"Enter a command of at most {most} characters, without control characters. Copy a longer script to the hosts first."
-        );
+    public static Message MasterNotMaintainable(ClusterMember master, Message why) => Texts.Get([master.HostName, why]);
 
-    public static string CommandLineReserved(string beginning) => $"No line of the command can begin with {beginning}.";
+    public static Message NodesUnavailable(IReadOnlyList<NodeState> nodes) => Texts.Get([nodes.Take(ShownAddresses).Select(n => n.Name)]);
 
-    public static string HostNotMaintainable(ClusterMember node, string why) =>
-        $"{node.HostName} is unreachable, so it cannot be maintained. {why}";
+    public static Message ApiInterrupted => Texts.Get();
+    public static Message PodsStopWithHosts => Texts.Get();
+    public static Message ResettingCluster => Texts.Get();
 
-    public static string MasterNotMaintainable(ClusterMember master, string why) => $"{master.HostName} cannot be maintained now. {why}";
+    public static Message ClusterAlreadyReset(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public static string NodesUnavailable(IReadOnlyList<NodeState> nodes) =>
-        $"Already unavailable: {string.Join(", ", nodes.Take(ShownAddresses).Select(n => n.Name))}. "
-        + "Repair or uncordon these nodes first, or allow more unavailable nodes.";
+    public static Message AllHostsSkipped => Texts.Get();
 
-    public const string ApiInterrupted = "The cluster's API is unavailable while a master restarts. Three masters would prevent this.";
+    public static Message HostsNotLeft(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public const string PodsStopWithHosts =
-        "Without a drain, pods stop when their host restarts, whatever their PodDisruptionBudgets allow.";
+    public static Message HostNotLeft(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public const string ResettingCluster = "Resetting a cluster";
+    public static Message HostReachable(ClusterMember host) => Texts.Get([host.HostName]);
 
-    public static string ClusterAlreadyReset(Cluster cluster) => $"Cluster {cluster.Name} was already reset.";
+    public static Message ListLeftovers => Texts.Get();
+    public static Message HostNotMember => Texts.Get();
+    public static Message NothingToRetry => Texts.Get();
+    public static Message HostNotInPlan => Texts.Get();
 
-    public const string AllHostsSkipped = "All hosts are skipped, so there is nothing to clean.";
+    public static Message EtcdMemberNotRemoved(ClusterMember master) => Texts.Get([master.HostName]);
 
-    public static string HostsNotLeft(Cluster cluster) => $"Send hosts that left cluster {cluster.Name} without being cleaned.";
+    public static Message MasterNotSkippable(ClusterMember master) => Texts.Get([master.HostName]);
 
-    public static string HostNotLeft(Cluster cluster) => $"Send a host that left cluster {cluster.Name} without being cleaned.";
+    public static Message HostNotForeign => Texts.Get();
+    public static Message TakingOverHost => Texts.Get();
+    public static Message NothingToApprove => Texts.Get();
 
-    public static string HostReachable(ClusterMember host) => $"{host.HostName} is reachable. Clean it instead.";
+    public static Message ApprovalByAnother(Deployment deployment) => Texts.Get([deployment.CreatedBy]);
 
-    public const string ListLeftovers = "List the cluster's leftovers";
+    public static Message NoWindowToSkip => Texts.Get();
 
-    public const string HostNotMember = "This host is no longer a member of the cluster.";
+    public static Message NodeUnknown(string node, Cluster cluster) => Texts.Get([InputText.Shown(node), cluster.Name]);
 
-    public const string NothingToRetry = "Nothing failed on this host, so there is nothing to retry.";
+    public static Message ServerNotInCertificate(string server, IEnumerable<string> servers) =>
+        Texts.Get([InputText.Shown(server), servers]);
 
-    public const string HostNotInPlan = "This host is not in the deployment's plan.";
+    public static Message KubeconfigMissing(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public static string EtcdMemberNotRemoved(ClusterMember master) =>
-        $"{master.HostName} is a master whose etcd member is not removed yet, and etcd would count it forever. "
-        + "Retry, or stop the deployment.";
-
-    public static string MasterNotSkippable(ClusterMember master) => $"{master.HostName} is a master. Only workers can be skipped.";
-
-    public const string HostNotForeign = "This host does not belong to another panel, so there is nothing to take over.";
-
-    public const string TakingOverHost = "Taking over a host";
-
-    public const string NothingToApprove = "This deployment does not wait for an approval.";
-
-    public static string ApprovalByAnother(Deployment deployment) =>
-        $"{deployment.CreatedBy} has prepared this deployment, so another user must approve it.";
-
-    public const string NoWindowToSkip = "This deployment does not wait for a maintenance window.";
-
-    public static string NodeUnknown(string node, Cluster cluster) =>
-        $"\"{InputText.Shown(node)}\" is not a node of cluster {cluster.Name}.";
-
-    public static string ServerNotInCertificate(string server, IEnumerable<string> servers) =>
-        $"\"{InputText.Shown(server)}\" is not a name in the API server's certificate. Choose one of: {string.Join(", ", servers)}.";
-
-    public static string KubeconfigMissing(Cluster cluster) =>
-        $"Cluster {cluster.Name} has no kubeconfig yet. The panel stores it after kubeadm init succeeds.";
-
-    public const string DownloadingKubeconfig = "Downloading the kubeconfig";
+    public static Message DownloadingKubeconfig => Texts.Get();
 
     // Parts of the audit log's entries.
-    public static string AuditedCluster(Cluster cluster) => $"cluster {cluster.Name}";
+    public static Message AuditedCluster(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public static string AuditedNode(string node, Cluster cluster) => $"node {node} of cluster {cluster.Name}";
+    public static Message AuditedNode(string node, Cluster cluster) => Texts.Get([node, cluster.Name]);
 
-    public static string AuditedHost(ClusterMember host, Cluster cluster) => $"host {host.HostName} of cluster {cluster.Name}";
+    public static Message AuditedHost(ClusterMember host, Cluster cluster) => Texts.Get([host.HostName, cluster.Name]);
 
-    public static string AuditedDeployment(Deployment deployment, Host? host)
+    public static Message AuditedDeployment(Deployment deployment, Host? host)
     {
-        var onHost = host is null ? "" : $", host {host.Name}";
-        return $"{deployment.Kind.Text(deployment.ClusterName)}{onHost}";
+        var onHost = host is null ? "" : Texts.Variant("Host", [host.Name]);
+        return deployment.Kind.Text(deployment.ClusterName) + onHost;
     }
 
-    public static string PlanStarted(Plan plan, string hash, string? command = null) =>
-        $"{plan.Title}, plan {hash}{(command is null ? "" : $", command: {command}")}";
+    public static Message PlanStarted(Plan plan, string hash, string? command = null) =>
+        Texts.Get([plan.Title, hash, command is null ? "" : Texts.Variant("Command", [command])]);
 
-    private static string Names(IEnumerable<Host> hosts) => string.Join(" and ", hosts.Select(h => h.Name));
+    private static Message Names(IEnumerable<Host> hosts) => ListMessages.And(hosts.Select(h => h.Name));
 
-    private static string Name(NodeRole role) => role == NodeRole.ControlPlane ? "master" : "worker";
+    private static Message Name(NodeRole role) => role == NodeRole.ControlPlane ? Texts.Variant("Master") : Texts.Variant("Worker");
 
     /// <summary>The sentences that are not null, or null if all are.</summary>
-    public static string? Together(params string?[] sentences) =>
-        sentences.Any(s => s is not null) ? string.Join(' ', sentences.OfType<string>()) : null;
+    public static Message? Together(params Message?[] sentences) =>
+        sentences.Any(s => s is not null) ? Message.Join(" ", sentences.OfType<Message>()) : null;
 }

@@ -156,7 +156,7 @@ public sealed class ClusterChangeService
             cluster,
             new PlanPreview(plan)
             {
-                Warnings = [.. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.OfType<string>()],
+                Warnings = [.. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.OfType<Message>()],
                 ClaimedAddresses = MemberRules.ClaimedAddresses(added, inventory),
             }
         );

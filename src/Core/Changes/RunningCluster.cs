@@ -87,13 +87,13 @@ internal sealed class RunningCluster(IClusterApi api, ClusterHealthService healt
         catch (HostException e)
         {
             throw new ConflictException(
-                ChangesMessages.ClusterUnreadable(cluster, await WhyQuorumLostAsync(cluster.Spec, cancellationToken), e.Message),
+                ChangesMessages.ClusterUnreadable(cluster, await WhyQuorumLostAsync(cluster.Spec, cancellationToken), e.Reason),
                 e
             );
         }
     }
 
-    private async Task<string?> WhyQuorumLostAsync(ClusterSpec spec, CancellationToken cancellationToken)
+    private async Task<Message?> WhyQuorumLostAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
         try
         {

@@ -2,12 +2,13 @@ namespace ClusterPanel.Core.Clusters;
 
 internal static class ClustersMessages
 {
-    public const string PackageMissing = "This plan has no package.";
+    private static readonly MessageCatalog Texts = new(nameof(ClustersMessages));
 
-    public static string CreationIncomplete(string cluster) =>
-        $"The creation of cluster {cluster} is incomplete. Resume it first, or clean up.";
+    public static Message PackageMissing => Texts.Get();
 
-    public static string ResetIncomplete(string cluster) => $"The reset of cluster {cluster} is incomplete. Resume it first.";
+    public static Message CreationIncomplete(string cluster) => Texts.Get([cluster]);
 
-    public static string ClusterReset(string cluster) => $"Cluster {cluster} was reset and no longer has nodes.";
+    public static Message ResetIncomplete(string cluster) => Texts.Get([cluster]);
+
+    public static Message ClusterReset(string cluster) => Texts.Get([cluster]);
 }

@@ -16,5 +16,5 @@ public sealed class PlanInput(Guid clusterId, ClusterSpec spec, OfflinePackage? 
 
     /// <summary>The package to install.</summary>
     /// <exception cref="InvalidOperationException">The plan installs nothing.</exception>
-    public OfflinePackage Package => package ?? throw new InvalidOperationException(ClustersMessages.PackageMissing);
+    public OfflinePackage Package => package ?? throw new InvalidOperationException(ClustersMessages.PackageMissing.English);
 }

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Net;
 using System.Reflection;
 using System.Text.Json;
@@ -8,291 +7,247 @@ namespace ClusterPanel.Core.Hosts;
 /// <summary>What the panel says about hosts and credentials. A member's name is its key and stays when the text changes.</summary>
 internal static class HostsMessages
 {
+    private static readonly MessageCatalog Texts = new(nameof(HostsMessages));
+
     private const int ShownAddresses = 3;
 
-    public static string CredentialNameInvalid(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"Enter a name of 1 to {most} characters.");
+    public static Message CredentialNameInvalid(int most) => Texts.Get([most]);
 
-    public const string CredentialUserInvalid = "Enter the user, for example root: letters, digits, dots, hyphens or underscores.";
+    public static Message CredentialUserInvalid => Texts.Get();
 
-    public static string CredentialKindInvalid(IEnumerable<string> kinds) => $"Choose a kind: {string.Join(" or ", kinds)}.";
+    public static Message CredentialKindInvalid(IEnumerable<string> kinds) => Texts.Get([ListMessages.Or(kinds)]);
 
-    public static string SecretTooLong(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"A secret can have at most {most} characters.");
+    public static Message SecretTooLong(int most) => Texts.Get([most]);
 
-    public const string PasswordInvalid = "Enter the password; it must not contain line breaks or control characters.";
-    public const string PrivateKeyMissing = "Paste the private key, from -----BEGIN to END-----.";
-    public const string PassphraseInvalid = "The passphrase must not contain line breaks or control characters.";
-    public const string SudoPasswordInvalid = "The sudo password must not contain line breaks or control characters.";
+    public static Message PasswordInvalid => Texts.Get();
+    public static Message PrivateKeyMissing => Texts.Get();
+    public static Message PassphraseInvalid => Texts.Get();
+    public static Message SudoPasswordInvalid => Texts.Get();
 
-    public static string ScopeTooLong(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"The limit is {most} characters. Use networks instead of single addresses.");
+    public static Message ScopeTooLong(int most) => Texts.Get([most]);
 
-    public static string ScopePlaceInvalid(string place) =>
-        $"\"{InputText.Shown(place)}\" is not an address, network or DNS name. "
-        + "Examples: 10.0.0.0/24, 192.0.2.7, *.example.org, 10.0.0.0/24:2222.";
+    public static Message ScopePlaceInvalid(string place) => Texts.Get([InputText.Shown(place)]);
 
-    public static string ScopeWidened(string place) =>
-        $"{place} would extend the scope of this credential. Ask an administrator, or replace its secrets at the same time.";
+    public static Message ScopeWidened(string place) => Texts.Get([place]);
 
-    public static string CredentialSummary(Credential credential)
+    public static Message CredentialSummary(Credential credential)
     {
-        var sudo = credential.HasSudoPassword ? ", with sudo password" : "";
-        var hosts = credential.Scope is { } scope ? $", for {(scope.Text.Length > 0 ? scope.Text : "no new hosts")}" : "";
-        return $"{credential.Name}: {credential.User} by {Secret(credential)}{sudo}{hosts}";
+        var sudo = credential.HasSudoPassword ? Texts.Variant("Sudo") : "";
+        var hosts = credential.Scope is { } scope
+            ? Texts.Variant("Scope", [scope.Text.Length > 0 ? scope.Text : Texts.Variant("NoHosts")])
+            : "";
+        return Texts.Get([credential.Name, credential.User, Secret(credential), sudo, hosts]);
     }
 
-    public static string CredentialSummaryWithNewSecrets(Credential credential) => $"{CredentialSummary(credential)}, secrets replaced";
+    public static Message CredentialSummaryWithNewSecrets(Credential credential) => Texts.Get([CredentialSummary(credential)]);
 
-    public const string CredentialMissing = "Choose a credential. If there is none, add one on the Credentials page.";
+    public static Message CredentialMissing => Texts.Get();
 
-    public static string HostsOutsideScope(Credential credential, IReadOnlyList<(string Address, int Port)> hosts) =>
-        $"{OutsideScope(credential, hosts)} Enter its {Secret(credential)} again, or ask an administrator to add {These(hosts)}.";
+    public static Message HostsOutsideScope(Credential credential, IReadOnlyList<(string Address, int Port)> hosts) =>
+        Texts.Get([OutsideScope(credential, hosts), Secret(credential), These(hosts)]);
 
-    public static string HostsOutsideScopeOfPanelKey(Credential credential, IReadOnlyList<(string Address, int Port)> hosts) =>
-        $"{OutsideScope(credential, hosts)} Ask an administrator to add {These(hosts)}.";
+    public static Message HostsOutsideScopeOfPanelKey(Credential credential, IReadOnlyList<(string Address, int Port)> hosts) =>
+        Texts.Get([OutsideScope(credential, hosts), These(hosts)]);
 
-    private static string These(IReadOnlyList<(string Address, int Port)> hosts) => hosts.Count == 1 ? "this host" : "these hosts";
+    private static Message These(IReadOnlyList<(string Address, int Port)> hosts) =>
+        hosts.Count == 1 ? Texts.Variant("One") : Texts.Variant("Several");
 
-    private static string OutsideScope(Credential credential, IReadOnlyList<(string Address, int Port)> hosts)
+    private static Message OutsideScope(Credential credential, IReadOnlyList<(string Address, int Port)> hosts)
     {
-        var shownAddresses = string.Join(
+        var shownAddresses = Message.Join(
             ", ",
-            hosts
-                .Take(ShownAddresses)
-                .Select(h => h.Port == 22 ? h.Address : string.Create(CultureInfo.InvariantCulture, $"{h.Address} port {h.Port}"))
+            hosts.Take(ShownAddresses).Select(h => h.Port == 22 ? h.Address : Texts.Variant("Host", [h.Address, h.Port]))
         );
-        var omittedAddresses =
-            hosts.Count > ShownAddresses ? string.Create(CultureInfo.InvariantCulture, $" and {hosts.Count - ShownAddresses} more") : "";
+        var omittedAddresses = hosts.Count > ShownAddresses ? Texts.Variant("More", [hosts.Count - ShownAddresses]) : "";
         var currentScope = credential.Scope is { Text.Length: > 0 } scope
-            ? $"is limited to {InputText.Shown(scope.Text)}"
-            : "has no hosts yet";
-        return $"The credential {credential.Name} {currentScope}. {shownAddresses}{omittedAddresses} would be outside its scope.";
+            ? Texts.Variant("Limited", [InputText.Shown(scope.Text)])
+            : Texts.Variant("NoHosts");
+        return Texts.Get([credential.Name, currentScope, shownAddresses, omittedAddresses]);
     }
 
-    private static string Secret(Credential credential) => credential.Kind == CredentialKind.Password ? "password" : "private key";
+    private static Message Secret(Credential credential) =>
+        credential.Kind == CredentialKind.Password ? Texts.Variant("Password") : Texts.Variant("PrivateKey");
 
-    public const string PasswordWrong = "This is not the stored password.";
-    public const string PrivateKeyWrong = "This is not the stored private key.";
-    public const string SudoPasswordWrong = "This is not the stored sudo password.";
+    public static Message PasswordWrong => Texts.Get();
+    public static Message PrivateKeyWrong => Texts.Get();
+    public static Message SudoPasswordWrong => Texts.Get();
+    public static Message HostListEmpty => Texts.Get();
 
-    public const string HostListEmpty = "The list is empty. Enter one host per line: name address[:port] [user].";
+    public static Message HostListTooLong(int most) => Texts.Get([most]);
 
-    public static string HostListTooLong(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"The list has too many hosts: at most {most} can be added at once.");
+    public static Message HostCountInvalid(int most) => Texts.Get([most]);
 
-    public static string HostCountInvalid(int most) => string.Create(CultureInfo.InvariantCulture, $"Send 1 to {most} hosts.");
+    public static Message LineInvalid(int line, Message problem) => Texts.Get([line, problem]);
 
-    public static string LineInvalid(int line, string problem) => string.Create(CultureInfo.InvariantCulture, $"Line {line}: {problem}");
+    public static Message LineNotPlain => Texts.Get();
+    public static Message LineIncomplete => Texts.Get();
+    public static Message LineTooLong => Texts.Get();
+    public static Message LineQuotationOpen => Texts.Get();
 
-    public const string LineNotPlain = "it contains invisible characters. Enter it again.";
-    public const string LineIncomplete = "enter a name, an address and, if it differs, a user: \"web1 10.0.0.11:22 admin\".";
+    public static Message LineHasTwoAddresses(string first, string second) => Texts.Get([InputText.Shown(first), InputText.Shown(second)]);
 
-    public const string LineTooLong =
-        "it has more than a name, an address, a port and a user. Remove the rest, "
-        + "or name the columns in a line above the list: \"name, address, port, user\".";
+    public static Message LinePortInvalid(string endpoint) => Texts.Get([InputText.Shown(endpoint)]);
 
-    public const string LineQuotationOpen = "a quotation mark is not closed.";
+    public static Message NameRepeated(NewHost host, int line) => Texts.Get([host.Name, line]);
 
-    public static string LineHasTwoAddresses(string first, string second) =>
-        $"it has two addresses, \"{InputText.Shown(first)}\" and \"{InputText.Shown(second)}\". Enter each host in its own line.";
+    public static Message AddressRepeated(NewHost host, int line) => Texts.Get([host.Address, line]);
 
-    public static string LinePortInvalid(string endpoint) =>
-        $"the port in \"{InputText.Shown(endpoint)}\" is not a number from 1 to 65535.";
+    public static Message HostExists(Host host) => Texts.Get([host.Name, host.Endpoint]);
 
-    public static string NameRepeated(NewHost host, int line) =>
-        string.Create(CultureInfo.InvariantCulture, $"the name \"{host.Name}\" is already in line {line}.");
+    public static Message ScanInvalid => Texts.Get();
+    public static Message ScanNotPrivate => Texts.Get();
 
-    public static string AddressRepeated(NewHost host, int line) =>
-        string.Create(CultureInfo.InvariantCulture, $"the address {host.Address} is already in line {line}.");
+    public static Message ScanTooLarge(int shortestPrefix) => Texts.Get([shortestPrefix]);
 
-    public static string HostExists(Host host) => $"the inventory already has {host.Name} with the address {host.Endpoint}.";
+    public static Message RangeEndInvalid(string range) => Texts.Get([InputText.Shown(range)]);
 
-    public const string ScanInvalid =
-        "Enter an IPv4 network in CIDR notation, for example 10.0.0.0/24. For another port than 22, add it: 10.0.0.0/24:2222.";
+    public static Message RangeReversed(string range) => Texts.Get([InputText.Shown(range)]);
 
-    public const string ScanNotPrivate =
-        "The panel scans only private networks: 10.0.0.0/8, 172.16.0.0/12 and 192.168.0.0/16. Enter other addresses in the list.";
+    public static Message RangeTooLong(string range, long count, int most) => Texts.Get([InputText.Shown(range), count, most]);
 
-    public static string ScanTooLarge(int shortestPrefix) =>
-        string.Create(CultureInfo.InvariantCulture, $"The network must be /{shortestPrefix} or smaller. Scan a larger one in parts.");
+    public static Message RangeHasTooManyNumbers(string range, long count, int most) => Texts.Get([InputText.Shown(range), count, most]);
 
-    public static string RangeEndInvalid(string range) => $"the end of the range \"{InputText.Shown(range)}\" is not an address.";
+    public static Message RangesDiffer(int names, int addresses) => Texts.Get([names, addresses]);
 
-    public static string RangeReversed(string range) => $"the range \"{InputText.Shown(range)}\" ends before it starts.";
+    public static Message HostNameInvalid(string name) => Texts.Get([InputText.Shown(name)]);
 
-    public static string RangeTooLong(string range, long count, int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"the range \"{InputText.Shown(range)}\" has {count} addresses; the limit is {most}.");
+    public static Message HostAddressInvalid(string address) => Texts.Get([InputText.Shown(address)]);
 
-    public static string RangeHasTooManyNumbers(string range, long count, int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"\"{InputText.Shown(range)}\" stands for {count} hosts; the limit is {most}.");
+    public static Message HostPortInvalid => Texts.Get();
 
-    public static string RangesDiffer(int names, int addresses) =>
-        string.Create(CultureInfo.InvariantCulture, $"the number of names ({names}) differs from the number of addresses ({addresses}).");
+    public static Message HostUserInvalid(string user) => Texts.Get([InputText.Shown(user)]);
 
-    public static string HostNameInvalid(string name) =>
-        $"The name \"{InputText.Shown(name)}\" must be 1 to 63 letters, digits, dots or hyphens, "
-        + "and start and end with a letter or digit.";
+    public static Message HostsAdded(IEnumerable<Host> hosts, Credential credential) =>
+        Message.Join(", ", hosts.Select(h => Texts.Variant("Host", [h.Name, h.Endpoint, credential.Name])));
 
-    public static string HostAddressInvalid(string address) =>
-        $"The address \"{InputText.Shown(address)}\" is neither an IP address nor a DNS name.";
-
-    public const string HostPortInvalid = "The port must be from 1 to 65535.";
-
-    public static string HostUserInvalid(string user) =>
-        $"The user \"{InputText.Shown(user)}\" must be 1 to 32 letters, digits, dots, hyphens or underscores, "
-        + "and start with a letter or underscore.";
-
-    public static string HostsAdded(IEnumerable<Host> hosts, Credential credential) =>
-        string.Join(", ", hosts.Select(h => $"{h.Name} {h.Endpoint} by {credential.Name}"));
-
-    public static string HostConnection(Host host, Credential? credential, IReadOnlyList<Host> inventory)
+    public static Message HostConnection(Host host, Credential? credential, IReadOnlyList<Host> inventory)
     {
         var bastion = inventory.FirstOrDefault(h => h.Id == host.BastionId);
-        return $"{(host.User is null ? "" : $"{host.User}@")}{host.Endpoint} by {credential?.Name}"
-            + (bastion is null ? "" : $", through {bastion.Name}");
+        return Texts.Get([
+            host.User is null ? "" : $"{host.User}@",
+            host.Endpoint,
+            credential?.Name,
+            bastion is null ? "" : Texts.Variant("Bastion", [bastion.Name]),
+        ]);
     }
 
-    public const string BastionMissing = "Choose a bastion among the other hosts of the inventory.";
+    public static Message BastionMissing => Texts.Get();
 
-    public static string BastionIndirect(Host bastion) =>
-        $"The panel reaches {bastion.Name} through a bastion itself. Choose a host that it reaches directly.";
+    public static Message BastionIndirect(Host bastion) => Texts.Get([bastion.Name]);
 
-    public static string BastionOfOthers(Host host, Host other) =>
-        $"{host.Name} is the bastion of {other.Name}. The panel must reach it directly.";
+    public static Message BastionOfOthers(Host host, Host other) => Texts.Get([host.Name, other.Name]);
 
-    public static string BastionMoved(Host host, Host other) =>
-        $"{host.Name} is the bastion of {other.Name}. Ask an administrator to change its address or credential.";
+    public static Message BastionMoved(Host host, Host other) => Texts.Get([host.Name, other.Name]);
 
-    public static string BastionNotUsed(Credential credential) =>
-        $"{NewBastion(credential)} Enter its {Secret(credential)} again, or ask an administrator.";
+    public static Message BastionNotUsed(Credential credential) => Texts.Get([NewBastion(credential), Secret(credential)]);
 
-    public static string BastionNotUsedByPanelKey(Credential credential) =>
-        $"{NewBastion(credential)} Ask an administrator to make this change.";
+    public static Message BastionNotUsedByPanelKey(Credential credential) => Texts.Get([NewBastion(credential)]);
 
-    private static string NewBastion(Credential credential) =>
-        $"The credential {credential.Name} was not used through this bastion before.";
+    private static Message NewBastion(Credential credential) => Texts.Get([credential.Name]);
 
-    public static string LabelInvalid(string label, int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"The label \"{InputText.Shown(label)}\" must be 1 to {most} visible characters.");
+    public static Message LabelInvalid(string label, int most) => Texts.Get([InputText.Shown(label), most]);
 
-    public static string TooManyLabels(int most) => string.Create(CultureInfo.InvariantCulture, $"A host can have at most {most} labels.");
+    public static Message TooManyLabels(int most) => Texts.Get([most]);
 
-    public const string ChoiceEmpty = "Enter addresses, ranges or names: 10.0.0.11, 10.0.0.21-10.0.0.25, web1.";
-    public const string ChoiceNotPlain = "A name or address contains invisible characters. Enter it again.";
+    public static Message ChoiceEmpty => Texts.Get();
+    public static Message ChoiceNotPlain => Texts.Get();
 
-    public static string ChoiceTooLong(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"At most {most} hosts can be selected at once.");
+    public static Message ChoiceTooLong(int most) => Texts.Get([most]);
 
-    public const string HostRemoved = "This host is no longer in the inventory.";
+    public static Message HostRemoved => Texts.Get();
 
-    public static string FingerprintOutdated(Host host) =>
-        $"The fingerprint approved for {host.Name} is not the one that the host presented last. Read its key again and compare.";
+    public static Message FingerprintOutdated(Host host) => Texts.Get([host.Name]);
 
-    public static string OtherKeyApproved(Host host, HostKey approved) =>
-        $"Another key of {host.Name} was approved before ({approved.Fingerprint}). Request its replacement explicitly.";
+    public static Message OtherKeyApproved(Host host, HostKey approved) => Texts.Get([host.Name, approved.Fingerprint]);
 
-    public const string ApprovingChangedKey = "Approving a changed host key";
+    public static Message ApprovingChangedKey => Texts.Get();
+    public static Message KnownHostsEmpty => Texts.Get();
 
-    public const string KnownHostsEmpty =
-        "There is no host key in this text. Enter lines as in ~/.ssh/known_hosts, such as 10.0.0.11 ssh-ed25519 AAAA.";
+    public static Message KnownHostsTooLong(int most) => Texts.Get([most]);
 
-    public static string KnownHostsTooLong(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"The limit is {most} characters. Enter only the lines of these hosts.");
+    public static Message KnownHostMissing(Host host) => Texts.Get([host.Endpoint]);
 
-    public static string KnownHostMissing(Host host) => $"There is no key of {host.Endpoint} in known_hosts.";
+    public static Message KnownHostRevoked(Host host, HostKey seen) => Texts.Get([host.Name, seen]);
 
-    public static string KnownHostRevoked(Host host, HostKey seen) =>
-        $"{host.Name} presents {seen}, which known_hosts marks as revoked. Create new host keys on it with ssh-keygen -A.";
+    public static Message KnownHostDiffers(Host host, HostKey seen) => Texts.Get([host.Name, seen]);
 
-    public static string KnownHostDiffers(Host host, HostKey seen) =>
-        $"{host.Name} presents {seen}, but known_hosts has another key for it. Compare the fingerprint on the host's console.";
+    public static Message HostKeyChanged(string hostName, HostKey trusted, HostKey seen) => Texts.Get([hostName, trusted, seen]);
 
-    public static string HostKeyChanged(string hostName, HostKey trusted, HostKey seen) =>
-        $"The host key of {hostName} has changed from the approved {trusted} to {seen}. "
-        + "If the host was reinstalled, compare the fingerprint on its console and approve the new key on the host's page.";
+    public static Message ForwardingForbidden(string hostName) => Texts.Get([hostName]);
 
-    public static string ForwardingForbidden(string hostName) =>
-        $"The SSH server of {hostName} forbids forwarding (AllowTcpForwarding, DisableForwarding or PermitOpen in its sshd_config).";
+    public static Message CommandFailed(Message command, int exitCode, string hostName, Message? reason) =>
+        Texts.Get([command, exitCode, hostName, reason is null ? "" : ": " + reason]);
 
-    public static string CommandFailed(string command, int exitCode, string hostName, string? reason) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"{command}: exit code {exitCode} on {hostName}{(reason is null ? "" : ": " + reason)}"
-        );
+    public static Message NoOutput => Texts.Get();
 
-    public const string NoOutput = "no output";
+    public static Message CommandInterrupted(Message command, string hostName, Message why) => Texts.Get([command, hostName, why]);
 
-    public static string CommandInterrupted(string command, string hostName, string why) => $"{command} on {hostName}: {why}";
+    public static Message ReadFacts => Texts.Get();
+    public static Message Facts => Texts.Get();
+    public static Message TimeTooLate => Texts.Get();
 
-    public const string ReadFacts = "Read the host's facts";
-    public const string Facts = "The facts";
-    public const string TimeTooLate = "time is after the year 9999.";
+    public static Message AnswerInvalid(Message what, string hostName, Message why) => Texts.Get([what, hostName, why]);
 
-    public static string AnswerInvalid(string what, string hostName, string why) => $"{what} of {hostName} cannot be read: {why}";
+    public static Message AnswerMalformed => Texts.Get();
 
-    public const string AnswerMalformed = "it is not in the expected format.";
+    public static Message AnswerTooLong(int most) => Texts.Get([most]);
 
-    public static string AnswerTooLong(int most) => string.Create(CultureInfo.InvariantCulture, $"it has more than {most} characters.");
+    public static Message AnswerHasTooManyLines(int most) => Texts.Get([most]);
 
-    public static string AnswerHasTooManyLines(int most) => string.Create(CultureInfo.InvariantCulture, $"it has more than {most} lines.");
+    public static Message AnswerLineTooLong(int most) => Texts.Get([most]);
 
-    public static string AnswerLineTooLong(int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"a line has more than {most} characters.");
+    public static Message FieldMissing(string field) => Texts.Get([field]);
 
-    public static string FieldMissing(string field) => $"{field} is missing.";
+    public static Message FieldTooLong(Message field, int most) => Texts.Get([field, most]);
 
-    public static string FieldTooLong(string field, int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"{field} has more than {most} characters.");
+    public static Message FieldNotPlain(Message field) => Texts.Get([field]);
 
-    public static string FieldNotPlain(string field) => $"{field} has control characters.";
-
-    public static string FieldHasTooManyItems(string field, int most) =>
-        string.Create(CultureInfo.InvariantCulture, $"{field} has more than {most} items.");
+    public static Message FieldHasTooManyItems(Message field, int most) => Texts.Get([field, most]);
 
     // Int128 contains every long and every ulong.
-    public static string FieldOutOfRange(string field, Int128 least, Int128 most) =>
-        string.Create(CultureInfo.InvariantCulture, $"{field} is not a number from {least} to {most}.");
+    public static Message FieldOutOfRange(Message field, Int128 least, Int128 most) => Texts.Get([field, least, most]);
 
-    public static string FieldHasOtherType(string field, JsonValueKind expected)
+    public static Message FieldHasOtherType(string field, JsonValueKind expected)
     {
         var type = expected switch
         {
-            JsonValueKind.Object => "an object",
-            JsonValueKind.Array => "a list",
-            JsonValueKind.String => "a text",
-            _ => "true or false",
+            JsonValueKind.Object => Texts.Variant("Object"),
+            JsonValueKind.Array => Texts.Variant("List"),
+            JsonValueKind.String => Texts.Variant("Text"),
+            _ => Texts.Variant("Boolean"),
         };
-        return $"{field} is not {type}.";
+        return Texts.Get([field, type]);
     }
 
-    public const string JsonInvalid = "it is not valid JSON.";
-    public const string JsonRoot = "it";
+    public static Message JsonInvalid => Texts.Get();
+    public static Message JsonRoot => Texts.Get();
 
-    public static string JsonItem(string list) => $"an item of {list}";
+    public static Message JsonItem(string list) => Texts.Get([list]);
 
-    public const string YamlTooDeep = "it is nested too deeply.";
+    public static Message YamlTooDeep => Texts.Get();
+    public static Message ArchiveTooLarge => Texts.Get();
+    public static Message ArchiveIncomplete => Texts.Get();
+    public static Message ArchiveSizeWrong => Texts.Get();
+    public static Message ArchiveHasTooManyEntries => Texts.Get();
 
-    public const string ArchiveTooLarge = "unpacks to more than the panel's limit";
-    public const string ArchiveIncomplete = "is not a complete archive";
-    public const string ArchiveSizeWrong = "has an entry that claims a wrong size";
-    public const string ArchiveHasTooManyEntries = "has more entries than the panel's limit";
+    public static Message ScriptMissing(string script, Assembly assembly) => Texts.Get([script, assembly.GetName().Name]);
 
-    public static string ScriptMissing(string script, Assembly assembly) => $"There is no script {script}.sh in {assembly.GetName().Name}.";
+    public static Message ScriptArgumentMissing(string script, string argument) => Texts.Get([script, argument]);
 
-    public static string ScriptArgumentMissing(string script, string argument) => $"The script {script}.sh needs the argument {argument}.";
-
-    public static string ScriptArgumentUnknown(string script, string argument) => $"The script {script}.sh has no argument {argument}.";
+    public static Message ScriptArgumentUnknown(string script, string argument) => Texts.Get([script, argument]);
 
     // Parts of the audit log's entries.
-    public static string AuditedHost(Host host) => $"host {host.Name}";
+    public static Message AuditedHost(Host host) => Texts.Get([host.Name]);
 
-    public static string AuditedHosts(IEnumerable<Host> hosts) => $"hosts {string.Join(", ", hosts.Select(h => h.Name))}";
+    public static Message AuditedHosts(IEnumerable<Host> hosts) => Texts.Get([hosts.Select(h => h.Name)]);
 
-    public static string AuditedCredential(Credential credential) => $"credential {credential.Name}";
+    public static Message AuditedCredential(Credential credential) => Texts.Get([credential.Name]);
 
-    public static string AuditedNetwork(IPNetwork network, int port) =>
-        string.Create(CultureInfo.InvariantCulture, $"network {network}, port {port}");
+    public static Message AuditedNetwork(IPNetwork network, int port) => Texts.Get([network, port]);
 
-    public static string KeyFromKnownHosts(HostKey key) => $"{key.Fingerprint}, known_hosts";
+    public static Message KeyFromKnownHosts(HostKey key) => Texts.Get([key.Fingerprint]);
+
+    public static Message EntryFieldInvalid(FieldError error) => Texts.Get([error.Message]);
+
+    public static Message ChoiceRangeInvalid(Message why) => Texts.Get([why]);
 }

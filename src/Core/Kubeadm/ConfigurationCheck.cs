@@ -14,7 +14,7 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
     private readonly ConfigurationFields _fields = ConfigurationFields.Of(kind)!;
 
     /// <summary>What is wrong.</summary>
-    public List<string> Errors { get; } = [];
+    public List<Message> Errors { get; } = [];
 
     /// <summary>The fields that the panel determines, with the user's value if it is a single one.</summary>
     public List<(string Path, string? Value)> Determined { get; } = [];
@@ -219,7 +219,7 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
         }
     }
 
-    private ConfigurationNode? Wrong(string message)
+    private ConfigurationNode? Wrong(Message message)
     {
         Errors.Add(message);
         return null;

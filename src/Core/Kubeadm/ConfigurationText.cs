@@ -94,13 +94,13 @@ internal static partial class ConfigurationText
                 {
                     if (!map.Fields!.TryAdd(key.Value, ReadNode(events)))
                     {
-                        throw new FormatException(KubeadmMessages.FieldTwice(key.Value));
+                        throw new MalformedException(KubeadmMessages.FieldTwice(key.Value));
                     }
                 }
 
-                return events.Current is MappingEnd ? map : throw new FormatException(KubeadmMessages.KeyNotText);
+                return events.Current is MappingEnd ? map : throw new MalformedException(KubeadmMessages.KeyNotText);
             default:
-                throw new FormatException(KubeadmMessages.AliasUsed);
+                throw new MalformedException(KubeadmMessages.AliasUsed);
         }
     }
 

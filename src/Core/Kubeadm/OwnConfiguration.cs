@@ -87,7 +87,7 @@ internal sealed class OwnConfiguration
         }
 
         var own = new OwnConfiguration();
-        var found = new List<string>();
+        var found = new List<Message>();
         if (text.Length > MaximumLength)
         {
             found.Add(KubeadmMessages.TooLong(MaximumLength));
@@ -175,7 +175,7 @@ internal sealed class OwnConfiguration
     /// <summary>A sentence about fields that the panel determines, if the user's values differ from it. Null if there are none.</summary>
     /// <param name="spec">The cluster.</param>
     /// <param name="package">The package.</param>
-    public string? Notice(ClusterSpec spec, PackageManifest package)
+    public Message? Notice(ClusterSpec spec, PackageManifest package)
     {
         var generated = ConfigurationText
             .Read(InitConfiguration.Text(spec with { KubeadmConfiguration = null }, spec.ControlPlane.First(), package))
@@ -189,7 +189,7 @@ internal sealed class OwnConfiguration
 
     private static string Diff(string before, string after) => LineDiff.Of(ConfigurationText.Write(ConfigurationText.Read(before)), after);
 
-    private static List<ConfigurationNode>? Documents(string text, List<string> errors)
+    private static List<ConfigurationNode>? Documents(string text, List<Message> errors)
     {
         try
         {
@@ -197,7 +197,7 @@ internal sealed class OwnConfiguration
         }
         catch (FormatException e)
         {
-            errors.Add(KubeadmMessages.Unreadable(e.Message));
+            errors.Add(KubeadmMessages.Unreadable(e.Reason));
         }
         catch (YamlException e)
         {
@@ -212,7 +212,7 @@ internal sealed class OwnConfiguration
         return null;
     }
 
-    private void Take(ConfigurationNode document, int number, KubernetesVersion version, List<string> errors)
+    private void Take(ConfigurationNode document, int number, KubernetesVersion version, List<Message> errors)
     {
         var kind = document.Find("kind")?.Value;
         if (document.Fields is null || kind is null)

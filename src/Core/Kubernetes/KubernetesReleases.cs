@@ -36,7 +36,7 @@ public static class KubernetesReleases
             };
 
     /// <summary>A sentence for users about a version that is newer than the table, or whose etcd can lose data. Null for others.</summary>
-    public static string? Notice(KubernetesVersion version) =>
+    public static Message? Notice(KubernetesVersion version) =>
         version switch
         {
             _ when !IsKnown(version) => KubernetesMessages.VersionNewerThanPanel(version, Table[^1].Minor),

@@ -36,7 +36,7 @@ public sealed partial record KubernetesVersion(int Major, int Minor, int Patch, 
     /// </summary>
     /// <exception cref="FormatException">The text is not a version.</exception>
     public static KubernetesVersion Parse(string text) =>
-        TryParse(text, out var version) ? version : throw new FormatException(KubernetesMessages.VersionInvalid(text));
+        TryParse(text, out var version) ? version : throw new MalformedException(KubernetesMessages.VersionInvalid(text));
 
     /// <summary>Parses a version as <see cref="Parse"/> does.</summary>
     public static bool TryParse(string? text, [System.Diagnostics.CodeAnalysis.NotNullWhen(true)] out KubernetesVersion? version)

@@ -13,7 +13,7 @@ public static class NodeLabels
         (text ?? "").Split([' ', ',', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>Why nodes cannot have these labels and taints, or null if they can.</summary>
-    public static string? WhyInvalid(string? text)
+    public static Message? WhyInvalid(string? text)
     {
         var words = Words(text);
         if (words.Count > MaximumCount)

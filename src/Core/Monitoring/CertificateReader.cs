@@ -23,7 +23,7 @@ public sealed class CertificateReader(
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     // Components that sign a certificate for themselves when they start: https://github.com/kubernetes/kubernetes/issues/86552
-    private static readonly (int Port, string Name, string What)[] InMemory =
+    private static readonly (int Port, string Name, Message What)[] InMemory =
     [
         (10257, "localhost", MonitoringMessages.ControllerManagerInMemory),
         (10259, "localhost", MonitoringMessages.SchedulerInMemory),
@@ -95,7 +95,7 @@ public sealed class CertificateReader(
         var certificates = CertificateScript.Parse(member, result).ToList();
         if (member.Role == NodeRole.ControlPlane)
         {
-            (int Port, string Name, string What)[] served =
+            (int Port, string Name, Message What)[] served =
             [
                 (spec.ApiServerPort, "apiserver-loopback-client", MonitoringMessages.ApiServerInMemory(spec.ApiServerPort)),
                 .. InMemory,
@@ -105,7 +105,7 @@ public sealed class CertificateReader(
                 using var certificate = await ReadServedAsync(session, port, name, cancellationToken);
                 if (certificate is not null)
                 {
-                    certificates.Add(CertificateScript.Of(member, what, true, certificate, result.Redactor));
+                    certificates.Add(CertificateScript.Of(member, what.English, true, certificate, result.Redactor));
                 }
             }
         }

@@ -14,7 +14,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="ReadAt">When the health was read.</param>
 public sealed record ClusterHealth(
     IReadOnlyList<EtcdMemberState> Etcd,
-    string? EtcdError,
+    Message? EtcdError,
     IReadOnlyList<BalancerState> Balancers,
     IReadOnlyList<NodeDrift> Drift,
     IReadOnlyList<(ClusterMember Host, string Why)> Unreachable,
@@ -32,7 +32,7 @@ public sealed record ClusterHealth(
     /// <summary>
     /// A message if the etcd of a master is not the cluster's, although it can be healthy, with the way out. Otherwise null.
     /// </summary>
-    public string? ForeignEtcd { get; init; }
+    public Message? ForeignEtcd { get; init; }
 
     /// <summary>Masters without an etcd member. Empty if no etcd responds, or if it is unknown which one is the cluster's.</summary>
     /// <param name="spec">The cluster.</param>
@@ -88,5 +88,5 @@ public sealed record ClusterHealth(
         Survivor is null ? Data.Where(d => d.CommitIndex is null).Select(d => d.Master) : [];
 
     /// <summary>A message about a lost quorum with its numbers.</summary>
-    public string QuorumSentence => MonitoringMessages.EtcdQuorumLost(HealthyVoters, Voters, EtcdQuorum.Majority(Voters));
+    public Message QuorumSentence => MonitoringMessages.EtcdQuorumLost(HealthyVoters, Voters, EtcdQuorum.Majority(Voters));
 }

@@ -60,7 +60,7 @@ internal static class ClusterHealthScript
             );
         }
 
-        var drift = new List<string>();
+        var drift = new List<Message>();
         foreach (var unit in Units(spec, member))
         {
             var state = lines["unit"].Select(l => l.Split(' ')).FirstOrDefault(w => w[0] == unit) ?? [];

@@ -128,7 +128,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
 
         var script = EtcdText.Responding(masters.Select(m => m.Address));
         var (_, result, error) = (await RunAsync([witness], MonitoringMessages.CheckLostMasters, _ => script, cancellationToken))[0];
-        var responding = result?.Output.Split('\n') ?? throw new ConflictException(error!.Message);
+        var responding = result?.Output.Split('\n') ?? throw new ConflictException(error!.Reason);
         return [.. masters.Where(m => responding.Contains(m.Address))];
     }
 
@@ -196,7 +196,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
 
     private Task<IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)>> RunAsync(
         IEnumerable<ClusterMember> members,
-        string summary,
+        Message summary,
         Func<ClusterMember, string> script,
         CancellationToken cancellationToken
     ) => RunAsync(members, summary, script, (_, result) => result, cancellationToken);
@@ -204,7 +204,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
     // Parses each host's output separately, so that an invalid one does not affect the others.
     private Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> RunAsync<T>(
         IEnumerable<ClusterMember> members,
-        string summary,
+        Message summary,
         Func<ClusterMember, string> script,
         Func<ClusterMember, CommandResult, T> read,
         CancellationToken cancellationToken
@@ -241,7 +241,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             : [.. etcdResults.Where(a => a.Result is { } result && EtcdHealthScript.IsEmptied(result.Output)).Select(a => a.Member)];
 
     // An emptied etcd can have the same cluster ID as before, because etcd computes it from the first member's name and address.
-    private static string? Foreign(
+    private static Message? Foreign(
         ClusterSpec spec,
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,
         List<EtcdData> data
@@ -257,12 +257,12 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
     }
 
     // Requests the members from all masters in parallel, so that an unreachable one causes no delay. The first valid response counts.
-    private static (IReadOnlyList<EtcdMemberState> Members, string? Error) Etcd(
+    private static (IReadOnlyList<EtcdMemberState> Members, Message? Error) Etcd(
         ClusterSpec spec,
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults
     )
     {
-        var errors = new List<string>();
+        var errors = new List<Message>();
         var emptied = Emptied(spec, etcdResults);
         foreach (var (member, result, error) in etcdResults)
         {
@@ -287,11 +287,11 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             }
             catch (HostAnswerException e)
             {
-                errors.Add(e.Message);
+                errors.Add(e.Reason);
             }
         }
 
-        return ([], string.Join(" ", errors));
+        return ([], Message.Join(" ", errors));
     }
 
     // An emptied etcd responds at the address of the member that it was, but does not vote with the others.

@@ -27,7 +27,7 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
                 continue;
             }
 
-            List<string> what = [.. hostDrift?.What ?? []];
+            List<Message> what = [.. hostDrift?.What ?? []];
             // The API server of a master with a foreign etcd knows none of the Nodes.
             if (Error is null && Health?.ForeignEtcd is null && State?.Nodes.All(n => n.Name != member.NodeName) == true)
             {
@@ -67,9 +67,9 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
     /// <param name="spec">The cluster.</param>
     /// <param name="now">The current time.</param>
     /// <param name="limits">When the panel warns about certificates.</param>
-    public IReadOnlyList<string> Concerns(ClusterSpec spec, DateTimeOffset now, Pki.CertificateLimits limits)
+    public IReadOnlyList<Message> Concerns(ClusterSpec spec, DateTimeOffset now, Pki.CertificateLimits limits)
     {
-        List<string> concerns = Health?.ForeignEtcd is { } foreign ? [foreign] : [];
+        List<Message> concerns = Health?.ForeignEtcd is { } foreign ? [foreign] : [];
         if (spec.ControlPlane.Any() && Health is { HasQuorum: false } health)
         {
             concerns.Add(health.Etcd.Count == 0 ? MonitoringMessages.EtcdDown : health.QuorumSentence);
@@ -93,7 +93,7 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
             );
         }
 
-        concerns.AddRange(Drift(spec).Select(d => $"{d.Node.HostName}: {string.Join(" ", d.What)}"));
+        concerns.AddRange(Drift(spec).Select(d => d.Node.HostName + ": " + Message.Join(" ", d.What)));
         concerns.AddRange(Unreachable(spec).Select(s => MonitoringMessages.HostUnreachable(s.Host, s.Why)));
         concerns.AddRange(spec.NotCleaned.Where(m => IsBack(spec, m)).Select(MonitoringMessages.NotCleanedHostIsBack));
         concerns.AddRange(

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="Alarm">Name of the alarm. Null for a database that has not reached its quota yet.</param>
 /// <param name="Text">The problem and what to do.</param>
 /// <param name="Replace">The master to replace. Null if freeing space solves the problem.</param>
-public sealed record EtcdConcern(string? Alarm, string Text, ClusterMember? Replace)
+public sealed record EtcdConcern(string? Alarm, Message Text, ClusterMember? Replace)
 {
     /// <summary>All current problems. The most serious ones come first.</summary>
     /// <param name="spec">The cluster.</param>

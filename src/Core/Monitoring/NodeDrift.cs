@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <summary>Configuration drift of a node.</summary>
 /// <param name="Node">The node.</param>
 /// <param name="What">A sentence for each difference.</param>
-public sealed record NodeDrift(ClusterMember Node, IReadOnlyList<string> What)
+public sealed record NodeDrift(ClusterMember Node, IReadOnlyList<Message> What)
 {
     /// <summary>True if a repair can correct the differences.</summary>
     public bool CanBeRepaired { get; init; } = true;

@@ -31,7 +31,7 @@ public static class ClusterDns
                 || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested)
             )
         {
-            throw new IOException(NetworkingMessages.ClusterDnsDown, e);
+            throw new IOException(NetworkingMessages.ClusterDnsDown.English, e);
         }
     }
 
@@ -45,7 +45,7 @@ public static class ClusterDns
         }
         catch (Exception e) when (e is ArgumentOutOfRangeException or IndexOutOfRangeException)
         {
-            throw new IOException(NetworkingMessages.ClusterDnsDown, e);
+            throw new IOException(NetworkingMessages.ClusterDnsDown.English, e);
         }
     }
 

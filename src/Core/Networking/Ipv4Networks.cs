@@ -25,7 +25,7 @@ public static class Ipv4Networks
     /// <summary>Parses text that was checked before.</summary>
     /// <exception cref="FormatException">The text is not an IPv4 network.</exception>
     public static IPNetwork Parse(string text) =>
-        TryParse(text, out var network) ? network : throw new FormatException(NetworkingMessages.NetworkInvalid(text));
+        TryParse(text, out var network) ? network : throw new MalformedException(NetworkingMessages.NetworkInvalid(text));
 
     /// <summary>True for an IPv4 address in its usual four-part form.</summary>
     public static bool IsIPv4(string text) =>

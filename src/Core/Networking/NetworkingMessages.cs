@@ -2,7 +2,9 @@ namespace ClusterPanel.Core.Networking;
 
 internal static class NetworkingMessages
 {
-    public static string NetworkInvalid(string text) => $"\"{text}\" is not an IPv4 CIDR.";
+    private static readonly MessageCatalog Texts = new(nameof(NetworkingMessages));
 
-    public const string ClusterDnsDown = "cluster DNS does not respond";
+    public static Message NetworkInvalid(string text) => Texts.Get([text]);
+
+    public static Message ClusterDnsDown => Texts.Get();
 }

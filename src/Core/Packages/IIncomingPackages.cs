@@ -40,7 +40,7 @@ public interface IIncomingPackages
     /// <param name="package">The package.</param>
     /// <param name="problem">The reason, and what to do.</param>
     /// <param name="keepContent">False if the received part is useless.</param>
-    void Stop(IncomingPackage package, string problem, bool keepContent);
+    void Stop(IncomingPackage package, Message problem, bool keepContent);
 
     /// <summary>Cancels a transfer and deletes the received part.</summary>
     void Delete(Guid id);

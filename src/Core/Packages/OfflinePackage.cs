@@ -37,10 +37,10 @@ public sealed class OfflinePackage
 
     /// <summary>What users should know about the package, a sentence each.</summary>
     public IReadOnlyList<string> Notes =>
-        KubernetesReleases.Notice(Manifest.Version) is { } notice ? [notice, .. Manifest.Notes] : Manifest.Notes;
+        KubernetesReleases.Notice(Manifest.Version) is { } notice ? [notice.English, .. Manifest.Notes] : Manifest.Notes;
 
     /// <summary>Why the package cannot be used, and what to do. Null if it can be used.</summary>
-    public string? Obstacle =>
+    public Message? Obstacle =>
         Unsupported(Manifest.Version) is not null
             ? PackageMessages.PackageNotSupported(Manifest.Version)
             : FileState switch
@@ -51,6 +51,6 @@ public sealed class OfflinePackage
             };
 
     /// <summary>Why the panel does not support a package's version, as the rest of a sentence about the package. Null if it does.</summary>
-    public static string? Unsupported(KubernetesVersion version) =>
+    public static Message? Unsupported(KubernetesVersion version) =>
         version.IsAtLeast(1, 16) ? null : PackageMessages.VersionNotSupported(version);
 }

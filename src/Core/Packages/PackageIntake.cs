@@ -27,7 +27,7 @@ public sealed class PackageIntake(IPackageStore store, IPackageReader reader, II
             var registered = await RegisteredAsync(path, cancellationToken);
             if (registered is null)
             {
-                _ = incoming.Find(package.Id) ?? throw new KeyNotFoundException(PackageMessages.TransferCanceled);
+                _ = incoming.Find(package.Id) ?? throw new NotFoundException(PackageMessages.TransferCanceled);
                 offlinePackage.HostAddress = package.HostAddress;
                 registered = await store.AddAsync(
                     offlinePackage,
@@ -61,7 +61,7 @@ public sealed class PackageIntake(IPackageStore store, IPackageReader reader, II
             }
             else
             {
-                incoming.Stop(package, e.Message, keepContent: false);
+                incoming.Stop(package, e.Reason, keepContent: false);
             }
 
             throw;
@@ -80,7 +80,7 @@ public sealed class PackageIntake(IPackageStore store, IPackageReader reader, II
         }
         catch (InvalidInputException e)
         {
-            throw new InvalidInputException(package.Address is null ? "file" : "address", e.Message);
+            throw new InvalidInputException(package.Address is null ? "file" : "address", e.Reason);
         }
     }
 }

@@ -28,7 +28,7 @@ public sealed class PackageService(IAccess access, IPackageStore store, IPackage
     public async Task<OfflinePackage> ForDownloadAsync(Guid id, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
-        var package = await store.FindAsync(id, cancellationToken) ?? throw new KeyNotFoundException(PackageMessages.PackageMissing);
+        var package = await store.FindAsync(id, cancellationToken) ?? throw new NotFoundException(PackageMessages.PackageMissing);
         return package.Obstacle is { } obstacle ? throw new ConflictException(obstacle) : package;
     }
 
@@ -78,7 +78,7 @@ public sealed class PackageService(IAccess access, IPackageStore store, IPackage
     public async Task<OfflinePackage> SetHostAddressAsync(Guid id, string? address, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        var package = await store.FindAsync(id, cancellationToken) ?? throw new KeyNotFoundException(PackageMessages.PackageMissing);
+        var package = await store.FindAsync(id, cancellationToken) ?? throw new NotFoundException(PackageMessages.PackageMissing);
         var before = package.HostAddress;
         package.HostAddress = PackageAddress.ParseForHosts(address, "address");
         await store.UpdateAsync(

@@ -31,23 +31,23 @@ public sealed record AdminKubeconfig
     {
         if (kubeconfig.Length > MaximumLength)
         {
-            throw new FormatException(PkiMessages.KubeconfigTooLong);
+            throw new MalformedException(PkiMessages.KubeconfigTooLong);
         }
 
         var authorities = Certificates(kubeconfig, "certificate-authority-data");
         var chain = Certificates(kubeconfig, "client-certificate-data");
         const string KeyField = "client-key-data";
-        var key = KubeconfigText.Data(kubeconfig, KeyField) ?? throw new FormatException(PkiMessages.KubeconfigFieldNotUnique(KeyField));
+        var key = KubeconfigText.Data(kubeconfig, KeyField) ?? throw new MalformedException(PkiMessages.KubeconfigFieldNotUnique(KeyField));
         try
         {
             if (authorities.Any(a => !CertificateBundle.IsAuthority(a)))
             {
-                throw new FormatException(PkiMessages.AuthorityNotOfCa);
+                throw new MalformedException(PkiMessages.AuthorityNotOfCa);
             }
 
             if (CertificateBundle.IsAuthority(chain[0]) || !IsSigned(chain, authorities))
             {
-                throw new FormatException(PkiMessages.ClientCertificateNotSigned);
+                throw new MalformedException(PkiMessages.ClientCertificateNotSigned);
             }
 
             return new AdminKubeconfig(
@@ -58,7 +58,7 @@ public sealed record AdminKubeconfig
         catch (Exception e) when (e is not FormatException)
         {
             // Extensions and keys are parsed when they are used, and the libraries throw many types of exceptions for invalid ones.
-            throw new FormatException(PkiMessages.KubeconfigUnreadable, e);
+            throw new MalformedException(PkiMessages.KubeconfigUnreadable, e);
         }
         finally
         {
@@ -98,7 +98,7 @@ public sealed record AdminKubeconfig
 
     private static X509Certificate2Collection Certificates(string kubeconfig, string field) =>
         CertificateBundle.Read(
-            KubeconfigText.Data(kubeconfig, field) ?? throw new FormatException(PkiMessages.KubeconfigFieldNotUnique(field))
+            KubeconfigText.Data(kubeconfig, field) ?? throw new MalformedException(PkiMessages.KubeconfigFieldNotUnique(field))
         );
 
     // Ignores the validity: the API server checks it, and the host's clock can be ahead of the panel's.
@@ -122,12 +122,12 @@ public sealed record AdminKubeconfig
             return (
                     rsa?.ExportRSAPrivateKeyPem()
                     ?? ecdsa?.ExportECPrivateKeyPem()
-                    ?? throw new CryptographicException(PkiMessages.KeyTypeNotSupported)
+                    ?? throw new CryptographicException(PkiMessages.KeyTypeNotSupported.English)
                 ) + "\n";
         }
         catch (Exception e) when (e is CryptographicException or ArgumentException)
         {
-            throw new FormatException(PkiMessages.KeyNotOfCertificate, e);
+            throw new MalformedException(PkiMessages.KeyNotOfCertificate, e);
         }
     }
 

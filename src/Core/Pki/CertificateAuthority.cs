@@ -68,7 +68,9 @@ public sealed class CertificateAuthority : IDisposable
     {
         using var rsa = RSA.Create();
         using var ecdsa = ECDsa.Create();
-        var publicKey = PublicKeyOf(rsa, key) ?? PublicKeyOf(ecdsa, key) ?? throw new CryptographicException(PkiMessages.NoPrivateKey);
+        var publicKey = PublicKeyOf(rsa, key)
+            ?? PublicKeyOf(ecdsa, key)
+            ?? throw new CryptographicException(PkiMessages.NoPrivateKey.English);
         return string.Concat(publicKeys.Split('\n', StringSplitOptions.TrimEntries)).Contains(publicKey, StringComparison.Ordinal);
     }
 
@@ -83,12 +85,12 @@ public sealed class CertificateAuthority : IDisposable
                 certificate,
                 (AsymmetricAlgorithm?)certificate.GetRSAPrivateKey()
                     ?? certificate.GetECDsaPrivateKey()
-                    ?? throw new CryptographicException(PkiMessages.AuthorityKeyTypeNotSupported)
+                    ?? throw new CryptographicException(PkiMessages.AuthorityKeyTypeNotSupported.English)
             );
         }
         catch (ArgumentException e)
         {
-            throw new CryptographicException(PkiMessages.AuthorityKeyNotOfCertificate, e);
+            throw new CryptographicException(PkiMessages.AuthorityKeyNotOfCertificate.English, e);
         }
     }
 

@@ -19,12 +19,12 @@ internal static class CertificateBundle
         }
         catch (CryptographicException e)
         {
-            throw new FormatException(PkiMessages.CertificateUnreadable, e);
+            throw new MalformedException(PkiMessages.CertificateUnreadable, e);
         }
 
         return certificates.Count is > 0 and <= MaximumCertificates
             ? certificates
-            : throw new FormatException(PkiMessages.CertificateCountOutOfRange(MaximumCertificates));
+            : throw new MalformedException(PkiMessages.CertificateCountOutOfRange(MaximumCertificates));
     }
 
     /// <summary>The certificates in PEM, without other text.</summary>

@@ -2,47 +2,36 @@ namespace ClusterPanel.Core.Pki;
 
 internal static class PkiMessages
 {
+    private static readonly MessageCatalog Texts = new(nameof(PkiMessages));
+
     // The rest of a sentence that begins with the name of a file.
-    public const string KubeconfigTooLong = "is too long";
+    public static Message KubeconfigTooLong => Texts.Get();
 
-    public static string KubeconfigFieldNotUnique(string field) => $"does not hold exactly one {field}";
+    public static Message KubeconfigFieldNotUnique(string field) => Texts.Get([field]);
 
-    public const string AuthorityNotOfCa = "has a CA certificate that is not marked as a CA (CA:TRUE)";
+    public static Message AuthorityNotOfCa => Texts.Get();
+    public static Message ClientCertificateNotSigned => Texts.Get();
+    public static Message KeyNotOfCertificate => Texts.Get();
+    public static Message KubeconfigUnreadable => Texts.Get();
+    public static Message CertificateUnreadable => Texts.Get();
 
-    public const string ClientCertificateNotSigned = "has a certificate that is not a client certificate signed by its CA";
+    public static Message CertificateCountOutOfRange(int most) => Texts.Get([most]);
 
-    public const string KeyNotOfCertificate = "has a key that does not belong to its certificate";
-
-    public const string KubeconfigUnreadable = "holds a certificate or key that cannot be read";
-
-    public const string CertificateUnreadable = "holds a certificate that cannot be read";
-
-    public static string CertificateCountOutOfRange(int most) => $"must hold 1 to {most} certificates";
-
-    public const string KeyTypeNotSupported = "Neither RSA nor ECDSA.";
-
-    public const string NoPrivateKey = "It is not a private key.";
-
-    public const string AuthorityKeyTypeNotSupported = "The CA's key is neither RSA nor ECDSA.";
-
-    public const string AuthorityKeyNotOfCertificate = "The CA's certificate and key do not belong together.";
+    public static Message KeyTypeNotSupported => Texts.Get();
+    public static Message NoPrivateKey => Texts.Get();
+    public static Message AuthorityKeyTypeNotSupported => Texts.Get();
+    public static Message AuthorityKeyNotOfCertificate => Texts.Get();
 
     // What a host has printed, for errors about it.
-    public const string CertificatesAnswer = "The certificates";
+    public static Message CertificatesAnswer => Texts.Get();
 
-    public static string CertificateAnswer(string file) => $"The certificate {file}";
+    public static Message CertificateAnswer(string file) => Texts.Get([file]);
 
-    public const string ServedCertificate = "The served certificate";
-
-    public const string CertificateList = "the list of certificates";
-
-    public const string FileName = "a file's name";
-
-    public const string Subject = "its subject";
-
-    public const string Issuer = "its issuer";
-
-    public const string NameList = "its list of names";
-
-    public const string Name = "a name";
+    public static Message ServedCertificate => Texts.Get();
+    public static Message CertificateList => Texts.Get();
+    public static Message FileName => Texts.Get();
+    public static Message Subject => Texts.Get();
+    public static Message Issuer => Texts.Get();
+    public static Message NameList => Texts.Get();
+    public static Message Name => Texts.Get();
 }

@@ -4,17 +4,15 @@ namespace ClusterPanel.Core.Plans;
 
 internal static class FreeEtcdSpaceMessages
 {
-    public static string Title(IReadOnlyList<ClusterMember> masters, ClusterSpec spec) =>
-        $"Free space in etcd on {PlanMessages.Names(masters)} of cluster {spec.Name}";
+    private static readonly MessageCatalog Texts = new(nameof(FreeEtcdSpaceMessages));
 
-    public static string QuorumLost(string reason) => $"Space in etcd can only be freed while etcd has its quorum. {reason}";
+    public static Message Title(IReadOnlyList<ClusterMember> masters, ClusterSpec spec) =>
+        Texts.Get([PlanMessages.Names(masters), spec.Name]);
 
-    public const string DataDiffers =
-        "The data of the etcd members differs (alarm CORRUPT). "
-        + "First replace the master that the cluster's page names: freeing space would also disarm that alarm.";
+    public static Message QuorumLost(Message reason) => Texts.Get([reason]);
 
-    public const string MembersUnknown = "No etcd member has the address of a master, so the panel cannot reach them.";
+    public static Message DataDiffers => Texts.Get();
+    public static Message MembersUnknown => Texts.Get();
 
-    public static string MembersSkipped(IReadOnlyList<ClusterMember> masters) =>
-        $"The etcd of {PlanMessages.Names(masters)} does not work and is skipped. Free space again when it is back.";
+    public static Message MembersSkipped(IReadOnlyList<ClusterMember> masters) => Texts.Get([PlanMessages.Names(masters)]);
 }

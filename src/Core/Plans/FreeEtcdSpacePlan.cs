@@ -52,7 +52,7 @@ public static class FreeEtcdSpacePlan
 
     /// <summary>A sentence about masters that the plan skips, or null if there are none.</summary>
     /// <param name="plan">The plan.</param>
-    public static string? Skipped(Plan plan) =>
+    public static Message? Skipped(Plan plan) =>
         plan.Spec.ControlPlane.Except(plan.Members()).ToList() is { Count: > 0 } skipped
             ? FreeEtcdSpaceMessages.MembersSkipped(skipped)
             : null;

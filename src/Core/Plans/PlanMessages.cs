@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
@@ -9,93 +8,89 @@ namespace ClusterPanel.Core.Plans;
 
 internal static class PlanMessages
 {
+    private static readonly MessageCatalog Texts = new(nameof(PlanMessages));
+
     // A wave can have hundreds of nodes.
     private const int MostNamed = 10;
 
-    public static string CreateCluster(ClusterSpec spec) => $"Create cluster {spec.Name}";
+    public static Message CreateCluster(ClusterSpec spec) => Texts.Get([spec.Name]);
 
-    public static string AddNodes(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) => $"Add {Names(nodes)} to cluster {spec.Name}";
+    public static Message AddNodes(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) => Texts.Get([Names(nodes), spec.Name]);
 
-    public const string ListAddedMasters = "Add masters to load balancers";
+    public static Message ListAddedMasters => Texts.Get();
 
-    public static string RemoveNodes(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) =>
-        $"Remove {Names(nodes)} from cluster {spec.Name}";
+    public static Message RemoveNodes(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) => Texts.Get([Names(nodes), spec.Name]);
 
-    public const string UnlistRemovedMasters = "Remove masters from load balancers";
+    public static Message UnlistRemovedMasters => Texts.Get();
+    public static Message VerifyNodesStayDeleted => Texts.Get();
 
-    public const string VerifyNodesStayDeleted = "Verify nodes stay deleted";
+    public static Message ReplaceMaster(ClusterMember old, ClusterMember added, ClusterSpec spec) =>
+        Texts.Get([old.HostName, spec.Name, added.HostName]);
 
-    public static string ReplaceMaster(ClusterMember old, ClusterMember added, ClusterSpec spec) =>
-        $"Replace master {old.HostName} of cluster {spec.Name} with {added.HostName}";
+    public static Message RepairNodes(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) => Texts.Get([Names(nodes), spec.Name]);
 
-    public static string RepairNodes(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) =>
-        $"Repair {Names(nodes)} of cluster {spec.Name}";
+    public static Message ChangeNodeLabels(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) => Texts.Get([Names(nodes), spec.Name]);
 
-    public static string ChangeNodeLabels(IReadOnlyList<ClusterMember> nodes, ClusterSpec spec) =>
-        $"Change labels and taints of {Names(nodes)} of cluster {spec.Name}";
+    public static Message UpdateLoadBalancers(IReadOnlyList<ClusterMember> workers, ClusterSpec spec) =>
+        Texts.Get([Names(workers), spec.Name]);
 
-    public static string UpdateLoadBalancers(IReadOnlyList<ClusterMember> workers, ClusterSpec spec) =>
-        $"Update the load balancers of {Names(workers)} of cluster {spec.Name}";
+    public static Message UpdateReturnedWorkers => Texts.Get();
 
-    public const string UpdateReturnedWorkers = "Update load balancers of returned workers";
-
-    public static string RenewCertificates(IReadOnlyList<string> names, IReadOnlyList<ClusterMember> nodes, ClusterSpec spec)
+    public static Message RenewCertificates(IReadOnlyList<string> names, IReadOnlyList<ClusterMember> nodes, ClusterSpec spec)
     {
-        var certificates = names.Count == RenewableCertificate.Names.Count ? "all certificates" : string.Join(", ", names);
-        return $"Renew {certificates} of {Names(nodes)} of cluster {spec.Name}";
+        var certificates = names.Count == RenewableCertificate.Names.Count ? Texts.Variant("All") : string.Join(", ", names);
+        return Texts.Get([certificates, Names(nodes), spec.Name]);
     }
 
-    public static string ChangeApiServerNames(ClusterSpec spec) => $"Change API server names of cluster {spec.Name}";
+    public static Message ChangeApiServerNames(ClusterSpec spec) => Texts.Get([spec.Name]);
 
-    public static string UnlistMaster(ClusterMember master) => $"Remove {master.HostName} from load balancers";
+    public static Message UnlistMaster(ClusterMember master) => Texts.Get([master.HostName]);
 
-    public const string ListAllMasters = "Add all masters to load balancers";
+    public static Message ListAllMasters => Texts.Get();
 
-    public static string ChangeEtcdQuota(ClusterSpec spec) => $"Change etcd's quota in cluster {spec.Name} to {spec.EtcdQuotaGiB} GiB";
+    public static Message ChangeEtcdQuota(ClusterSpec spec) => Texts.Get([spec.Name, spec.EtcdQuotaGiB]);
 
-    public static string EtcdMemberUnhealthy(EtcdMember member) =>
-        $"The etcd member {(member.Started ? member.Name : member.PeerUrl)} is unhealthy. "
-        + "The others cannot be restarted until it is healthy.";
+    public static Message EtcdMemberUnhealthy(EtcdMember member) => Texts.Get([member.Started ? member.Name : member.PeerUrl]);
 
-    public static string UpgradeCluster(ClusterSpec spec, IReadOnlyList<OfflinePackage> packages) =>
-        $"Upgrade cluster {spec.Name} from {spec.Version} to {string.Join(", then ", packages.Select(p => p.Manifest.Version))}";
+    public static Message UpgradeCluster(ClusterSpec spec, IReadOnlyList<OfflinePackage> packages) =>
+        Texts.Get([spec.Name, spec.Version, Message.Join(Texts.Variant("Then"), [.. packages.Select(p => p.Manifest.Version.ToString())])]);
 
-    public const string CordonWorkers = "Cordon workers";
-    public const string UpgradeWorkers = "Upgrade workers";
+    public static Message CordonWorkers => Texts.Get();
+    public static Message UpgradeWorkers => Texts.Get();
 
-    public static string StageOfVersion(string title, KubernetesVersion version) => $"{title} ({version})";
+    public static Message StageOfVersion(Message title, KubernetesVersion version) => Texts.Get([title, version]);
 
-    public static string RecoverEtcd(ClusterMember survivor, ClusterSpec spec) =>
-        $"Recover etcd of cluster {spec.Name} from {survivor.HostName}";
+    public static Message RecoverEtcd(ClusterMember survivor, ClusterSpec spec) => Texts.Get([spec.Name, survivor.HostName]);
 
-    public const string UnlistLostMasters = "Remove lost masters from load balancers";
+    public static Message UnlistLostMasters => Texts.Get();
 
-    public static string MaintainNodes(IReadOnlyList<ClusterMember> nodes, MaintenanceWork work, ClusterSpec spec)
+    public static Message MaintainNodes(IReadOnlyList<ClusterMember> nodes, MaintenanceWork work, ClusterSpec spec)
     {
-        var what =
-            work.Command is not null ? "Run a command on"
-            : work.Restart is not null ? "Restart"
-            : "Drain";
-        var which = nodes.Count <= MostNamed ? Names(nodes) : string.Create(CultureInfo.InvariantCulture, $"{nodes.Count} nodes");
-        return $"{what} {which} of cluster {spec.Name}";
+        var which = nodes.Count <= MostNamed ? Names(nodes) : Texts.Variant("Nodes", [nodes.Count]);
+        return Texts.Variant(
+            work.Command is not null ? "Command"
+                : work.Restart is not null ? "Restart"
+                : "Drain",
+            [which, spec.Name]
+        );
     }
 
-    public const string CheckBeforeMaintenance = "Check cluster";
+    public static Message CheckBeforeMaintenance => Texts.Get();
 
-    public static string ResetCluster(Cluster cluster) => $"Reset cluster {cluster.Name}";
+    public static Message ResetCluster(Cluster cluster) => Texts.Get([cluster.Name]);
 
-    public static string CleanHosts(Cluster cluster) => $"Clean hosts that left cluster {cluster.Name}";
+    public static Message CleanHosts(Cluster cluster) => Texts.Get([cluster.Name]);
 
     /// <summary>"master h1 and workers h4, h5"</summary>
-    public static string Names(IReadOnlyList<ClusterMember> members) =>
-        string.Join(
-            " and ",
+    public static Message Names(IReadOnlyList<ClusterMember> members) =>
+        ListMessages.And(
             members
                 .GroupBy(m => m.Role)
                 .OrderBy(g => g.Key)
                 .Select(g =>
-                    $"{(g.Key == NodeRole.ControlPlane ? "master" : "worker")}{(g.Count() > 1 ? "s" : "")} "
-                    + string.Join(", ", g.Select(m => m.HostName))
+                    g.Key == NodeRole.ControlPlane
+                        ? Texts.Variant(g.Count() > 1 ? "Masters" : "Master", [g.Select(m => m.HostName)])
+                        : Texts.Variant(g.Count() > 1 ? "Workers" : "Worker", [g.Select(m => m.HostName)])
                 )
         );
 }

@@ -121,7 +121,7 @@ internal static class PlanStages
     /// <summary>
     /// Updates the load balancers of workers that stay. A worker that does not respond causes a warning, and is repaired when it returns.
     /// </summary>
-    public static Stage? Lists(PlanInput input, IReadOnlyList<ClusterMember> workers, string key, string title) =>
+    public static Stage? Lists(PlanInput input, IReadOnlyList<ClusterMember> workers, string key, Message title) =>
         On(input, workers, new InstallLoadBalancer(), Wide, key) is { } stage ? stage with { Title = title, Optional = true } : null;
 
     /// <summary>Lets the load balancers of all workers skip a master until a later stage.</summary>

@@ -30,7 +30,7 @@ public static class ResetClusterPlan
             [.. cluster.Spec.NotCleaned.Where(m => hosts.Contains(m.HostId))]
         );
 
-    private static Plan Build(string title, Cluster cluster, ClusterSpec spec, IReadOnlyList<ClusterMember> hosts) =>
+    private static Plan Build(Message title, Cluster cluster, ClusterSpec spec, IReadOnlyList<ClusterMember> hosts) =>
         new(title, [.. Stages(new PlanInput(cluster.Id, spec, null), hosts)], spec);
 
     // If the cluster still exists, the kubelet of a host that started again may have registered its Node. Does not delete a Node whose name

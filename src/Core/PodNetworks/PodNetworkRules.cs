@@ -122,7 +122,7 @@ public static partial class PodNetworkRules
         ?? (PodNetworkManifest.Of(package, path) is { FindsMtu: false } manifest ? Mtu(hosts, request) - manifest.Overhead : null);
 
     /// <summary>Warnings about the pod network that the plan shows.</summary>
-    internal static IEnumerable<string> Warnings(ClusterSpec spec, PackageManifest package)
+    internal static IEnumerable<Message> Warnings(ClusterSpec spec, PackageManifest package)
     {
         if (spec.HasOwnNetwork)
         {
@@ -147,7 +147,7 @@ public static partial class PodNetworkRules
     }
 
     /// <summary>A warning if new nodes get their CNI plugins neither from the package nor from the pod network, or null.</summary>
-    internal static string? MissingPlugins(ClusterSpec spec, PackageManifest package) =>
+    internal static Message? MissingPlugins(ClusterSpec spec, PackageManifest package) =>
         // Only the archive of containerd contains them.
         package.Runtime == RuntimeKind.Docker
         && PodNetworkManifest.Of(package, spec.CniManifest) is { BringsPlugins: false } manifest

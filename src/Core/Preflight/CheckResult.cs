@@ -6,12 +6,12 @@ namespace ClusterPanel.Core.Preflight;
 /// <param name="Verdict">Whether the check passed.</param>
 /// <param name="Measured">The measured value: "3 CPUs", "0.2 s behind".</param>
 /// <param name="Fix">What to do about a warning or failure. If the check passed, what else is possible, or null.</param>
-public sealed record CheckResult(Verdict Verdict, string Measured, string? Fix = null)
+public sealed record CheckResult(Verdict Verdict, Message Measured, Message? Fix = null)
 {
     /// <summary>
     /// What hosts with the same issue have in common, if <see cref="Fix"/> names hosts. Otherwise null, and the fix itself is compared.
     /// </summary>
-    public string? SharedFix { get; init; }
+    public Message? SharedFix { get; init; }
 
     /// <summary>
     /// What the panel can run on the host to fix it, the best way first. Empty if nothing is safe, or could be undone.
@@ -22,5 +22,5 @@ public sealed record CheckResult(Verdict Verdict, string Measured, string? Fix =
     public bool IsChecked { get; init; } = true;
 
     /// <summary>The limit for the measured value: "2 CPUs". Null if there is none.</summary>
-    public string? Limit { get; init; }
+    public Message? Limit { get; init; }
 }

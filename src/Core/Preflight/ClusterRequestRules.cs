@@ -54,8 +54,8 @@ public static partial class ClusterRequestRules
     public static IReadOnlyList<FieldError> CheckNetwork(ClusterRequest request)
     {
         var errors = new List<FieldError>();
-        var pods = CheckSubnet("podSubnet", "Pod CIDR", request.PodSubnet, errors);
-        var services = CheckSubnet("serviceSubnet", "Service CIDR", request.ServiceSubnet, errors);
+        var pods = CheckSubnet("podSubnet", PreflightMessages.PodCidr, request.PodSubnet, errors);
+        var services = CheckSubnet("serviceSubnet", PreflightMessages.ServiceCidr, request.ServiceSubnet, errors);
         if (pods is { } p && services is { } s && p.Overlaps(s))
         {
             errors.Add(new("serviceSubnet", PreflightMessages.SubnetsOverlap(p, s)));
@@ -72,7 +72,7 @@ public static partial class ClusterRequestRules
         return errors;
     }
 
-    private static IPNetwork? CheckSubnet(string field, string label, string text, List<FieldError> errors)
+    private static IPNetwork? CheckSubnet(string field, Message label, string text, List<FieldError> errors)
     {
         const int MaximumPrefixLength = 24;
         if (!Ipv4Networks.TryParse(text, out var subnet))

@@ -6,13 +6,13 @@ namespace ClusterPanel.Core.Preflight;
 public interface IPreflightCheck
 {
     /// <summary>Title of the check's column.</summary>
-    string Title { get; }
+    Message Title { get; }
 
     /// <summary>Why the check matters, as a sentence. Null if the advice says it.</summary>
-    string? Why => null;
+    Message? Why => null;
 
     /// <summary>The limit for the measured value, or null if there is none.</summary>
-    string? Limit(PreflightSubject subject) => null;
+    Message? Limit(PreflightSubject subject) => null;
 
     /// <summary>Checks a host.</summary>
     CheckResult Judge(PreflightSubject subject);

@@ -5,19 +5,19 @@ namespace ClusterPanel.Core.Preflight;
 /// <param name="Verdict">Warning or Failed. Ok if nothing needs to change, but users have a choice.</param>
 /// <param name="Fix">What to do about it. If it names hosts, it is that of the first host.</param>
 /// <param name="Rows">The results of these hosts.</param>
-public sealed record PreflightIssue(int Check, Verdict Verdict, string Fix, IReadOnlyList<PreflightRow> Rows)
+public sealed record PreflightIssue(int Check, Verdict Verdict, Message Fix, IReadOnlyList<PreflightRow> Rows)
 {
     /// <summary>Title of the check.</summary>
-    public string Title => PreflightService.Titles[Check];
+    public Message Title => PreflightService.Titles[Check];
 
     /// <summary>Why the check matters, or null.</summary>
-    public string? Why => PreflightService.Reasons[Check];
+    public Message? Why => PreflightService.Reasons[Check];
 
     /// <summary>The different values that were measured, each once.</summary>
-    public IEnumerable<string> Measured => Rows.Select(r => r.Results[Check].Measured).Distinct();
+    public IEnumerable<Message> Measured => Rows.Select(r => r.Results[Check].Measured).Distinct();
 
     /// <summary>The limits that apply to these hosts, each once.</summary>
-    public IEnumerable<string> Limits => Rows.Select(r => r.Results[Check].Limit).OfType<string>().Distinct();
+    public IEnumerable<Message> Limits => Rows.Select(r => r.Results[Check].Limit).OfType<Message>().Distinct();
 
     /// <summary>The issues of some hosts, failures first.</summary>
     public static IReadOnlyList<PreflightIssue> Of(IEnumerable<PreflightRow> rows) =>

@@ -3,13 +3,13 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>The results of all checks on all hosts.</summary>
 /// <param name="Checks">Titles of the checks.</param>
 /// <param name="Rows">The results of each host.</param>
-public sealed record PreflightReport(IReadOnlyList<string> Checks, IReadOnlyList<PreflightRow> Rows)
+public sealed record PreflightReport(IReadOnlyList<Message> Checks, IReadOnlyList<PreflightRow> Rows)
 {
     /// <summary>What the results are based on. If some hosts are checked again, the panel does not read the others.</summary>
     internal IReadOnlyList<PreflightReading> Readings { get; init; } = [];
 
     /// <summary>The warnings as sentences with their hosts, for those who later want to know what was accepted.</summary>
-    public IReadOnlyList<string> Warnings =>
+    public IReadOnlyList<Message> Warnings =>
         [.. PreflightIssue.Of(Rows).Where(i => i.Verdict == Verdict.Warning).Select(PreflightMessages.Warning)];
 
     /// <summary>True if no check failed.</summary>

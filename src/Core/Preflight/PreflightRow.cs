@@ -7,5 +7,5 @@ namespace ClusterPanel.Core.Preflight;
 public sealed record PreflightRow(Guid HostId, string HostName, IReadOnlyList<CheckResult> Results)
 {
     /// <summary>Titles of the checks for which the panel has fixed the host. These fixes can be undone.</summary>
-    public IReadOnlyList<string> Fixes { get; init; } = [];
+    public IReadOnlyList<Message> Fixes { get; init; } = [];
 }

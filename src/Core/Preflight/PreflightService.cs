@@ -49,10 +49,10 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     ];
 
     /// <summary>Titles of the columns: first whether the panel can connect as root, then every check.</summary>
-    public static IReadOnlyList<string> Titles { get; } = ["SSH and sudo", .. Checks.Select(c => c.Title)];
+    public static IReadOnlyList<Message> Titles { get; } = [PreflightMessages.AccessTitle, .. Checks.Select(c => c.Title)];
 
     /// <summary>Why each of them matters, or null.</summary>
-    public static IReadOnlyList<string?> Reasons { get; } = [ReasonMessages.Connection, .. Checks.Select(c => c.Why)];
+    public static IReadOnlyList<Message?> Reasons { get; } = [ReasonMessages.Connection, .. Checks.Select(c => c.Why)];
 
     /// <summary>Every command with which the panel can fix a host for a check, by the facts that were read last.</summary>
     internal static IEnumerable<HostFix> FixesOf(string check, Host host) =>
@@ -223,13 +223,13 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             var unreachable = new CheckResult(Verdict.Failed, "unreachable", error)
             {
                 SharedFix = error
-                    .Replace(host.Address, "", StringComparison.OrdinalIgnoreCase)
+                    .English.Replace(host.Address, "", StringComparison.OrdinalIgnoreCase)
                     .Replace(host.Name, "", StringComparison.OrdinalIgnoreCase),
             };
             return new PreflightRow(
                 host.Id,
                 host.Name,
-                [unreachable, .. Checks.Select(_ => new CheckResult(Verdict.Warning, "not checked") { IsChecked = false })]
+                [unreachable, .. Checks.Select(_ => new CheckResult(Verdict.Warning, PreflightMessages.NotChecked) { IsChecked = false })]
             );
         }
 
@@ -247,7 +247,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             [new CheckResult(Verdict.Ok, "root"), .. Checks.Select(c => c.Judge(subject) with { Limit = c.Limit(subject) })]
         )
         {
-            Fixes = [.. Titles.Where(t => host.Facts.Fixes.Contains(HostFixService.Key(t)))],
+            Fixes = [.. Titles.Where(t => host.Facts.Fixes.Contains(HostFixService.Key(t.English)))],
         };
     }
 }

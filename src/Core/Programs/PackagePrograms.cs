@@ -39,7 +39,7 @@ internal static class PackagePrograms
         var kubelet = ShellScript.Text("ask-kubelet", ("KUBELET", $"{bin}/kubelet"));
         yield return Read(KubeletKey, ProgramsMessages.AskKubelet, kubelet, ProgramsMessages.Flags);
 
-        static PlannedCommand Read(string key, string sentence, string script, string gets) =>
+        static PlannedCommand Read(string key, Message sentence, string script, Message gets) =>
             PlannedCommand.Read(key, sentence, script) with
             {
                 Input = gets,
@@ -51,7 +51,7 @@ internal static class PackagePrograms
         context.TryReadAsync(KubeadmKey, cancellationToken, input: Encoding.UTF8.GetBytes(cluster));
 
     /// <summary>What a program rejects. Null if it accepts the settings, or if it cannot be asked, which is logged.</summary>
-    public static async Task<string?> AskAsync(
+    public static async Task<Message?> AskAsync(
         StepContext context,
         Question question,
         NeededImages images,

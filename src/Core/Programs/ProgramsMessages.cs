@@ -5,42 +5,34 @@ namespace ClusterPanel.Core.Programs;
 /// <summary>The sentences of the check by a package's programs.</summary>
 internal static class ProgramsMessages
 {
-    public const string AskKubeadm = "Ask the package's kubeadm which images it needs";
-    public const string AskKubelet = "Ask the package's kubelet whether it accepts your flags and feature gates, if there are any";
-    public const string AskImage = "Ask each component whether it accepts your settings, if any, in a container without a network";
-    public const string KubeadmInput = "the cluster's configuration";
-    public const string ImageInput = "the image, the program and its flags";
-    public const string Flags = "the flags";
-    public const string File = "a file";
-    public const string Image = "an image";
-    public const string Images = "The list of images";
+    private static readonly MessageCatalog Texts = new(nameof(ProgramsMessages));
 
-    public const string DoesNotFit = "The check of settings and images";
+    public static Message AskKubeadm => Texts.Get();
+    public static Message AskKubelet => Texts.Get();
+    public static Message AskImage => Texts.Get();
+    public static Message KubeadmInput => Texts.Get();
+    public static Message ImageInput => Texts.Get();
+    public static Message Flags => Texts.Get();
+    public static Message File => Texts.Get();
+    public static Message Image => Texts.Get();
+    public static Message Images => Texts.Get();
+    public static Message DoesNotFit => Texts.Get();
 
-    public static string Fits(KubernetesVersion version) => $"The programs of {version} have rejected nothing.";
+    public static Message Fits(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string Rejects(string program, KubernetesVersion version, string source, string error) =>
-        $"{program} of Kubernetes {version} rejects {source}: {error.TrimEnd('.')}.";
+    public static Message Rejects(string program, KubernetesVersion version, string source, string error) =>
+        Texts.Get([program, version, source, error.TrimEnd('.')]);
 
-    public static string NotAsked(Question question, string error) =>
-        $"{question.Source} is not checked, because {question.Program} did not run: {error}";
+    public static Message NotAsked(Question question, string error) => Texts.Get([question.Source, question.Program, error]);
 
-    public const string ImageNames = "the names of the images";
-    public const string PullImages = "Download the images that kubeadm needs, only if neither the package nor the host has them";
+    public static Message ImageNames => Texts.Get();
+    public static Message PullImages => Texts.Get();
 
-    public static string ImagesMissing(IEnumerable<string> images) =>
-        $"kubeadm needs images that the package lacks: {string.Join(", ", images)}. "
-        + "The host cannot download them. Use a package that has them, or import them on the hosts and retry.";
+    public static Message ImagesMissing(IEnumerable<string> images) => Texts.Get([images]);
 
-    public static string ImagesDownloaded(IEnumerable<string> images) =>
-        $"kubeadm must download images that the package lacks: {string.Join(", ", images)}.";
+    public static Message ImagesDownloaded(IEnumerable<string> images) => Texts.Get([images]);
 
-    public const string CorrectRequest = "Reset the cluster, and create it again with a corrected kubeadm configuration.";
-
-    public const string CorrectCluster =
-        "Correct the named file, or the ConfigMap in kube-system (kubeadm-config, kubelet-config or kube-proxy), and retry.";
-
-    public const string CorrectBeforeJoin =
-        "Correct the ConfigMap in kube-system (kubeadm-config, kubelet-config or kube-proxy), and retry. "
-        + "Only nodeRegistration is not there: the panel keeps it from the cluster's creation.";
+    public static Message CorrectRequest => Texts.Get();
+    public static Message CorrectCluster => Texts.Get();
+    public static Message CorrectBeforeJoin => Texts.Get();
 }

@@ -25,7 +25,7 @@ internal sealed partial record Question(string Program, string Source, IReadOnly
     {
         var lines = result.Redactor.Clean(result.Output).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         // etcd's error has no mark, and comes before its help.
-        var line = lines.LastOrDefault(l => ErrorMark().IsMatch(l)) ?? lines.FirstOrDefault() ?? HostsMessages.NoOutput;
+        var line = lines.LastOrDefault(l => ErrorMark().IsMatch(l)) ?? lines.FirstOrDefault() ?? HostsMessages.NoOutput.English;
         var error = ErrorMark().Replace(line, "").Replace("\\\"", "\"", StringComparison.Ordinal);
         error = OnlyError is null ? error : string.Join(", ", OnlyError.Matches(error).Select(m => m.Value));
         return result.Succeeded || error.Length == 0 ? null : string.Concat(error.Take(MaximumLineLength));

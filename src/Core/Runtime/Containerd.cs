@@ -50,7 +50,7 @@ internal sealed class Containerd : IContainerRuntime
             pkill -KILL -f '[c]ontainerd-shim.* -namespace k8s[.]io' || :
             """;
 
-    public string Settings(PlanInput input) =>
+    public Message Settings(PlanInput input) =>
         RuntimeMessages.ContainerdSettings(SystemdCgroup(input.Spec.CgroupDriver), PackageImages.Pause(input.Package.Manifest));
 
     // Kubernetes 1.24 deprecated paths without a scheme.
@@ -67,13 +67,13 @@ internal sealed class Containerd : IContainerRuntime
         );
     }
 
-    public string? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver) =>
+    public Message? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver) =>
         installed.State is not (Systemd or Cgroupfs) ? installed.State
         : installed.State != NameOf(driver) ? RuntimeMessages.AnotherCgroupDriver
         : IsUsable(installed, version) ? null
         : RuntimeMessages.UnusableVersion(installed.Version);
 
-    public string Advice(KubernetesVersion version, CgroupDriver driver)
+    public Message Advice(KubernetesVersion version, CgroupDriver driver)
     {
         var release = version.Release;
         return RuntimeMessages.ContainerdAdvice(
@@ -96,11 +96,11 @@ internal sealed class Containerd : IContainerRuntime
         new(
             ShellScript.Text("reconfigure-containerd", ("SYSTEMD_CGROUP", SystemdCgroup(driver))),
             ShellScript.Text("restore-containerd-settings"),
-            RuntimeMessages.ReconfigureContainerd
+            RuntimeMessages.ReconfigureContainerd.English
         );
 
     public HostFix? SetAside { get; } =
-        new(ShellScript.Text("set-containerd-aside"), ShellScript.Text("return-containerd"), RuntimeMessages.ReplaceContainerd);
+        new(ShellScript.Text("set-containerd-aside"), ShellScript.Text("return-containerd"), RuntimeMessages.ReplaceContainerd.English);
 
     public string Install(PlanInput input)
     {

@@ -46,17 +46,17 @@ internal sealed class Docker : IContainerRuntime
             pkill -KILL -f '[c]ontainerd-shim.* -namespace moby' || :
             """;
 
-    public string Settings(PlanInput input) => RuntimeMessages.DockerSettings(Driver(input.Spec));
+    public Message Settings(PlanInput input) => RuntimeMessages.DockerSettings(Driver(input.Spec));
 
     // kubeadm and kubelet recognize Docker by this path.
     public string Socket(KubernetesVersion version) => "/var/run/dockershim.sock";
 
     public string Judge(PlanInput input) => ShellScript.Text("judge-docker");
 
-    public string? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver) =>
+    public Message? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver) =>
         installed.State == "running" ? null : installed.State;
 
-    public string Advice(KubernetesVersion version, CgroupDriver driver) => RuntimeMessages.DockerAdvice(version);
+    public Message Advice(KubernetesVersion version, CgroupDriver driver) => RuntimeMessages.DockerAdvice(version);
 
     // A version that is too new has another state.
     public bool IsUsable(InstalledRuntime installed, KubernetesVersion version) => true;
@@ -64,7 +64,7 @@ internal sealed class Docker : IContainerRuntime
     // Other settings need a restart, which stops the owner's containers.
     public HostFix? Adapt(InstalledRuntime installed, CgroupDriver driver) =>
         installed.State == "stopped"
-            ? new(ShellScript.Text("start-docker"), ShellScript.Text("stop-docker"), RuntimeMessages.StartDocker)
+            ? new(ShellScript.Text("start-docker"), ShellScript.Text("stop-docker"), RuntimeMessages.StartDocker.English)
             : null;
 
     // Other programs would lose their containers and images.

@@ -25,7 +25,7 @@ internal interface IContainerRuntime
     IReadOnlyList<string> Trees { get; }
 
     /// <summary>The settings that the plan mentions, for users.</summary>
-    string Settings(PlanInput input);
+    Message Settings(PlanInput input);
 
     /// <summary>The socket in the form that a version of kubeadm expects.</summary>
     string Socket(KubernetesVersion version);
@@ -37,10 +37,10 @@ internal interface IContainerRuntime
     string Judge(PlanInput input);
 
     /// <summary>What does not fit the cluster in a runtime that the host has, as <see cref="Judge"/> prints it. Null if it fits.</summary>
-    string? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver);
+    Message? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver);
 
     /// <summary>What users can do about an existing runtime that does not fit.</summary>
-    string Advice(KubernetesVersion version, CgroupDriver driver);
+    Message Advice(KubernetesVersion version, CgroupDriver driver);
 
     /// <summary>True if kubelet can use the version of a runtime that the host has, with the right settings.</summary>
     bool IsUsable(InstalledRuntime installed, KubernetesVersion version);

@@ -22,7 +22,7 @@ internal static class ImagePins
 
     /// <summary>Prints the first image of a package that is not pinned, and ends the script then.</summary>
     public static string Check(PackageManifest package) =>
-        $"{Unpinned(package)} | sed 's/$/ {RuntimeMessages.NotPinned}/' | grep -m 1 . && exit 0";
+        $"{Unpinned(package)} | sed 's/$/ {RuntimeMessages.NotPinned.English}/' | grep -m 1 . && exit 0";
 
     public static string Pin(PackageManifest package) => $"{Unpinned(package)} | set_pins pinned";
 

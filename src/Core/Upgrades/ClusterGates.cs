@@ -125,7 +125,7 @@ internal static class ClusterGates
                     result.FailureLines
                 );
 
-        async Task<T> ReadTextAsync<T>(string key, string what, Func<string, T> parse) =>
+        async Task<T> ReadTextAsync<T>(string key, Message what, Func<string, T> parse) =>
             HostAnswer.Read(master.HostName, what, (await ReadAsync(key)).Output, parse);
     }
 

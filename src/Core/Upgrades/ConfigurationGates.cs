@@ -27,7 +27,7 @@ internal static class ConfigurationGates
     public static IReadOnlyList<GateFinding> Of(KubernetesVersion version, string output)
     {
         var documents = ConfigurationText.Read(
-            output.Length <= MaximumLength ? output : throw new FormatException(HostsMessages.AnswerTooLong(MaximumLength))
+            output.Length <= MaximumLength ? output : throw new MalformedException(HostsMessages.AnswerTooLong(MaximumLength))
         );
         return [OfApi(version, documents), OfSettings(version, documents)];
     }

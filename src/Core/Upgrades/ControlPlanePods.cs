@@ -38,7 +38,7 @@ internal static class ControlPlanePods
     private static ControlPlanePod Read(string[] words) =>
         words is [var component, var manifest, var image, var ready]
             ? new(Text(component), Text(manifest), Text(image), ready == "true")
-            : throw new FormatException(UpgradesMessages.PodLineInvalid);
+            : throw new MalformedException(UpgradesMessages.PodLineInvalid);
 
     private static string Text(string word) => HostAnswer.Text(UpgradesMessages.PodWord, word, MaximumImageLength);
 }

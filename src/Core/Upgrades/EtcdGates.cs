@@ -22,16 +22,23 @@ internal static class EtcdGates
     /// <summary>All members have started, vote, are healthy and belong to a master.</summary>
     public static GateFinding OfMembers(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
     {
-        List<string> wrong =
+        List<Message> wrong =
         [
-            .. members.Select(m => WhyWrong(spec, m)).OfType<string>(),
+            .. members.Select(m => WhyWrong(spec, m)).OfType<Message>(),
             .. spec.ControlPlane.Where(c => !members.Any(m => m.Member.Serves(c.Address))).Select(UpgradesMessages.MasterWithoutMember),
         ];
         var found = new GateFinding(
             Gates.EtcdMembers,
             UpgradesMessages.MembersHealthy(members.Count(m => m.Member.Healthy), members.Count)
         );
-        return wrong.Count == 0 ? found : found with { Blocks = true, Fix = UpgradesMessages.RepairEtcd, Items = wrong };
+        return wrong.Count == 0
+            ? found
+            : found with
+            {
+                Blocks = true,
+                Fix = UpgradesMessages.RepairEtcd,
+                Items = [.. wrong.Select(m => m.English)],
+            };
     }
 
     /// <summary>No alarm is active.</summary>
@@ -123,7 +130,7 @@ internal static class EtcdGates
     private static bool RevivesMembers(KubernetesVersion next, List<string> versions) =>
         next is { Minor: 22, Patch: < 17 } && versions.All(v => v.StartsWith("3.4.", StringComparison.Ordinal));
 
-    private static string? WhyWrong(ClusterSpec spec, EtcdMemberState state)
+    private static Message? WhyWrong(ClusterSpec spec, EtcdMemberState state)
     {
         var member = state.Member;
         return !member.Started ? UpgradesMessages.MemberNotStarted(member)

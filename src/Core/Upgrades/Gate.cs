@@ -4,4 +4,4 @@ namespace ClusterPanel.Core.Upgrades;
 /// <param name="Key">Its name for API clients. It never changes.</param>
 /// <param name="Title">Its title for users.</param>
 /// <param name="Why">Why it matters, as a sentence.</param>
-internal sealed record Gate(string Key, string Title, string Why);
+internal sealed record Gate(string Key, Message Title, Message Why);

@@ -48,7 +48,8 @@ internal static class PodGates
                         .Concat(strict.Select(UpgradesMessages.BudgetStrict))
                         .Concat(busy.Select(UpgradesMessages.BudgetBusy))
                         .Concat(local.Select(UpgradesMessages.PodLocal))
-                        .Take(ShownItems),
+                        .Take(ShownItems)
+                        .Select(m => m.English),
                 ],
             };
     }
@@ -76,7 +77,7 @@ internal static class PodGates
         var token = network.KeepsFirstToken && Calico.TokensExpireIn(input.Spec.Version) ? PodNetworkMessages.TokenExpires : null;
         return new(Gates.PodNetwork, UpgradesMessages.NetworkImages(missing.Count))
         {
-            Fix = (images ?? token) is null ? null : $"{images} {token}".Trim(),
+            Fix = (images ?? token) is null ? null : Message.Join(" ", new[] { images, token }.OfType<Message>()),
             Items = missing,
         };
     }

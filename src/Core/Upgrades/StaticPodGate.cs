@@ -47,7 +47,7 @@ internal static class StaticPodGate
     {
         if (output.Length > MaximumLength)
         {
-            throw new FormatException(HostsMessages.AnswerTooLong(MaximumLength));
+            throw new MalformedException(HostsMessages.AnswerTooLong(MaximumLength));
         }
 
         var sections = ("\n" + output).Split("\n# ").Select(s => s.Split('\n', 2)).ToLookup(s => s[0], s => s.ElementAtOrDefault(1) ?? "");
@@ -101,7 +101,7 @@ internal static class StaticPodGate
                 pod.Volumes.Except(written.SelectMany(p => p.Volumes))
                     .Select(v =>
                         (
-                            UpgradesMessages.Volume(component, v.Source, v.Path),
+                            UpgradesMessages.Volume(component, v.Source, v.Path).English,
                             Holds(v.Path, keys) && !written.Exists(p => OnHost(p, keys) == OnHost(pod, keys))
                         )
                     )

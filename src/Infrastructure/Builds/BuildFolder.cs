@@ -66,7 +66,7 @@ internal sealed class BuildFolder(IOptions<PanelOptions> options) : IBuilds
 
             if (waiting.Count >= MostWaiting)
             {
-                throw new ConflictException($"{MostWaiting} builds are already queued. Wait for them, or cancel some.");
+                throw new ConflictException(BuildRunMessages.TooManyBuilds(MostWaiting));
             }
 
             try
@@ -140,7 +140,7 @@ internal sealed class BuildFolder(IOptions<PanelOptions> options) : IBuilds
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new ConflictException($"The panel cannot write to {Root}. Check its permissions, or set Panel:PackageDirectory.", e);
+            throw new ConflictException(BuildRunMessages.FolderNotWritable(Root), e);
         }
 
         _queued.Writer.TryWrite(true);

@@ -46,7 +46,7 @@ internal sealed partial class BuildRun(
         catch (Exception e) when (!stoppingToken.IsCancellationRequested)
         {
             var problem = Explain(e, build);
-            folder.Save(progress.Now with { Status = BuildStatus.Failed, Problem = problem });
+            folder.Save(progress.Now with { Status = BuildStatus.Failed, Problem = problem.English });
             await audit.AddAsync(build.By.Failed(BuildService.Action, build.Title, problem), stoppingToken);
         }
     }
@@ -82,7 +82,7 @@ internal sealed partial class BuildRun(
         {
             request = await packages.FindAsync(basisId, cancellationToken) is { Obstacle: null } basis
                 ? await files.AddAsync(request, order, basis, cancellationToken)
-                : throw new ConflictException("The package on which this one is based was removed or changed. Start a new build.");
+                : throw new ConflictException(BuildRunMessages.BasePackageChanged);
         }
 
         using var connection = new SourceConnection(await sources.ReadAsync(cancellationToken), options.Value);
@@ -131,17 +131,17 @@ internal sealed partial class BuildRun(
         }
     }
 
-    private string Explain(Exception e, Build build)
+    private Message Explain(Exception e, Build build)
     {
         switch (e)
         {
             case SourceException or InvalidInputException or ConflictException:
-                return e.Message;
+                return e.Reason;
             case IOException or UnauthorizedAccessException:
-                return DiskRoom.Full($"The panel cannot use its disk: {e.Message.TrimEnd('.')}").Message;
+                return DiskRoom.Full(BuildRunMessages.DiskFailed(e.Message.TrimEnd('.'))).Reason;
             default:
                 LogFailed(logger, build.Id, e);
-                return "Something went wrong in the panel. Its log has the details. Retry to resume.";
+                return BuildRunMessages.InternalError;
         }
     }
 

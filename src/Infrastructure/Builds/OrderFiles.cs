@@ -52,20 +52,17 @@ internal sealed class OrderFiles(string folder)
         var isKnown = order.PodNetwork is BuildRequest.Calico or BuildRequest.Flannel or BuildRequest.NoNetwork;
         if (order.PodNetwork is not null && (!isKnown || order.PodNetworkManifest is not null))
         {
-            throw new InvalidInputException("podNetwork", "Choose calico, flannel or none, or send only a manifest of your own.");
+            throw new InvalidInputException("podNetwork", BuildRunMessages.PodNetworkUnknown);
         }
 
         if (order.AddOns.Any(a => a is not (BuildRequest.MetricsServer or BuildRequest.LocalPath)))
         {
-            throw new InvalidInputException("addOns", "Choose metrics-server and local-path, and send the manifests of other add-ons.");
+            throw new InvalidInputException("addOns", BuildRunMessages.AddOnUnknown);
         }
 
         if (order.AddOnManifests.Keys.FirstOrDefault(n => !PartList.IsFileName(n) || order.AddOns.Contains(n)) is { } name)
         {
-            throw new InvalidInputException(
-                "addOnManifests",
-                $"Give \"{InputText.Shown(name)}\" a name that no other add-on has, of up to 64 letters, digits, dots and hyphens."
-            );
+            throw new InvalidInputException("addOnManifests", BuildRunMessages.AddOnNameInvalid(InputText.Shown(name)));
         }
 
         return new(order.Version, order.Architecture!)

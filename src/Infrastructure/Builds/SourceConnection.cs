@@ -15,26 +15,26 @@ internal sealed partial class SourceConnection : IDisposable
     /// <exception cref="InvalidInputException">A setting is invalid. It may hold a password, so it is not quoted.</exception>
     public SourceConnection(PackageSources sources, PanelOptions options)
     {
-        Require(sources.Mirrors, m => InputText.IsName(m, LongestEntry), "mirrors", "rules such as images=harbor.example.org/k8s");
-        Require(sources.NoProxy, ServerPattern().IsMatch, "noProxy", "servers or domains such as example.org");
+        Require(sources.Mirrors, m => InputText.IsName(m, LongestEntry), "mirrors", BuildRunMessages.MirrorRules);
+        Require(sources.NoProxy, ServerPattern().IsMatch, "noProxy", BuildRunMessages.ProxyExceptions);
         Require(
             sources.Credentials,
             c => ServerPattern().IsMatch(c.Server) && InputText.IsName(c.User, LongestEntry) && !c.User.Contains(':'),
             "credentials",
-            "servers such as harbor.example.org:8443, each with a user name that has no colon"
+            BuildRunMessages.Logins
         );
         Mirrors = new(sources.Mirrors, "mirrors");
 
         // A rule that leads to a file would put any file of this server into a package.
         if (Mirrors.Folders.FirstOrDefault(f => !Directory.Exists(f)) is { } folder)
         {
-            throw new InvalidInputException("mirrors", $"{folder} is no folder on the panel's server. Mount it, or change the rule.");
+            throw new InvalidInputException("mirrors", BuildRunMessages.MirrorFolderMissing(folder));
         }
 
         // The page shows this text again.
         if (sources.Authorities.Contains("PRIVATE KEY", StringComparison.Ordinal))
         {
-            throw new InvalidInputException("authorities", "This text contains a private key. Enter only the certificates.");
+            throw new InvalidInputException("authorities", BuildRunMessages.PrivateKeyAmongCertificates);
         }
 
         Logins = new(sources.Credentials);
@@ -61,10 +61,7 @@ internal sealed partial class SourceConnection : IDisposable
             || proxy is not { Scheme: "http" or "https" or "socks5", Host: not "", UserInfo: "", PathAndQuery: "/", Fragment: "" }
         )
         {
-            throw new InvalidInputException(
-                "proxy",
-                "Enter a URL such as http://proxy.example.org:3128, and its password as a credential for that server."
-            );
+            throw new InvalidInputException("proxy", BuildRunMessages.ProxyInvalid);
         }
 
         var user = sources.Credentials.LastOrDefault(c =>
@@ -77,11 +74,11 @@ internal sealed partial class SourceConnection : IDisposable
         };
     }
 
-    private static void Require<T>(IReadOnlyList<T> entries, Func<T, bool> isValid, string field, string what)
+    private static void Require<T>(IReadOnlyList<T> entries, Func<T, bool> isValid, string field, Message what)
     {
         if (entries.Count > MostEntries || !entries.All(isValid))
         {
-            throw new InvalidInputException(field, $"Enter up to {MostEntries} {what}.");
+            throw new InvalidInputException(field, BuildRunMessages.EntriesInvalid(MostEntries, what));
         }
     }
 

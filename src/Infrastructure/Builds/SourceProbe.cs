@@ -23,7 +23,7 @@ internal sealed class SourceProbe(IOptions<PanelOptions> options, TimeProvider t
         }
         catch (Exception e) when (e is SourceException or InvalidInputException)
         {
-            throw new ConflictException($"{e.Message} Test the package sources, or enter a patch such as 1.34.3.", e);
+            throw new ConflictException(BuildRunMessages.VersionsUnavailable(e.Reason), e);
         }
     }
 

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace ClusterPanel.Infrastructure.Clusters;
 
 /// <summary>Limits the size of an API server's response, so that no master can fill the panel's memory.</summary>
@@ -20,10 +18,7 @@ internal sealed class BoundedAnswers : DelegatingHandler
         catch (HttpRequestException e) when (e.HttpRequestError == HttpRequestError.ConfigurationLimitExceeded)
         {
             response.Dispose();
-            throw new InvalidDataException(
-                string.Create(CultureInfo.InvariantCulture, $"its API server's response has more than {Longest / 1048576} MiB."),
-                e
-            );
+            throw new InvalidDataException(ClusterApiMessages.ResponseTooLarge(Longest / 1048576).English, e);
         }
         catch
         {

@@ -121,16 +121,13 @@ internal sealed class ClusterApi(
         try
         {
             var kubeconfig = await clusters.OpenKubeconfigAsync(cluster.Id, cancellationToken)
-                ?? throw new HostUnreachableException(
-                    cluster.Name,
-                    $"Cluster {cluster.Name} has no API server yet: its first master is not initialized."
-                );
+                ?? throw new HostUnreachableException(cluster.Name, ClusterApiMessages.NotInitialized(cluster.Name));
             slot.Kubeconfig = version is null ? null : (version, kubeconfig);
             return kubeconfig;
         }
         catch (ConflictException e)
         {
-            throw new HostUnreachableException(cluster.Name, e.Message, e);
+            throw new HostUnreachableException(cluster.Name, e.Reason, e);
         }
     }
 
@@ -142,7 +139,7 @@ internal sealed class ClusterApi(
         CancellationToken cancellationToken
     )
     {
-        var errors = new List<string>();
+        var errors = new List<Message>();
         if (slot.Connection?.Kubeconfig != kubeconfig)
         {
             await slot.CloseAsync();
@@ -176,12 +173,12 @@ internal sealed class ClusterApi(
             {
                 var reason = Reason(e);
                 LogChange(slot, cluster, member.HostName, reason);
-                errors.Add($"{member.HostName}: {reason}");
+                errors.Add(member.HostName + ": " + reason);
                 await slot.CloseAsync();
             }
         }
 
-        throw new HostUnreachableException(cluster.Name, $"No master of cluster {cluster.Name} responds. {string.Join(" ", errors)}");
+        throw new HostUnreachableException(cluster.Name, ClusterApiMessages.NoMasterResponds(cluster.Name, Message.Join(" ", errors)));
     }
 
     private async Task<ClusterConnection> OpenAsync(
@@ -194,7 +191,7 @@ internal sealed class ClusterApi(
         using var timeout = new CancellationTokenSource(OpenTimeout, time);
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         var host = await hosts.FindAsync(master.HostId, stop.Token)
-            ?? throw new HostUnreachableException(master.HostName, "it is no longer in the inventory.");
+            ?? throw new HostUnreachableException(master.HostName, ClusterApiMessages.HostRemoved);
         var session = await sessions.ConnectAsync(host, stop.Token);
         try
         {
@@ -280,37 +277,38 @@ internal sealed class ClusterApi(
     }
 
     // Requests run every few seconds, so only changes are logged.
-    private void LogChange(ClusterSlot slot, Cluster cluster, string master, string? error)
+    private void LogChange(ClusterSlot slot, Cluster cluster, string master, Message? error)
     {
         if (slot.Errors.GetValueOrDefault(master, "") == error)
         {
             return;
         }
 
-        slot.Errors[master] = error;
+        slot.Errors[master] = error?.English;
         if (error is null)
         {
             Log.Through(logger, cluster.Name, master);
         }
         else
         {
-            Log.NotThrough(logger, cluster.Name, master, error);
+            Log.NotThrough(logger, cluster.Name, master, error.English);
         }
     }
 
-    private static string Reason(Exception e) =>
+    private static Message Reason(Exception e) =>
         e switch
         {
-            HostException or FormatException => e.Message,
-            OperationCanceledException => $"its API server did not respond within {ResponseTimeout.TotalSeconds:0} seconds.",
+            HostException or FormatException => e.Reason,
+            OperationCanceledException => ClusterApiMessages.TimedOut(ResponseTimeout.TotalSeconds),
             HttpOperationException { Response.StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } =>
-                "its API server rejects the stored kubeconfig.",
-            HttpOperationException refused =>
-                $"its API server responded with {(int)refused.Response.StatusCode} {refused.Response.StatusCode}.",
-            HttpRequestException { InnerException: AuthenticationException } =>
-                "its API server presents a certificate that is not this cluster's.",
-            HttpRequestException => "its API server does not accept connections.",
-            JsonException => "its API server's response is not valid JSON.",
-            _ => e.Message,
+                ClusterApiMessages.KubeconfigRejected,
+            HttpOperationException refused => ClusterApiMessages.RequestRefused(
+                (int)refused.Response.StatusCode,
+                refused.Response.StatusCode
+            ),
+            HttpRequestException { InnerException: AuthenticationException } => ClusterApiMessages.CertificateForeign,
+            HttpRequestException => ClusterApiMessages.ConnectionRefused,
+            JsonException => ClusterApiMessages.ResponseNotJson,
+            _ => e.Reason,
         };
 }

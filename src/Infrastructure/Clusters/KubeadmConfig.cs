@@ -1,4 +1,4 @@
-using System.Globalization;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
@@ -25,13 +25,13 @@ internal static class KubeadmConfig
 
     /// <exception cref="HostAnswerException">The text has another format than kubeadm's.</exception>
     public static RunningConfiguration Parse(string master, string text) =>
-        HostAnswer.Read(master, "The ConfigMap kubeadm-config", text, Parse);
+        HostAnswer.Read(master, ClusterApiMessages.KubeadmConfig, text, Parse);
 
     private static RunningConfiguration Parse(string text)
     {
         if (text.Length > MaxLength)
         {
-            throw new FormatException(string.Create(CultureInfo.InvariantCulture, $"it has more than {MaxLength} characters."));
+            throw new MalformedException(ClusterApiMessages.ConfigurationTooLong(MaxLength));
         }
 
         // The deserializer is recursive, and a stack overflow ends the process. HostYaml rejects text that is nested too deeply.
@@ -51,5 +51,5 @@ internal static class KubeadmConfig
         where TKey : notnull =>
         map.FirstOrDefault(p => key.Equals(p.Key)).Value is string value
             ? HostAnswer.Text($"{key}", value, MaxTextLength)
-            : throw new FormatException($"{key} is missing.");
+            : throw new MalformedException(ClusterApiMessages.KeyMissing(key));
 }

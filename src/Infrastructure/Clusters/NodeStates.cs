@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
@@ -28,9 +29,9 @@ internal static class NodeStates
     /// <summary>Converts the list that <paramref name="master"/> returned, and sorts it by name.</summary>
     /// <exception cref="HostAnswerException">The list is invalid.</exception>
     public static IReadOnlyList<NodeState> Of(string master, V1NodeList list) =>
-        HostAnswer.Read(master, "The list of nodes", () =>
+        HostAnswer.Read(master, ClusterApiMessages.NodeList, () =>
             HostAnswer
-                .List("the list", (list.Items ?? []).Select(Of), MaxNodes)
+                .List(ClusterApiMessages.ListItems, (list.Items ?? []).Select(Of), MaxNodes)
                 .DistinctBy(n => n.Name)
                 .OrderBy(n => n.Name, StringComparer.Ordinal)
                 .ToList()
@@ -70,11 +71,11 @@ internal static class NodeStates
     /// <summary>The labels and taints of the nodes in the list that <paramref name="master"/> returned, by the nodes' names.</summary>
     /// <exception cref="HostAnswerException">The list is invalid.</exception>
     public static IReadOnlyDictionary<string, IReadOnlyList<string>> Labels(string master, V1NodeList list) =>
-        HostAnswer.Read(master, "The list of nodes", () =>
+        HostAnswer.Read(master, ClusterApiMessages.NodeList, () =>
             HostAnswer
-                .List("the list", list.Items ?? [], MaxNodes)
+                .List(ClusterApiMessages.ListItems, list.Items ?? [], MaxNodes)
                 .DistinctBy(n => n.Metadata?.Name)
-                .ToDictionary(n => Text("a node's name", n.Metadata?.Name), Labels)
+                .ToDictionary(n => Text(ClusterApiMessages.NodeName, n.Metadata?.Name), Labels)
         );
 
     /// <summary>The labels and taints without secrets. Names of members stay, because pages find a node by its name.</summary>
@@ -114,7 +115,7 @@ internal static class NodeStates
                 ? NodeRole.ControlPlane
                 : NodeRole.Worker;
         return new NodeState(
-            Text("a node's name", node.Metadata?.Name),
+            Text(ClusterApiMessages.NodeName, node.Metadata?.Name),
             role,
             ready?.Status switch
             {
@@ -122,8 +123,8 @@ internal static class NodeStates
                 "False" => false,
                 _ => null,
             },
-            Text("a kubelet's version", node.Status?.NodeInfo?.KubeletVersion),
-            Text("a node's address", node.Status?.Addresses?.FirstOrDefault(a => a.Type == "InternalIP")?.Address),
+            Text(ClusterApiMessages.KubeletVersion, node.Status?.NodeInfo?.KubeletVersion),
+            Text(ClusterApiMessages.NodeAddress, node.Status?.Addresses?.FirstOrDefault(a => a.Type == "InternalIP")?.Address),
             ready?.LastTransitionTime is { } since ? new DateTimeOffset(DateTime.SpecifyKind(since, DateTimeKind.Utc)) : null,
             node.Spec?.Unschedulable != true
         )
@@ -140,7 +141,7 @@ internal static class NodeStates
             .OfType<string>()
             .Distinct(StringComparer.Ordinal)
             .Order(StringComparer.Ordinal);
-        return HostAnswer.Text("a node's roles", string.Join(',', roles.DefaultIfEmpty(NoRole)), MaxRolesLength);
+        return HostAnswer.Text(ClusterApiMessages.NodeRoles, string.Join(',', roles.DefaultIfEmpty(NoRole)), MaxRolesLength);
     }
 
     private static IReadOnlyList<string> Labels(V1Node node)
@@ -153,11 +154,11 @@ internal static class NodeStates
         ));
         var taints = (node.Spec?.Taints ?? []).Select(t => new NodeLabel(t.Key ?? "", t.Value ?? "", t.Effect ?? "", false));
         return HostAnswer.List(
-            "a node's labels",
+            ClusterApiMessages.NodeLabels,
             labels.Concat(taints).Select(l => HostAnswer.Text("a label", l.ToString(), MaxLabelLength)),
             MaxLabels
         );
     }
 
-    private static string Text(string field, string? value) => HostAnswer.Text(field, value ?? "", MaxNameLength);
+    private static string Text(Message field, string? value) => HostAnswer.Text(field, value ?? "", MaxNameLength);
 }

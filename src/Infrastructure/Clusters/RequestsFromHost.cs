@@ -34,12 +34,12 @@ internal sealed class RequestsFromHost(IHostSession session, string address, Adm
         };
         files.Add("client", kubeconfig.Client);
         var result = await session.RunAsync(
-            new HostCommand("Query the API server", Script(request, address), Timeout) { Input = files.ToTar() },
+            new HostCommand(ClusterApiMessages.Query, Script(request, address), Timeout) { Input = files.ToTar() },
             cancellationToken
         );
         return !result.Succeeded ? throw Failure(result)
-            : result.IsCut ? throw new InvalidDataException("its API server's response is too long to be read without forwarding.")
-            : HostAnswer.Read(session.Host.Name, "The API server's response", () => Response(request, result.RawOutput));
+            : result.IsCut ? throw new InvalidDataException(ClusterApiMessages.ResponseNeedsForwarding.English)
+            : HostAnswer.Read(session.Host.Name, ClusterApiMessages.Response, () => Response(request, result.RawOutput));
     }
 
     private static HttpResponseMessage Response(HttpRequestMessage request, ReadOnlyMemory<byte> output)
@@ -76,6 +76,6 @@ internal sealed class RequestsFromHost(IHostSession session, string address, Adm
             28 => new OperationCanceledException(result.LastLine),
             35 or 51 or 60 => new HttpRequestException(result.LastLine, new AuthenticationException(result.LastLine)),
             7 => new HttpRequestException(result.LastLine),
-            _ => new InvalidDataException($"its API server cannot be queried with curl: {result.LastLine}"),
+            _ => new InvalidDataException(ClusterApiMessages.CurlFailed(result.LastLine).English),
         };
 }

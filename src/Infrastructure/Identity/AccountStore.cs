@@ -69,7 +69,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
                 if (!await users.HasPasswordAsync(user))
                 {
                     // A password would still work after the provider has removed the user.
-                    throw new ConflictException("This account signs in through an identity provider and has no password.");
+                    throw new ConflictException(IdentityMessages.AccountHasNoPassword);
                 }
 
                 Check(await users.ResetPasswordAsync(user, await users.GeneratePasswordResetTokenAsync(user), password));
@@ -139,7 +139,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
     }
 
     private static async Task<AppUser> FindAsync(UserManager<AppUser> users, string id) =>
-        await users.FindByIdAsync(id) ?? throw new ConflictException("This account no longer exists.");
+        await users.FindByIdAsync(id) ?? throw new ConflictException(IdentityMessages.AccountRemoved);
 
     // It must have a password: accounts of a provider can sign in, and are administrators, only while it allows that.
     private static async Task RequireAdministratorAsync(AppDbContext db, CancellationToken cancellationToken)
@@ -150,7 +150,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
             .AnyAsync(cancellationToken);
         if (!left)
         {
-            throw new ConflictException("This is the last administrator with a password. Add another one first.");
+            throw new ConflictException(IdentityMessages.LastAdministrator);
         }
     }
 

@@ -58,7 +58,7 @@ public sealed class SetupCode(IServiceScopeFactory scopes, TimeProvider time)
     {
         if (_wrong.TooMany)
         {
-            throw new InvalidInputException("code", "Too many wrong codes. Wait a minute, then try again.");
+            throw new InvalidInputException("code", IdentityMessages.TooManySetupCodes);
         }
 
         await using var scope = scopes.CreateAsyncScope();
@@ -69,7 +69,7 @@ public sealed class SetupCode(IServiceScopeFactory scopes, TimeProvider time)
         )
         {
             _wrong.Add();
-            throw new InvalidInputException("code", "Wrong setup code. Use the newest one: the panel prints a new one at each start.");
+            throw new InvalidInputException("code", IdentityMessages.SetupCodeWrong);
         }
 
         InvalidInputException.ThrowIfAny(AccountRules.Check(userName, password));
@@ -87,9 +87,7 @@ public sealed class SetupCode(IServiceScopeFactory scopes, TimeProvider time)
                     var removed = await db.Settings.Where(s => s.Key == Setting && s.Value == stored).ExecuteDeleteAsync(token);
                     if (removed == 0 || await db.Users.AnyAsync(token))
                     {
-                        throw new ConflictException(
-                            "Another user has just created the first administrator. Sign in, or ask them for an account."
-                        );
+                        throw new ConflictException(IdentityMessages.AlreadySetUp);
                     }
 
                     await CreateAsync(users, userName, password);

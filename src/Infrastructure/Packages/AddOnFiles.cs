@@ -46,18 +46,18 @@ internal sealed partial class AddOnFiles
     {
         if (_ignored is not null)
         {
-            yield return $"kube/{_ignored} is ignored. Add-ons are up to {Most} files NAME.yaml of up to {LongestMiB} MiB.";
+            yield return PackageFileMessages.AddOnIgnored(_ignored, Most, LongestMiB).English;
         }
 
         foreach (var (name, (named, pulls)) in _found)
         {
             if (named.Except(images).ToList() is { Count: > 0 } missing)
             {
-                yield return $"The add-on {name} names {string.Join(", ", missing)}, which the package lacks and hosts must pull.";
+                yield return PackageFileMessages.AddOnLacksImages(name, missing).English;
             }
             else if (pulls)
             {
-                yield return $"The add-on {name} needs a registry, unless its containers get imagePullPolicy: IfNotPresent.";
+                yield return PackageFileMessages.AddOnNeedsRegistry(name).English;
             }
         }
     }

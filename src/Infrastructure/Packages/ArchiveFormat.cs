@@ -1,4 +1,5 @@
 using System.Text;
+using ClusterPanel.Core;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -25,17 +26,13 @@ internal static class ArchiveFormat
                 _ when bytes.StartsWith((ReadOnlySpan<byte>)[0xfd, (byte)'7', (byte)'z', (byte)'X', (byte)'Z']) => Repack("xz", "xz -dc"),
                 _ when bytes.StartsWith((ReadOnlySpan<byte>)[0x28, 0xb5, 0x2f, 0xfd]) => Repack("zstd", "zstd -dc"),
                 _ when bytes.StartsWith("BZh"u8) => Repack("bzip2", "bzip2 -dc"),
-                _ when bytes.StartsWith("PK\u0003\u0004"u8) =>
-                    "it is a ZIP archive, and hosts unpack .tar.gz only. Unpack it and pack the folder again: tar -czf NAME.tar.gz kube",
-                _ when bytes.Length > 262 && bytes[257..].StartsWith("ustar"u8) =>
-                    "it is a tar archive without compression, and hosts unpack .tar.gz only. Compress it: gzip NAME.tar",
-                _ when Encoding.Latin1.GetString(bytes).TrimStart() is ['<' or '{', ..] =>
-                    "it is a page or an error message of a web server, saved under the package's name. Download the package again",
-                _ => "it is not compressed with gzip, as a package's .tar.gz is. Copy or download it again",
+                _ when bytes.StartsWith("PK\u0003\u0004"u8) => PackageFileMessages.ZipArchive,
+                _ when bytes.Length > 262 && bytes[257..].StartsWith("ustar"u8) => PackageFileMessages.PlainTar,
+                _ when Encoding.Latin1.GetString(bytes).TrimStart() is ['<' or '{', ..] => PackageFileMessages.WebPage,
+                _ => PackageFileMessages.NotGzip,
             }
         );
     }
 
-    private static string Repack(string format, string unpack) =>
-        $"it is compressed with {format}, and hosts unpack gzip only. Compress it again: {unpack} FILE | gzip > NAME.tar.gz";
+    private static Message Repack(string format, string unpack) => PackageFileMessages.OtherCompression(format, unpack);
 }

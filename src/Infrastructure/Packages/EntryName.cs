@@ -3,8 +3,6 @@ namespace ClusterPanel.Infrastructure.Packages;
 /// <summary>Checks names inside an archive, which are untrusted.</summary>
 internal static class EntryName
 {
-    private const string Advice = ". Pack the directory again with tar -czf, from its parent directory";
-
     /// <summary>Removes "./" and a trailing slash. The result for the root is "".</summary>
     /// <param name="name">The name in the archive.</param>
     /// <param name="archive">The archive, as the subject of a sentence.</param>
@@ -13,21 +11,17 @@ internal static class EntryName
     {
         if (name.StartsWith('/'))
         {
-            throw new PackageProblemException(
-                $"{archive} holds an absolute path, {Shown(name)}, and would write outside its folder{Advice}"
-            );
+            throw new PackageProblemException(PackageFileMessages.AbsolutePath(archive, Shown(name), PackageFileMessages.PackAgain));
         }
 
         if (name.Any(char.IsControl) || name.Contains('\\'))
         {
-            throw new PackageProblemException($"{archive} holds a file name with control characters or backslashes, {Shown(name)}{Advice}");
+            throw new PackageProblemException(PackageFileMessages.NameNotPlain(archive, Shown(name), PackageFileMessages.PackAgain));
         }
 
         var parts = Parts(name).ToArray();
         return parts.Contains("..")
-            ? throw new PackageProblemException(
-                $"{archive} holds a path with \"..\", {Shown(name)}, and would write outside its folder{Advice}"
-            )
+            ? throw new PackageProblemException(PackageFileMessages.ParentPath(archive, Shown(name), PackageFileMessages.PackAgain))
             : string.Join('/', parts);
     }
 
@@ -59,11 +53,7 @@ internal static class EntryName
 
         return target.StartsWith('/') || target.Any(char.IsControl) ? throw Outside() : string.Join('/', path);
 
-        PackageProblemException Outside() =>
-            new(
-                $"{archive} holds a link, {Shown(name)}, that points outside the package ({Shown(target)}). "
-                    + "Put the file itself there and pack the folder again"
-            );
+        PackageProblemException Outside() => new(PackageFileMessages.LinkLeadsOutside(archive, Shown(name), Shown(target)));
     }
 
     private static IEnumerable<string> Parts(string path) => path.Split('/', StringSplitOptions.RemoveEmptyEntries).Where(p => p != ".");

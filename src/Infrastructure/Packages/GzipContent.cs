@@ -51,18 +51,14 @@ internal sealed class GzipContent : ReadStream
         // Only TarReader requests more at once, to hold a file name of that length in memory.
         if (buffer.Length > BufferSize)
         {
-            throw new PackageProblemException(
-                $"{_name} holds a file name of {buffer.Length / BufferSize} MiB, which is not plausible. "
-                    + "Get the package from another source"
-            );
+            throw new PackageProblemException(PackageFileMessages.NameTooLong(_name, buffer.Length / BufferSize));
         }
 
         var count = _gzip.Read(buffer);
         Count += count;
         return IsBomb(Count, _packed.Count)
             ? throw new PackageProblemException(
-                $"{_name} unpacks to more than {Count / 1048576} MiB out of {(_packed.Count + 1048575) / 1048576}, "
-                    + "which would fill the hosts' disks. Get the package from another source"
+                PackageFileMessages.UnpacksTooLarge(_name, Count / 1048576, (_packed.Count + 1048575) / 1048576)
             )
             : count;
     }
@@ -74,10 +70,7 @@ internal sealed class GzipContent : ReadStream
         _packed.CopyTo(Null, BufferSize);
         if ((uint)Count != _packed.Last)
         {
-            throw new PackageProblemException(
-                $"{_name} is cut off, or was put together from several gzip files. "
-                    + "Copy it again and compare sizes, or pack it again with tar -czf"
-            );
+            throw new PackageProblemException(PackageFileMessages.GzipIncomplete(_name));
         }
     }
 

@@ -44,9 +44,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         using var content = new PeekedStream(stream, 2);
         if (content.Beginning is [0x1f, 0x8b])
         {
-            throw new PackageProblemException(
-                $"{Name} is compressed, and not every container runtime reads that. Unpack it (gzip -d) and pack the folder again"
-            );
+            throw new PackageProblemException(PackageFileMessages.ImagesCompressed(Name));
         }
 
         using var tar = new TarReader(content, leaveOpen: true);
@@ -54,9 +52,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         {
             if (entries > MaxEntries)
             {
-                throw new PackageProblemException(
-                    $"{Name} holds more than {MaxEntries} files. Save the images again, without others: docker save or ctr images export"
-                );
+                throw new PackageProblemException(PackageFileMessages.TooManyImageFiles(Name, MaxEntries));
             }
 
             if (entry.EntryType != TarEntryType.GlobalExtendedAttributes)
@@ -144,10 +140,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         _unpacked += layer.Count;
         if (GzipContent.IsBomb(_unpacked, _packed))
         {
-            throw new PackageProblemException(
-                $"the layers in {Name} unpack to more than {_unpacked / 1048576} MiB, which would fill the hosts' disks. "
-                    + "Get the package from another source"
-            );
+            throw new PackageProblemException(PackageFileMessages.LayersTooLarge(Name, _unpacked / 1048576));
         }
     }
 
@@ -156,7 +149,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         var isIndex = name is "manifest.json" or "index.json";
         if (isIndex && length > MaxDocumentLength)
         {
-            throw new PackageProblemException($"{name} in {Name} is far too long to be a list of images. Save the images again");
+            throw new PackageProblemException(PackageFileMessages.ImageListTooLong(name, Name));
         }
 
         if (length > MaxDocumentLength || (_documentBytes += length) > MaxTotalLength)
@@ -183,7 +176,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         }
         catch (JsonException) when (isIndex)
         {
-            throw new PackageProblemException($"{name} in {Name} is not valid JSON. Save the images again");
+            throw new PackageProblemException(PackageFileMessages.ImageListInvalid(name, Name));
         }
         catch (JsonException)
         {

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Infrastructure.Packages;
@@ -5,8 +6,6 @@ namespace ClusterPanel.Infrastructure.Packages;
 /// <summary>Follows the images of an archive to their layers, as the container runtime of one architecture does on import.</summary>
 internal sealed class ImageCheck(ImageArchive archive, string architecture)
 {
-    private const string SaveAgain = "Pull the image for that platform and save all images again: docker save or ctr images export";
-
     private readonly string _platform = "linux/" + architecture;
     private readonly HashSet<string> _others = new(StringComparer.Ordinal);
     private int _matching;
@@ -26,22 +25,17 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
             .ToList();
         if (names.Count == 0)
         {
-            throw new PackageProblemException(
-                $"{ImageArchive.Name} names no images (neither manifest.json nor index.json in it does). "
-                    + "Save them again by name: docker save or ctr images export"
-            );
+            throw new PackageProblemException(PackageFileMessages.NoImages(ImageArchive.Name));
         }
 
         if (_matching == 0 && _others.Count > 0)
         {
-            throw new PackageProblemException(
-                $"its programs are for {architecture}, but its images for {Others()}. Pack programs and images of one architecture"
-            );
+            throw new PackageProblemException(PackageFileMessages.ImagesOfOtherArchitecture(architecture, Others()));
         }
 
         if (_others.Count > 0)
         {
-            Notes.Add($"Some images say that they are for {Others()}; images of older Kubernetes versions do so wrongly.");
+            Notes.Add(PackageFileMessages.SomeImagesOfOtherArchitecture(Others()).English);
         }
 
         return names;
@@ -51,7 +45,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
 
     private IEnumerable<string> FromDocker((IReadOnlyList<string> Names, IReadOnlyList<ImageReference> Parts) image)
     {
-        CheckParts(image.Names.Count > 0 ? image.Names[0] : "an image without a name", image.Parts);
+        CheckParts(image.Names.Count > 0 ? image.Names[0] : PackageFileMessages.UnnamedImage.English, image.Parts);
         return image.Names.Select(ImageName.Full);
     }
 
@@ -63,13 +57,11 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
 
     private void Follow(string name, ImageReference reference, int depth)
     {
-        Require(name, reference, "the manifest");
+        Require(name, reference, PackageFileMessages.ImageManifest);
         var document = archive.Document(reference.File);
         if (document is null || depth > 3)
         {
-            throw new PackageProblemException(
-                $"{reference.File} in {ImageArchive.Name} is not a manifest, but {name} refers to it. Save the images again"
-            );
+            throw new PackageProblemException(PackageFileMessages.ImageManifestInvalid(reference.File, ImageArchive.Name, name));
         }
 
         if (document.Children.Count == 0)
@@ -83,8 +75,10 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         var present = document.Children.Where(c => archive.Length(c.File) is not null).ToList();
         if (present.Find(ours.Contains) is not { } match)
         {
-            var found = present.Count > 0 ? $"for {string.Join(", ", present.Select(c => c.Platform).Distinct())}" : "only a list";
-            throw new PackageProblemException($"{name} in {ImageArchive.Name} is {found} and has nothing for {_platform}. {SaveAgain}");
+            var found = present.Count > 0 ? PackageFileMessages.ForPlatforms(present.Select(c => c.Platform).Distinct()) : "only a list";
+            throw new PackageProblemException(
+                PackageFileMessages.ImageLacksPlatform(name, ImageArchive.Name, found, _platform, PackageFileMessages.SaveAgain)
+            );
         }
 
         _matching += match.Platform == _platform ? 1 : 0;
@@ -95,7 +89,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
     {
         foreach (var (part, i) in parts.Select((p, i) => (p, i)))
         {
-            Require(name, part, i == 0 ? "the configuration" : "a layer");
+            Require(name, part, i == 0 ? PackageFileMessages.ImageConfiguration : "a layer");
         }
 
         var stated = parts.Count > 0 ? archive.Document(parts[0].File)?.Architecture : null;
@@ -109,13 +103,23 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         }
     }
 
-    private void Require(string image, ImageReference part, string what)
+    private void Require(string image, ImageReference part, Message what)
     {
         var length = archive.Length(part.File);
         if (length is null || (part.Size is { } size && size != length))
         {
-            var lacks = length is null ? "lacks" : "has only a part of";
-            throw new PackageProblemException($"{ImageArchive.Name} {lacks} {part.File}, {what} of {image} for {_platform}. {SaveAgain}");
+            var lacks = length is null ? "lacks" : PackageFileMessages.HasOnlyPart;
+            throw new PackageProblemException(
+                PackageFileMessages.ImageIncomplete(
+                    ImageArchive.Name,
+                    lacks,
+                    part.File,
+                    what,
+                    image,
+                    _platform,
+                    PackageFileMessages.SaveAgain
+                )
+            );
         }
     }
 }

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.PodNetworks;
@@ -21,7 +22,7 @@ internal static class PackageCheck
         var metadata = PackageMetadata.Read(layout.Text(Metadata) ?? "{}");
         if (metadata is null || (layout.Files.ContainsKey(Metadata) && layout.Text(Metadata) is null))
         {
-            notes.Add("kube/Metadata is not valid JSON; nothing in it is required.");
+            notes.Add(PackageFileMessages.MetadataInvalid.English);
         }
 
         var architecture = FindArchitecture(layout, metadata, fileName, notes);
@@ -31,17 +32,17 @@ internal static class PackageCheck
         var version = PackageVersion.Find(images, layout, fileName, notes);
         if (OfflinePackage.Unsupported(version) is { } reason)
         {
-            throw new PackageProblemException($"it {reason}");
+            throw new PackageProblemException(PackageFileMessages.VersionUnsupported(reason));
         }
 
         CheckImages(version, images, metadata?.IsSimulator == true, notes);
         notes.AddRange(layout.AddOns.Notes(images));
-        notes.AddRange(OldFlags(layout, version));
+        notes.AddRange(OldFlags(layout, version).Select(m => m.English));
 
         var cni = layout.CniManifests;
         if (cni.Count == 0)
         {
-            notes.Add("It contains no pod network (kube/conf/net/*.yaml): install your own in clusters created from it.");
+            notes.Add(PackageFileMessages.NoPodNetwork.English);
         }
 
         var texts = cni.Where(c => layout.Text(c) is not null).ToDictionary(c => c, c => layout.Text(c)!, StringComparer.Ordinal);
@@ -68,33 +69,24 @@ internal static class PackageCheck
         if (layout.Files.Count == 0)
         {
             throw new PackageProblemException(
-                layout.Foreign.Count > 0
-                    ? $"it has no folder kube/ as an offline package has; it begins with {layout.Foreign.Min}. "
-                        + "If that is a package's folder, name it kube and pack it again: tar -czf NAME.tar.gz kube"
-                    : "it is an empty archive. Copy or download it again"
+                layout.Foreign.Count > 0 ? PackageFileMessages.NoKubeFolder(layout.Foreign.Min) : PackageFileMessages.ArchiveEmpty
             );
         }
 
         if (!layout.Files.Keys.Any(PackageLayout.IsRuntime))
         {
-            throw new PackageProblemException(
-                "it contains no container runtime (kube/docker/docker.tgz or kube/containerd/cri-containerd-cni-linux*.tar.gz): "
-                    + "packages made before October 2019 expected Docker on the hosts. Take one of Kubernetes 1.16 or later"
-            );
+            throw new PackageProblemException(PackageFileMessages.NoRuntime);
         }
 
         var missing = Required.Where(r => !layout.Has(r)).Select(r => $"{PackageLayout.Root}/{r}").ToList();
         if (missing.Count > 0)
         {
-            throw new PackageProblemException(
-                $"it lacks {string.Join(", ", missing)}, or has nothing in {(missing.Count == 1 ? "it" : "them")}. "
-                    + "Copy it again from where it came from, or pack the whole folder kube/ again"
-            );
+            throw new PackageProblemException(PackageFileMessages.FilesMissing(missing, missing.Count == 1 ? "it" : "them"));
         }
 
         if (layout.ImageArchive is null)
         {
-            throw new PackageProblemException($"{ImageArchive.Name} is a link. Put the file itself there and pack the folder again");
+            throw new PackageProblemException(PackageFileMessages.ImagesAreLink(ImageArchive.Name));
         }
     }
 
@@ -105,34 +97,29 @@ internal static class PackageCheck
         var architecture = main.Count > 0 ? known[main[0]] : null;
         if (main.Find(p => known[p] != architecture) is { } other)
         {
-            throw new PackageProblemException(
-                $"kube/{main[0]} is for {architecture}, but kube/{other} for {known[other]}. Pack programs of one architecture"
-            );
+            throw new PackageProblemException(PackageFileMessages.ArchitecturesDiffer(main[0], architecture, other, known[other]));
         }
 
         var stated = string.IsNullOrWhiteSpace(metadata?.Architecture) ? null : metadata.Architecture;
         if (architecture is null)
         {
             // Scripts run on every architecture, so the metadata must name it.
-            return stated
-                ?? throw new PackageProblemException(
-                    "its programs are scripts, and kube/Metadata names no architecture (\"arch\"). Add it there and pack the folder again"
-                );
+            return stated ?? throw new PackageProblemException(PackageFileMessages.ArchitectureUnknown);
         }
 
         notes.AddRange(
             known
                 .Where(p => p.Value != architecture && !main.Contains(p.Key))
-                .Select(p => $"kube/{p.Key} is for {p.Value} and will not run.")
+                .Select(p => PackageFileMessages.ProgramOfOtherArchitecture(p.Key, p.Value).English)
         );
         if (stated is not null && stated != architecture)
         {
-            notes.Add($"kube/Metadata says {stated}; its programs are for {architecture}.");
+            notes.Add(PackageFileMessages.MetadataArchitectureDiffers(stated, architecture).English);
         }
 
         if (architecture != "arm64" && fileName.Contains("arm64", StringComparison.OrdinalIgnoreCase))
         {
-            notes.Add($"The file's name says arm64; its programs are for {architecture}.");
+            notes.Add(PackageFileMessages.NameArchitectureDiffers(architecture).English);
         }
 
         return architecture;
@@ -144,26 +131,18 @@ internal static class PackageCheck
         {
             if (PackageImages.MadeFor(version, images) is { } source)
             {
-                notes.Add(
-                    $"Its etcd, CoreDNS and pause are those of Kubernetes {source}. "
-                        + "That is right for a kubeadm built from that version; "
-                        + $"the published {version} requires {string.Join(", ", missing)}."
-                );
+                notes.Add(PackageFileMessages.ImagesOfOtherVersion(source, version, missing).English);
                 return;
             }
 
             throw new PackageProblemException(
-                $"{ImageArchive.Name} lacks {string.Join(", ", missing)}, which kubeadm {version} requires. "
-                    + $"Pull {(missing.Count == 1 ? "it" : "them")}, save all images again into that file, and pack the folder again"
+                PackageFileMessages.ImagesMissing(ImageArchive.Name, missing, version, missing.Count == 1 ? "it" : "them")
             );
         }
 
         if (!isSimulator && PackageImages.OtherEtcd(version, images) is { } etcd)
         {
-            notes.Add(
-                $"It contains etcd {etcd.Found}, and the published kubeadm {version} requires etcd {etcd.Needed}. "
-                    + "Run \"kubeadm config images list\" with the package's own kubeadm, and compare."
-            );
+            notes.Add(PackageFileMessages.OtherEtcd(etcd.Found, version, etcd.Needed).English);
         }
     }
 
@@ -172,10 +151,9 @@ internal static class PackageCheck
         string.Join(", ", manifests.Select(m => new PodNetworkManifest(m).Network).OfType<string>().Distinct());
 
     // Hosts get the panel's own unit. These flags and feature gates affect only users who install kubelet from the package by hand.
-    private static IEnumerable<string> OldFlags(PackageLayout layout, KubernetesVersion version) =>
+    private static IEnumerable<Message> OldFlags(PackageLayout layout, KubernetesVersion version) =>
         from unit in layout.KubeletUnits
         let flags = KubeletFlags.Unknown(unit.Value, version)
         where flags.Count > 0
-        select $"kube/{unit.Key} starts kubelet with {string.Join(", ", flags)}, which kubelet {version} no longer supports. "
-            + "Hosts get a unit without them.";
+        select PackageFileMessages.KubeletFlagsRemoved(unit.Key, flags, version);
 }

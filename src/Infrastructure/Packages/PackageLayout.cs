@@ -68,9 +68,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
     {
         if (++_entries > MaxEntries)
         {
-            throw new PackageProblemException(
-                $"it holds more than {MaxEntries} files; a package has a few dozen. Pack only the folder kube/ again"
-            );
+            throw new PackageProblemException(PackageFileMessages.TooManyFiles(MaxEntries));
         }
 
         if (entry.EntryType == TarEntryType.GlobalExtendedAttributes || EntryName.Clean(entry.Name, "it") is not { Length: > 0 } name)
@@ -103,10 +101,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
 
                 break;
             default:
-                throw new PackageProblemException(
-                    $"it holds {name}, which is neither file, folder nor link ({entry.EntryType}). "
-                        + "Pack the folder again with tar -czf, without it"
-                );
+                throw new PackageProblemException(PackageFileMessages.SpecialFile(name, entry.EntryType));
         }
     }
 
@@ -165,9 +160,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
         }
         catch (Exception e) when (PackageProblemException.IsBadContent(e) || e is EndOfStreamException)
         {
-            throw new PackageProblemException(
-                $"{Root}/{file} in it is cut off or damaged. Make that file again, and pack the folder again with tar -czf"
-            );
+            throw new PackageProblemException(PackageFileMessages.InnerFileDamaged(Root, file));
         }
     }
 }

@@ -57,29 +57,19 @@ public sealed class PackageReader(TimeProvider time) : IPackageReader
         }
         catch (PackageProblemException e)
         {
-            throw new InvalidInputException("path", $"{name} cannot be used as an offline package: {e.Message}.");
+            throw new InvalidInputException("path", PackageFileMessages.Unusable(name, e.Reason));
         }
         catch (EndOfStreamException)
         {
-            throw new InvalidInputException(
-                "path",
-                $"{name} cannot be used as an offline package: it is cut off in the middle of a file. Copy it again and compare sizes."
-            );
+            throw new InvalidInputException("path", PackageFileMessages.CutOff(name));
         }
         catch (Exception e) when (PackageProblemException.IsBadContent(e))
         {
-            throw new InvalidInputException(
-                "path",
-                $"{name} cannot be used as an offline package: it is damaged, or no tar archive inside gzip. Copy it again."
-            );
+            throw new InvalidInputException("path", PackageFileMessages.Damaged(name));
         }
         catch (IOException e)
         {
-            throw new InvalidInputException(
-                "path",
-                $"{path} cannot be read ({e.Message.TrimEnd('.')}). "
-                    + "Check its disk and whether another program writes the file, and try again."
-            );
+            throw new InvalidInputException("path", PackageFileMessages.Unreadable(path, e.Message.TrimEnd('.')));
         }
     }
 
@@ -91,9 +81,7 @@ public sealed class PackageReader(TimeProvider time) : IPackageReader
             var file = PackageFiles.Resolve(path);
             if (file is { Exists: true, Length: 0 })
             {
-                throw new PackageProblemException(
-                    "it is empty, or a device or a pipe. Copy or download the package again, and enter the path of its file"
-                );
+                throw new PackageProblemException(PackageFileMessages.FileEmpty);
             }
 
             return new FileStream(
@@ -112,15 +100,15 @@ public sealed class PackageReader(TimeProvider time) : IPackageReader
         }
         catch (Exception e) when (e is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw new InvalidInputException("path", $"The file {path} does not exist on the panel's server.{HiddenDirectories.Hint(path)}");
+            throw new InvalidInputException("path", PackageFileMessages.FileMissing(path, HiddenDirectories.Hint(path)));
         }
         catch (UnauthorizedAccessException)
         {
             throw new InvalidInputException(
                 "path",
                 Directory.Exists(path)
-                    ? $"{path} is a directory. Enter the path of the package itself."
-                    : $"The panel's user cannot read {path}. Change the file's permissions.{HiddenDirectories.Hint(path)}"
+                    ? PackageFileMessages.IsDirectory(path)
+                    : PackageFileMessages.FileForbidden(path, HiddenDirectories.Hint(path))
             );
         }
     }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Infrastructure.Packages;
@@ -24,17 +25,14 @@ internal static partial class PackageVersion
             .ToList();
         if (tags.Count == 0)
         {
-            throw new PackageProblemException(
-                $"{ImageArchive.Name} has no image kube-apiserver with a version as its tag. "
-                    + "Save all images that \"kubeadm config images list\" names"
-            );
+            throw new PackageProblemException(PackageFileMessages.NoApiServerImage(ImageArchive.Name));
         }
 
-        (string Source, KubernetesVersion? Version)[] others =
+        (Message Source, KubernetesVersion? Version)[] others =
         [
             ("kube/Metadata says", Parse(PackageMetadata.Read(layout.Text("Metadata") ?? "{}")?.KubernetesVersion)),
             ("kube/conf/kubeadm.yaml says", Parse(Setting().Match(layout.Text("conf/kubeadm.yaml") ?? "").Groups[1].Value)),
-            ("The file's name says", Parse(InName().Match(fileName).Value)),
+            (PackageFileMessages.FileNameSays, Parse(InName().Match(fileName).Value)),
         ];
 
         // A package made from several versions has several tags. Kubelet has one of them.
@@ -42,16 +40,13 @@ internal static partial class PackageVersion
         var version = tags.Find(t => kubelet?.Names(t) == true) ?? tags.Find(t => others.Any(o => o.Version == t)) ?? tags[0];
         if (kubelet?.Versions.Count > 0 && !kubelet.Names(version))
         {
-            throw new PackageProblemException(
-                $"its images are of Kubernetes {version}, but kube/bin/kubelet is of another version. "
-                    + "Pack programs and images of one version"
-            );
+            throw new PackageProblemException(PackageFileMessages.KubeletOfOtherVersion(version));
         }
 
         notes.AddRange(
             others
                 .Where(o => o.Version is not null && o.Version != version)
-                .Select(o => $"{o.Source} {o.Version}; by its images it is {version}.")
+                .Select(o => PackageFileMessages.VersionsDiffer(o.Source, o.Version, version).English)
         );
         return version;
     }

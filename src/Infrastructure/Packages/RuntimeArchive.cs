@@ -26,10 +26,7 @@ internal static partial class RuntimeArchive
         {
             if (entries > MaxEntries)
             {
-                throw new PackageProblemException(
-                    $"{name} holds more than {MaxEntries} files; a container runtime has a few dozen. "
-                        + "Take the runtime's own release archive"
-                );
+                throw new PackageProblemException(PackageFileMessages.TooManyRuntimeFiles(name, MaxEntries));
             }
 
             if (entry.EntryType == TarEntryType.GlobalExtendedAttributes)
@@ -59,9 +56,7 @@ internal static partial class RuntimeArchive
 
         content.Finish();
         return daemon is null
-            ? throw new PackageProblemException(
-                $"{name} holds no container runtime ({string.Join(" or ", Daemons)}). Take the runtime's own release archive"
-            )
+            ? throw new PackageProblemException(PackageFileMessages.RuntimeArchiveEmpty(name, string.Join(" or ", Daemons)))
             : daemon with
             {
                 ArchiveVersion = version,

@@ -40,39 +40,24 @@ internal static class SshFailures
         {
             SocketException { SocketErrorCode: SocketError.ConnectionRefused } => new HostUnreachableException(
                 name,
-                $"{name} refused the connection to {endpoint}: nothing listens there. Check address and port, and that sshd runs.",
+                SshMessages.ConnectionRefused(name, endpoint),
                 e
             ),
             SocketException { SocketErrorCode: SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain } =>
-                new HostUnreachableException(
-                    name,
-                    $"The address {endpoint} of {name} is a name that cannot be resolved here. "
-                        + "Check its spelling, or enter the IP address.",
-                    e
-                ),
+                new HostUnreachableException(name, SshMessages.NameNotResolved(endpoint, name), e),
             SocketException { SocketErrorCode: SocketError.NetworkUnreachable or SocketError.HostUnreachable } =>
-                new HostUnreachableException(
-                    name,
-                    $"There is no route to {name} ({endpoint}). Check the address, the panel's network and firewalls in between.",
-                    e
-                ),
+                new HostUnreachableException(name, SshMessages.NoRoute(name, endpoint), e),
             SocketException { SocketErrorCode: SocketError.TimedOut } or SshOperationTimeoutException or TimeoutException =>
-                new HostUnreachableException(
-                    name,
-                    $"{name} ({endpoint}) did not respond within {waited.TotalSeconds:0} seconds. "
-                        + "Check that it runs, its address, and firewalls in between.",
-                    e
-                ),
+                new HostUnreachableException(name, SshMessages.ConnectionTimedOut(name, endpoint, waited.TotalSeconds), e),
             SshConnectionException { DisconnectReason: DisconnectReason.KeyExchangeFailed } => new HostUnreachableException(
                 name,
-                $"{name} ({endpoint}) and the panel have no encryption algorithm in common: {redactor.Clean(e.Message)} "
-                    + "Allow a current algorithm in its sshd_config.",
+                SshMessages.NoCommonAlgorithm(name, endpoint, redactor.Clean(e.Message)),
                 responded: true
             ),
             SshConnectionException { DisconnectReason: DisconnectReason.ProtocolError } => OtherProgram(name, endpoint),
             _ => new HostUnreachableException(
                 name,
-                $"The connection to {name} ({endpoint}) failed: {redactor.Clean(e.Message)}",
+                SshMessages.ConnectionFailed(name, endpoint, redactor.Clean(e.Message)),
                 responded: e is SshException
             ),
         };
@@ -80,64 +65,42 @@ internal static class SshFailures
     /// <summary>Explains why a host hung up several times before its greeting.</summary>
     public static HostUnreachableException HungUp(string name, string endpoint, Greeting greeting) =>
         greeting.IsOtherProgram ? OtherProgram(name, endpoint)
-        : greeting.IsBusy
-            ? new HostUnreachableException(
-                name,
-                $"{name} ({endpoint}) accepts no new connections at the moment (\"{greeting.FirstLine}\"). Its sshd is overloaded "
-                    + "(MaxStartups), or it blocks the panel's address after failed logins (PerSourcePenalties). Try again later.",
-                responded: true
-            )
-        : new HostUnreachableException(
-            name,
-            $"{name} ({endpoint}) accepts connections but closes them immediately, several times in a row. "
-                + "Its sshd is overloaded (MaxStartups) or blocks the panel's address (fail2ban, hosts.deny), "
-                + "or the service is not an SSH server: check the port.",
-            responded: true
-        );
+        : greeting.IsBusy ? new HostUnreachableException(name, SshMessages.ServerBusy(name, endpoint, greeting.FirstLine), responded: true)
+        : new HostUnreachableException(name, SshMessages.ServerHangsUp(name, endpoint), responded: true);
 
     private static HostUnreachableException OtherProgram(string name, string endpoint) =>
-        new(name, $"The service at {endpoint} is not an SSH server. Check the port of {name}.", responded: true);
+        new(name, SshMessages.NoSshServer(endpoint, name), responded: true);
 
     /// <summary>Explains why the host rejected the login.</summary>
     public static HostAuthenticationException Login(SshLogin login, Exception e, string notice)
     {
-        var method = login.Kind == CredentialKind.Password ? "password" : "private key";
+        var method = login.Kind == CredentialKind.Password ? SshMessages.Password : SshMessages.PrivateKey;
         var cause =
-            e is OneTimeCodeException code
-                ? $"its SSH server asks for a one-time code (\"{InputText.Shown(login.Redactor.Clean(code.Prompt))}\"), "
-                    + "which the panel cannot enter; exempt this user from it there (Match User in sshd_config), or use another user"
-            : e.Message == PasswordLogin.Missing
-                ? "its SSH server requires the user's password as well (AuthenticationMethods); add it to the credential"
-            : e.Message == PasswordLogin.Wrong
-                ? "its SSH server requires the user's password as well (AuthenticationMethods) and refused it; correct it in the credential"
+            e is OneTimeCodeException code ? SshMessages.OneTimeCodeRequired(InputText.Shown(login.Redactor.Clean(code.Prompt)))
+            : e is LoginRefusedException refused ? refused.Reason
             : AccountRefusals.Find(login, e.Message + notice) is { } refusal ? refusal
-            : e.Message.Contains("No suitable authentication method", StringComparison.Ordinal)
-                ? $"its SSH server does not accept a {method} for this login"
-            : login.Kind == CredentialKind.Password
-                ? "check user name and password; the account may also be locked there, "
-                    + "or its sshd_config forbids this login (PermitRootLogin, PasswordAuthentication)"
-            : "check that the matching public key is in the user's ~/.ssh/authorized_keys there, "
-                + "and that sshd_config allows this login (PermitRootLogin)";
+            : e.Message.Contains("No suitable authentication method", StringComparison.Ordinal) ? SshMessages.MethodRefused(method)
+            : login.Kind == CredentialKind.Password ? SshMessages.CheckPassword
+            : SshMessages.CheckPublicKey;
         return new HostAuthenticationException(
             login.HostName,
-            $"{login.HostName} refused the login of {login.User} with the {method} of credential \"{login.CredentialName}\": {cause}."
+            SshMessages.LoginRefused(login.HostName, login.User, method, login.CredentialName, cause)
         );
     }
 
     /// <summary>Explains why the host closed the connection during the login. It may have said so in a notice.</summary>
     public static HostException Closed(SshLogin login, string notice) =>
         AccountRefusals.Find(login, notice) is { } cause
-            ? new HostAuthenticationException(login.HostName, $"{login.HostName} refused the login of {login.User}: {cause}.")
+            ? new HostAuthenticationException(login.HostName, SshMessages.AccountRefused(login.HostName, login.User, cause))
             : new HostUnreachableException(
                 login.HostName,
                 AccountRefusals.AreTemporary(notice)
-                    ? $"{login.HostName} is starting or shutting down, and does not accept {login.User} yet (pam_nologin)."
-                    : $"{login.HostName} closed the connection during the login of {login.User}. Its rules for accounts may forbid it "
-                        + "(pam_access, /etc/nologin). The log of its SSH server has the reason.",
+                    ? SshMessages.HostStarting(login.HostName, login.User)
+                    : SshMessages.ClosedDuringLogin(login.HostName, login.User),
                 responded: true
             );
 
     /// <summary>The connection was lost while a command ran.</summary>
-    public static HostUnreachableException Lost(string name, string summary) =>
-        new(name, $"The connection to {name} was lost during \"{summary}\"; it may still run there.", responded: true);
+    public static HostUnreachableException Lost(string name, Message summary) =>
+        new(name, SshMessages.ConnectionLostInCommand(name, summary), responded: true);
 }

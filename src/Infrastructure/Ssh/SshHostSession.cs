@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using Microsoft.Extensions.Logging;
 
@@ -49,7 +50,7 @@ internal sealed class SshHostSession(Host host, SshLink link, SshSettings settin
         }
         catch (Exception e) when (SshFailures.IsLink(e) || e is TimeoutException)
         {
-            throw Lost(lease, "while checking whether it allows forwarding");
+            throw Lost(lease, SshMessages.WhileCheckingForwarding);
         }
     }
 
@@ -69,17 +70,17 @@ internal sealed class SshHostSession(Host host, SshLink link, SshSettings settin
             lease.Dispose();
             if (SshFailures.IsLink(e) || e is TimeoutException)
             {
-                throw Lost(lease, $"while opening a tunnel to {address}:{port}");
+                throw Lost(lease, SshMessages.WhileOpeningTunnel(address, port));
             }
 
             throw;
         }
     }
 
-    private HostUnreachableException Lost(SshLease lease, string when)
+    private HostUnreachableException Lost(SshLease lease, Message when)
     {
         lease.Connection.Retire();
-        return new HostUnreachableException(host.Name, $"The connection to {host.Name} was lost {when}.");
+        return new HostUnreachableException(host.Name, SshMessages.ConnectionLost(host.Name, when));
     }
 
     // Work on another host may have closed this session just before its use. A retry opens a new one.
@@ -87,7 +88,7 @@ internal sealed class SshHostSession(Host host, SshLink link, SshSettings settin
     {
         if (_disposed != 0)
         {
-            throw new HostUnreachableException(host.Name, $"The connection to {host.Name} was closed.");
+            throw new HostUnreachableException(host.Name, SshMessages.ConnectionClosed(host.Name));
         }
     }
 

@@ -83,11 +83,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
         }
         catch (KeyNotFoundException e)
         {
-            throw new HostAuthenticationException(
-                host.Name,
-                $"The credential of {host.Name} no longer exists. Choose another one on the host's page.",
-                e
-            );
+            throw new HostAuthenticationException(host.Name, SshMessages.CredentialRemoved(host.Name), e);
         }
 
         var key = SshLinkKey.Of(host, trusted, credential);
@@ -127,11 +123,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
     }
 
     private static HostKey TrustedKey(Host host) =>
-        host.TrustedKey
-        ?? throw new HostKeyNotTrustedException(
-            host.Name,
-            $"The host key of {host.Name} is not approved. Verify its fingerprint on the host's page and approve it."
-        );
+        host.TrustedKey ?? throw new HostKeyNotTrustedException(host.Name, SshMessages.HostKeyNotApproved(host.Name));
 
     private SshLogin LoginOf(Host host, Credential credential, CredentialSecrets secrets) =>
         new(host, credential, secrets, TrustedKey(host)) { Tunnel = host.BastionId is null ? null : stop => OpenTunnelAsync(host, stop) };
@@ -139,10 +131,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
     private async Task<IPortForward> OpenTunnelAsync(Host host, CancellationToken cancellationToken)
     {
         var bastion = await _hosts.FindAsync(host.BastionId!.Value, cancellationToken)
-            ?? throw new HostAuthenticationException(
-                host.Name,
-                $"The bastion of {host.Name} is no longer in the inventory. Choose another one on the host's page."
-            );
+            ?? throw new HostAuthenticationException(host.Name, SshMessages.BastionRemoved(host.Name));
         try
         {
             // The user of a bastion needs neither a shell nor root rights.
@@ -152,7 +141,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
         catch (HostException e)
         {
             // The failure is the bastion's. The host behind it may run, and its key may be the same.
-            var message = $"The panel reaches {host.Name} through {bastion.Name}. {e.Message}";
+            var message = SshMessages.BastionFailed(host.Name, bastion.Name, e.Reason);
             throw e.Kind == FailureKind.Network
                 ? new HostUnreachableException(host.Name, message, responded: true)
                 : new HostAuthenticationException(host.Name, message);

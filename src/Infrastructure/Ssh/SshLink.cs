@@ -114,7 +114,7 @@ internal sealed class SshLink(SshLogin login, SshDialer dialer) : IDisposable
             var cause = opened.Reason is { } reason ? $": {reason}" : "";
             throw new HostUnreachableException(
                 login.HostName,
-                $"{login.HostName} closed the connection right after the login of {login.User}{cause}.",
+                SshMessages.ClosedAfterLogin(login.HostName, login.User, cause),
                 responded: true
             );
         }

@@ -60,12 +60,8 @@ internal static class SshTunnels
         {
             // The local port accepts connections even if the bastion cannot reach the host.
             throw await GreetsAsync(tunnel.LocalPort, cancellationToken)
-                ? new HostUnreachableException(name, $"{e.Message} The panel connects through a bastion.", responded: !e.MayBeOff)
-                : new HostUnreachableException(
-                    name,
-                    $"The bastion of {name} cannot connect to {endpoint}. Check address and port, that the host runs, "
-                        + "and firewalls between the two."
-                );
+                ? new HostUnreachableException(name, SshMessages.FailedBehindBastion(e.Reason), responded: !e.MayBeOff)
+                : new HostUnreachableException(name, SshMessages.BastionCannotConnect(name, endpoint));
         }
     }
 

@@ -70,7 +70,7 @@ internal sealed class SshWatchdog : IDisposable
             return true;
         }
 
-        _giveUp($"no response for {timeout.TotalSeconds:0.#} seconds");
+        _giveUp(SshMessages.NoResponse(timeout.TotalSeconds).English);
         return false;
     }
 

@@ -1,4 +1,5 @@
 using System.Security.Claims;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Identity;
@@ -60,7 +61,7 @@ internal sealed class CurrentAccess(
         return actor;
     }
 
-    public async Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken)
+    public async Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken)
     {
         // A program has no password. For changes of accounts, its token needs a permission instead.
         if (actor.Token is not null || confirmed.IsConfirmed(await UserAsync()))
@@ -68,7 +69,7 @@ internal sealed class CurrentAccess(
             return;
         }
 
-        if (page.Ask is null || !await page.Ask(act))
+        if (page.Ask is null || !await page.Ask(act.English))
         {
             throw new AccessDeniedException(true, $"{act} requires your password again. Nothing was changed.");
         }

@@ -50,7 +50,7 @@ internal static class AccountsApi
 
     private static async Task<NoContent> ChangeAsync(string id, ChangeAccount body, AccountService accounts, CancellationToken stop)
     {
-        var blocked = body.Blocked ?? throw new InvalidInputException("blocked", "Say whether the account is blocked: true or false.");
+        var blocked = body.Blocked ?? throw new InvalidInputException("blocked", ApiMessages.BlockedMissing);
         await accounts.ChangeAsync(id, RoleOf(body.Role), blocked, stop);
         return TypedResults.NoContent();
     }
@@ -75,5 +75,5 @@ internal static class AccountsApi
 
     // There is no default, because it would take somebody's role away.
     private static Role RoleOf(Contracts.Role? role) =>
-        role?.ToCore() ?? throw new InvalidInputException("role", $"Choose a role: {string.Join(", ", Enum.GetNames<Contracts.Role>())}.");
+        role?.ToCore() ?? throw new InvalidInputException("role", ApiMessages.RoleUnknown(Enum.GetNames<Contracts.Role>()));
 }

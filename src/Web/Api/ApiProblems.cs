@@ -19,7 +19,7 @@ internal static class ApiProblems
             {
                 if (UnreadableRequest.HasOtherEncoding(context.Request))
                 {
-                    await WriteAsync(context, Plain(StatusCodes.Status415UnsupportedMediaType, "Send JSON encoded as UTF-8."));
+                    await WriteAsync(context, Plain(StatusCodes.Status415UnsupportedMediaType, ApiMessages.NotUtf8));
                     return;
                 }
 
@@ -36,7 +36,7 @@ internal static class ApiProblems
                 var response = context.Response;
                 if (!response.HasStarted && response.StatusCode >= StatusCodes.Status400BadRequest && response.ContentType is null)
                 {
-                    await WriteAsync(context, new ProblemDetails { Status = response.StatusCode, Title = Title(response.StatusCode) });
+                    await WriteAsync(context, Plain(response.StatusCode));
                 }
             }
         );
@@ -47,15 +47,13 @@ internal static class ApiProblems
             InvalidInputException invalid => Fields(invalid.Errors),
             AccessDeniedException denied => Plain(
                 denied.Known ? StatusCodes.Status403Forbidden : StatusCodes.Status401Unauthorized,
-                denied.Message
+                denied.Reason
             ),
-            TooManyTriesException => Plain(StatusCodes.Status429TooManyRequests, e.Message),
-            ConflictException => Plain(StatusCodes.Status409Conflict, e.Message),
-            KeyNotFoundException => Plain(StatusCodes.Status404NotFound, e.Message),
-            HostException => Plain(StatusCodes.Status503ServiceUnavailable, e.Message),
-            BadHttpRequestException bad => UnreadableRequest.Field(bad) is { } field
-                ? Fields([field])
-                : new ProblemDetails { Status = bad.StatusCode, Title = Title(bad.StatusCode) },
+            TooManyTriesException => Plain(StatusCodes.Status429TooManyRequests, e.Reason),
+            ConflictException => Plain(StatusCodes.Status409Conflict, e.Reason),
+            KeyNotFoundException => Plain(StatusCodes.Status404NotFound, e.Reason),
+            HostException => Plain(StatusCodes.Status503ServiceUnavailable, e.Reason),
+            BadHttpRequestException bad => UnreadableRequest.Field(bad) is { } field ? Fields([field]) : Plain(bad.StatusCode),
             _ => null,
         };
 
@@ -63,33 +61,42 @@ internal static class ApiProblems
         new()
         {
             Status = StatusCodes.Status400BadRequest,
-            Title = "A field is invalid.",
-            Detail = string.Join(" ", errors.Select(f => f.Message)),
-            Extensions = { ["errors"] = errors.GroupBy(f => f.Field).ToDictionary(g => g.Key, g => g.Select(f => f.Message).ToArray()) },
+            Title = ApiMessages.FieldInvalid.English,
+            Detail = Message.Join(" ", errors.Select(f => f.Message)).English,
+            Extensions =
+            {
+                ["code"] = ApiMessages.FieldInvalid.Code,
+                ["errors"] = ByField(errors, m => m.English),
+                ["errorCodes"] = ByField(errors, m => m.Code ?? ApiMessages.FieldInvalid.Code),
+            },
         };
 
-    private static ProblemDetails Plain(int status, string detail) =>
+    private static Dictionary<string, string?[]> ByField(IReadOnlyList<FieldError> errors, Func<Message, string?> text) =>
+        errors.GroupBy(f => f.Field).ToDictionary(g => g.Key, g => g.Select(f => text(f.Message)).ToArray());
+
+    private static ProblemDetails Plain(int status, Message? detail = null) =>
         new()
         {
             Status = status,
-            Title = Title(status),
-            Detail = detail,
+            Title = Title(status).English,
+            Detail = detail?.English,
+            Extensions = { ["code"] = detail?.Code ?? Title(status).Code },
         };
 
-    private static string Title(int status) =>
+    private static Message Title(int status) =>
         status switch
         {
-            StatusCodes.Status400BadRequest => "The request is invalid.",
-            StatusCodes.Status401Unauthorized => "Send a token: Authorization: Bearer cpt_…",
-            StatusCodes.Status403Forbidden => "Your role does not allow this.",
-            StatusCodes.Status404NotFound => "Not found.",
-            StatusCodes.Status405MethodNotAllowed => "This path does not support this method.",
-            StatusCodes.Status409Conflict => "The request conflicts with the current state.",
-            StatusCodes.Status413PayloadTooLarge => $"The body is too large: the limit is {ApiRoutes.MaximumBody} bytes.",
-            StatusCodes.Status415UnsupportedMediaType => "Send JSON: Content-Type: application/json",
-            StatusCodes.Status429TooManyRequests => "Too many failed attempts.",
-            StatusCodes.Status503ServiceUnavailable => "A host is unreachable.",
-            _ => "The request failed.",
+            StatusCodes.Status400BadRequest => ApiMessages.RequestInvalid,
+            StatusCodes.Status401Unauthorized => ApiMessages.TokenMissing,
+            StatusCodes.Status403Forbidden => ApiMessages.Forbidden,
+            StatusCodes.Status404NotFound => ApiMessages.NotFound,
+            StatusCodes.Status405MethodNotAllowed => ApiMessages.MethodNotAllowed,
+            StatusCodes.Status409Conflict => ApiMessages.Conflict,
+            StatusCodes.Status413PayloadTooLarge => ApiMessages.BodyTooLarge(ApiRoutes.MaximumBody),
+            StatusCodes.Status415UnsupportedMediaType => ApiMessages.NotJson,
+            StatusCodes.Status429TooManyRequests => ApiMessages.TooManyAttempts,
+            StatusCodes.Status503ServiceUnavailable => ApiMessages.HostUnreachable,
+            _ => ApiMessages.RequestFailed,
         };
 
     private static Task WriteAsync(HttpContext context, ProblemDetails problem)

@@ -103,9 +103,7 @@ internal static class ClusterStateApi
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
         return (await clusters.FirstViewAsync(cluster, v => v.Health is not null, stop)).Health
             ?? throw new ConflictException(
-                cluster.Status == ClusterStatus.Ready
-                    ? "The panel has not read this cluster's hosts yet. Try again in some seconds."
-                    : "This cluster is not ready, so the state of its hosts is unknown."
+                cluster.Status == ClusterStatus.Ready ? ApiMessages.HostsNotReadYet : ApiMessages.ClusterNotReady
             );
     }
 
@@ -126,7 +124,7 @@ internal static class ClusterStateApi
                     ?? (
                         ClusterService.KubeconfigServers(cluster) is [var first, ..]
                             ? first
-                            : throw new ConflictException($"Cluster {cluster.Name} was reset: it has no API server.")
+                            : throw new ConflictException(ApiMessages.ClusterReset(cluster.Name))
                     ),
                 stop
             ),

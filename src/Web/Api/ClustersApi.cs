@@ -94,7 +94,7 @@ internal static class ClustersApi
 
     /// <summary>Returns the cluster. The exception becomes a 404 response.</summary>
     public static async Task<Cluster> RequireAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        await clusters.FindAsync(id, stop) ?? throw new KeyNotFoundException("This cluster does not exist.");
+        await clusters.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.ClusterNotFound);
 
     private static async Task<Page<ClusterAnswer>> ListAsync(int? skip, int? take, ClusterService clusters, CancellationToken stop) =>
         Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, ClusterAnswer.Of);
@@ -120,13 +120,16 @@ internal static class ClustersApi
 
         if (body.ClusterId is null)
         {
-            throw new InvalidInputException("clusterId", "Request the plan first (?dryRun=true), then send its clusterId and hash.");
+            throw new InvalidInputException("clusterId", ApiMessages.ClusterIdMissing);
         }
 
         var hash = PlanHash(body.PlanHash);
         if (body.AcceptedWarnings is { } accepted)
         {
-            request.AcceptedWarnings = await AcceptAsync(accepted, request, "/clusters/preflight", preflight, stop);
+            request.AcceptedWarnings =
+            [
+                .. (await AcceptAsync(accepted, request, "/clusters/preflight", preflight, stop)).Select(m => m.English),
+            ];
         }
 
         return DeploymentsApi.Accepted(await deployments.StartAsync(request, hash, stop));
@@ -141,7 +144,7 @@ internal static class ClustersApi
     /// <param name="preflight">Runs the checks.</param>
     /// <param name="stop">Cancels the call.</param>
     /// <exception cref="ConflictException">A check failed, or the client does not accept all warnings.</exception>
-    public static async Task<IReadOnlyList<string>> AcceptAsync(
+    public static async Task<IReadOnlyList<Message>> AcceptAsync(
         IReadOnlyList<string> accepted,
         ClusterRequest request,
         string path,
@@ -154,13 +157,11 @@ internal static class ClustersApi
         if (!report.Passed)
         {
             var failed = PreflightIssue.Of(report.Rows).Where(i => i.Verdict == Core.Preflight.Verdict.Failed).Select(i => i.Title);
-            throw new ConflictException(
-                $"Preflight checks failed: {string.Join(", ", failed.Distinct())}. Fix the issues that {source} returns."
-            );
+            throw new ConflictException(ApiMessages.PreflightFailed(failed.Distinct(), source));
         }
 
         return PreflightReport.Of(report).Warnings.Except(accepted).FirstOrDefault() is { } other
-            ? throw new ConflictException($"acceptedWarnings lacks warnings that {source} returns. The first one is: {other}")
+            ? throw new ConflictException(ApiMessages.WarningsNotAccepted(source, other))
             : report.Warnings;
     }
 
@@ -173,8 +174,7 @@ internal static class ClustersApi
     ) => PreflightReport.Of(await preflight.RunAsync(await RequestAsync(body, hosts, packages, stop), null, stop));
 
     /// <summary>Returns the hash, which a request without dryRun must contain.</summary>
-    public static string PlanHash(string? hash) =>
-        hash ?? throw new InvalidInputException("planHash", "Request the plan first (?dryRun=true), then send its hash.");
+    public static string PlanHash(string? hash) => hash ?? throw new InvalidInputException("planHash", ApiMessages.HashMissing);
 
     private static async Task<ClusterRequest> RequestAsync(
         CreateCluster body,

@@ -61,7 +61,10 @@ internal static class CredentialsApi
     )
     {
         var kind = body.Kind
-            ?? throw new InvalidInputException("kind", $"Send the kind: {string.Join(" or ", Enum.GetNames<CredentialKind>())}.");
+            ?? throw new InvalidInputException(
+                "kind",
+                ApiMessages.CredentialKindMissing(string.Join(" or ", Enum.GetNames<CredentialKind>()))
+            );
         var added = await credentials.AddAsync(body.Name ?? "", body.User ?? "", kind.ToCore(), Secrets(body), Scope(body), stop);
         return TypedResults.Created($"{ApiRoutes.Root}/credentials", CredentialAnswer.Of(added));
     }
@@ -74,16 +77,13 @@ internal static class CredentialsApi
     )
     {
         var credential = (await credentials.ListAsync(stop)).FirstOrDefault(c => c.Id == id)
-            ?? throw new KeyNotFoundException("This credential does not exist.");
+            ?? throw new NotFoundException(ApiMessages.CredentialNotFound);
         (credential.Name, credential.User) = (body.Name ?? credential.Name, body.User ?? credential.User);
         credential.Scope = Scope(body) ?? credential.Scope;
         var secrets = Secrets(body);
         if (body.Kind is { } kind && kind.ToCore() != credential.Kind)
         {
-            throw new InvalidInputException(
-                "kind",
-                $"The kind of a credential cannot change from {credential.Kind.ToContract()}. Add another credential."
-            );
+            throw new InvalidInputException("kind", ApiMessages.CredentialKindChanged(credential.Kind.ToContract()));
         }
 
         await credentials.UpdateAsync(credential, secrets.All().Any() || secrets.IsPanelKey ? secrets : null, stop);

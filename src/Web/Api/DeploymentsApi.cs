@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Web.Api.Contracts;
@@ -52,7 +53,7 @@ internal static class DeploymentsApi
     {
         var deployment = await RequireAsync(id, deployments, stop);
         var plan = await deployments.ReadPlanAsync(id, stop);
-        return PlanAnswer.Of(new PlanPreview(plan) { Warnings = plan.AcceptedWarnings ?? [] }, deployment.ClusterId);
+        return PlanAnswer.Of(new PlanPreview(plan) { Warnings = [.. plan.AcceptedWarnings ?? []] }, deployment.ClusterId);
     }
 
     private static async Task<IReadOnlyList<CellAnswer>> StagesAsync(Guid id, DeploymentService deployments, CancellationToken stop)
@@ -144,8 +145,8 @@ internal static class DeploymentsApi
 
     private static Guid Member(Plan plan, string? name) =>
         plan.Members().FirstOrDefault(m => m.HostId.ToString() == name || m.HostName == name)?.HostId
-        ?? throw new Core.InvalidInputException("host", $"\"{Core.InputText.Shown(name)}\" is not a host of this deployment.");
+        ?? throw new Core.InvalidInputException("host", ApiMessages.HostNotInDeployment(Core.InputText.Shown(name)));
 
     private static async Task<Deployment> RequireAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        await deployments.FindAsync(id, stop) ?? throw new KeyNotFoundException("This deployment does not exist.");
+        await deployments.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.DeploymentNotFound);
 }

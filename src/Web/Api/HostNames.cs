@@ -28,15 +28,12 @@ internal static class HostNames
                 CheckCount(ids.Count, field);
                 if (unknown.Count > 0)
                 {
-                    throw new InvalidInputException(
-                        field,
-                        $"Not in the inventory: {Some(unknown)}. Add them first: POST {ApiRoutes.Root}/hosts."
-                    );
+                    throw new InvalidInputException(field, ApiMessages.HostsUnknown(Some(unknown), ApiRoutes.Root));
                 }
             }
             catch (InvalidInputException e) when (e.Errors[0].Field != field)
             {
-                throw new InvalidInputException(field, e.Message);
+                throw new InvalidInputException(field, e.Reason);
             }
         }
 
@@ -77,23 +74,23 @@ internal static class HostNames
     /// <summary>Finds members of a cluster by ID, or by the name or address of host or node.</summary>
     /// <exception cref="InvalidInputException">A host is not a member.</exception>
     public static List<Guid> Members(IReadOnlyList<string>? names, Cluster cluster, string field) =>
-        Ids(names, cluster.Spec.Members, field, $"not a node of cluster {cluster.Name}");
+        Ids(names, cluster.Spec.Members, field, ApiMessages.NotANode(cluster.Name));
 
     /// <summary>
     /// Does the same among all hosts that belong to the cluster: its members, and those that left without being cleaned.
     /// </summary>
     /// <exception cref="InvalidInputException">A host does not belong to the cluster.</exception>
     public static List<Guid> All(IReadOnlyList<string>? names, Cluster cluster, string field) =>
-        Ids(names, [.. cluster.Spec.Members, .. cluster.Spec.NotCleaned], field, $"not a host of cluster {cluster.Name}");
+        Ids(names, [.. cluster.Spec.Members, .. cluster.Spec.NotCleaned], field, ApiMessages.NotAHost(cluster.Name));
 
     /// <summary>
     /// Finds hosts that left a cluster without being cleaned. Members are ignored, because one may have the same node name or address.
     /// </summary>
     /// <exception cref="InvalidInputException">The cluster's list has no such host.</exception>
     public static List<Guid> Left(IReadOnlyList<string>? names, Cluster cluster, string field) =>
-        Ids(names, cluster.Spec.NotCleaned, field, $"not a host that left cluster {cluster.Name} without being cleaned");
+        Ids(names, cluster.Spec.NotCleaned, field, ApiMessages.NotAFormerHost(cluster.Name));
 
-    private static List<Guid> Ids(IReadOnlyList<string>? names, IReadOnlyList<ClusterMember> members, string field, string problem)
+    private static List<Guid> Ids(IReadOnlyList<string>? names, IReadOnlyList<ClusterMember> members, string field, Message problem)
     {
         CheckCount(names?.Count, field);
         // The name in the inventory takes precedence over the node's name.
@@ -102,7 +99,7 @@ internal static class HostNames
         [
             .. (names ?? []).Select(name =>
                 keys.Select(key => members.FirstOrDefault(m => key(m) == name)).FirstOrDefault(m => m is not null)?.HostId
-                ?? throw new InvalidInputException(field, $"\"{InputText.Shown(name)}\" is {problem}.")
+                ?? throw new InvalidInputException(field, ApiMessages.HostInvalid(InputText.Shown(name), problem))
             ),
         ];
     }
@@ -121,10 +118,7 @@ internal static class HostNames
             // JSON can contain null in place of the text.
             if (Find([name], inventory, field) is not [var id] || !chosen.Contains(id) || !found.TryAdd(id, choice ?? ""))
             {
-                throw new InvalidInputException(
-                    field,
-                    $"\"{InputText.Shown(name)}\" is not one of the masters and workers, or occurs twice."
-                );
+                throw new InvalidInputException(field, ApiMessages.HostNotChosenOnce(InputText.Shown(name)));
             }
         }
 
@@ -135,14 +129,14 @@ internal static class HostNames
     {
         if (count > HostList.MaximumHosts)
         {
-            throw new InvalidInputException(field, $"Send at most {HostList.MaximumHosts} hosts in one request.");
+            throw new InvalidInputException(field, ApiMessages.TooManyHosts(HostList.MaximumHosts));
         }
     }
 
-    private static string Some(IReadOnlyList<string> names)
+    private static Message Some(IReadOnlyList<string> names)
     {
         const int MaxShown = 10;
         return string.Join(", ", names.Take(MaxShown).Select(InputText.Shown))
-            + (names.Count > MaxShown ? $" and {names.Count - MaxShown} more" : "");
+            + (names.Count > MaxShown ? ApiMessages.AndMore(names.Count - MaxShown) : "");
     }
 }

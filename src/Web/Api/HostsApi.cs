@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -143,7 +144,7 @@ internal static class HostsApi
 
     private static async Task<HostAnswer> ChangeAsync(Guid id, ChangeHost body, HostService hosts, CancellationToken stop)
     {
-        var host = await hosts.FindAsync(id, stop) ?? throw new KeyNotFoundException("This host does not exist.");
+        var host = await hosts.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.HostNotFound);
         var connection = new HostConnection(
             body.Address ?? host.Address,
             body.Port ?? host.Port,
@@ -175,7 +176,7 @@ internal static class HostsApi
         HostAnswer.Of(
             await hosts.TrustAsync(
                 id,
-                body.Fingerprint ?? throw new Core.InvalidInputException("fingerprint", "Send the fingerprint that you verified."),
+                body.Fingerprint ?? throw new Core.InvalidInputException("fingerprint", ApiMessages.FingerprintMissing),
                 body.Replace,
                 stop
             )
@@ -204,8 +205,7 @@ internal static class HostsApi
 
     private static async Task<HostAnswer> FixAsync(Guid id, FixHost body, HostFixService fixes, HostService hosts, CancellationToken stop)
     {
-        var command = body.Command
-            ?? throw new Core.InvalidInputException("command", "Send one of the commands in the result of the preflight check.");
+        var command = body.Command ?? throw new Core.InvalidInputException("command", ApiMessages.FixMissing);
         await fixes.FixAsync(id, body.Check ?? "", command, stop);
         return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
     }

@@ -33,10 +33,7 @@ internal static class Idempotency
 
                 if (keys is not [{ Length: > 0 and <= MaxKeyLength } key] || key.Any(c => c is < '!' or > '~'))
                 {
-                    throw new InvalidInputException(
-                        Header,
-                        $"Send {Header} once, with 1 to {MaxKeyLength} printable characters, for example a UUID."
-                    );
+                    throw new InvalidInputException(Header, ApiMessages.IdempotencyKeyInvalid(Header, MaxKeyLength));
                 }
 
                 // Also before a stored response is returned, because the caller may have lost the role.
@@ -105,14 +102,12 @@ internal static class Idempotency
     {
         if (stored.RequestHash != hash)
         {
-            throw new InvalidInputException(Header, "This key was already used for a different request. Use a new key.");
+            throw new InvalidInputException(Header, ApiMessages.IdempotencyKeyReused);
         }
 
         if (stored.Status is not { } status)
         {
-            throw new ConflictException(
-                "The request with this key is in progress, or the panel stopped during it. Check what was done, then use a new key."
-            );
+            throw new ConflictException(ApiMessages.IdempotencyKeyBusy);
         }
 
         (response.StatusCode, response.ContentType) = (status, stored.ContentType);

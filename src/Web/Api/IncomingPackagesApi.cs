@@ -38,7 +38,7 @@ internal static class IncomingPackagesApi
         var range = context.Request.GetTypedHeaders().ContentRange;
         return range is null && context.Request.Headers.ContentRange.Count == 0 || range is { HasRange: true, Unit.Value: "bytes" }
             ? incoming.AppendAsync(id, range?.From ?? 0, context.Request.Body, context.RequestAborted)
-            : throw new Core.InvalidInputException("Content-Range", "Content-Range must have the form \"bytes 1000-1999/2000\".");
+            : throw new Core.InvalidInputException("Content-Range", ApiMessages.ContentRangeInvalid);
     }
 
     private static async Task<IReadOnlyList<IncomingAnswer>> ListAsync(IncomingPackageService incoming, CancellationToken stop) =>
@@ -48,7 +48,7 @@ internal static class IncomingPackagesApi
     {
         if (body.Address is not null && (body.FileName is not null || body.Size is not null))
         {
-            throw new Core.InvalidInputException("address", "Send either address, for a download, or fileName and size, for an upload.");
+            throw new Core.InvalidInputException("address", ApiMessages.TransferInvalid);
         }
 
         var started = body.Address is not null

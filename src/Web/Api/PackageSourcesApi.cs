@@ -67,11 +67,11 @@ internal static class PackageSourcesApi
     private static async Task<IReadOnlyList<SourceAnswer>> TestAsync(Sources body, PackageSourceService service, CancellationToken stop) =>
         [
             .. (await service.TestAsync(Of(body), stop)).Select(t => new SourceAnswer(
-                t.Purpose,
+                t.Purpose.English,
                 t.Upstream,
                 t.Source,
                 t.Responds,
-                t.Problem
+                t.Problem?.English
             )),
         ];
 
@@ -81,7 +81,7 @@ internal static class PackageSourcesApi
     private static PackageSources Of(Sources body) =>
         new()
         {
-            Mirrors = Texts(body.Mirrors ?? throw new InvalidInputException("mirrors", "Send the mirrors, or an empty list for upstream.")),
+            Mirrors = Texts(body.Mirrors ?? throw new InvalidInputException("mirrors", ApiMessages.MirrorsMissing)),
             Proxy = body.Proxy ?? "",
             NoProxy = Texts(body.NoProxy),
             Authorities = body.Authorities ?? "",

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Web.Api.Contracts;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -57,7 +58,7 @@ internal static class PackagesApi
     public static async Task<ContentHttpResult> ManifestAsync(Guid id, PackageService packages, CancellationToken stop) =>
         await packages.FindAsync(id, stop) is { Manifest.Parts.Count: > 0 } package
             ? TypedResults.Text(package.Manifest.PartsJson, "application/json")
-            : throw new KeyNotFoundException("This package does not exist, or has no manifest.json.");
+            : throw new NotFoundException(ApiMessages.PackageManifestNotFound);
 
     private static async Task<Page<PackageAnswer>> ListAsync(int? skip, int? take, PackageService packages, CancellationToken stop) =>
         Page<PackageAnswer>.Of(await packages.ListAsync(stop), skip, take, PackageAnswer.Of);
@@ -66,7 +67,7 @@ internal static class PackagesApi
         TypedResults.Created($"{ApiRoutes.Root}/packages", PackageAnswer.Of(await packages.RegisterAsync(body.Path ?? "", stop)));
 
     private static async Task<PackageDetails> FindAsync(Guid id, PackageService packages, CancellationToken stop) =>
-        new(await packages.FindAsync(id, stop) ?? throw new KeyNotFoundException("This package does not exist."));
+        new(await packages.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.PackageNotFound));
 
     private static Task<IReadOnlyList<string>> FindAtAsync(string? path, PackageService packages, CancellationToken stop) =>
         packages.FindAtAsync(path ?? "", stop);

@@ -15,12 +15,12 @@ internal sealed record Page<T>(IReadOnlyList<T> Items, int Total)
     {
         if (skip is < 0)
         {
-            throw new InvalidInputException("skip", "Must be 0 or more.");
+            throw new InvalidInputException("skip", ApiMessages.OffsetInvalid);
         }
 
         if (take is < 1 or > MaxItems)
         {
-            throw new InvalidInputException("take", $"Must be 1 to {MaxItems}.");
+            throw new InvalidInputException("take", ApiMessages.LimitInvalid(MaxItems));
         }
 
         return new([.. all.Skip(skip ?? 0).Take(take ?? 100).Select(select)], all.Count);

@@ -53,7 +53,7 @@ internal sealed class TokenAuthentication(
             || token.ExpiresAt <= TimeProvider.GetUtcNow()
         )
         {
-            return AuthenticateResult.Fail("The token is unknown or has expired.");
+            return AuthenticateResult.Fail(ApiMessages.TokenInvalid.English);
         }
 
         var claims = new ClaimsIdentity(SchemeName);

@@ -27,7 +27,7 @@ internal static partial class UnreadableRequest
             { StatusCode: StatusCodes.Status400BadRequest } when ParameterPattern().Match(e.Message) is { Success: true } parameter =>
                 parameter.Groups[1].Value is Body
                     ? new(Body, "Send a JSON object.")
-                    : new(parameter.Groups[1].Value, "The value has the wrong type or is out of range."),
+                    : new(parameter.Groups[1].Value, ApiMessages.ValueOutOfRange),
             _ => null,
         };
 
@@ -35,14 +35,13 @@ internal static partial class UnreadableRequest
     private static string FieldOf(string? path) =>
         FieldPattern().Match(path ?? "") is { Success: true } field ? field.Groups[1].Value : Body;
 
-    private static string SentenceOf(JsonException e) =>
+    private static Message SentenceOf(JsonException e) =>
         e.Message switch
         {
-            var m when m.Contains("could not be mapped to any", StringComparison.Ordinal) => "Unknown field.",
-            var m when m.StartsWith("Duplicate property", StringComparison.Ordinal) => "The field occurs twice.",
-            var m when m.StartsWith("The JSON value could not be converted", StringComparison.Ordinal) =>
-                "The value has the wrong type or is not one of the allowed values.",
-            _ => $"Not valid JSON (UTF-8, at most 64 levels deep): line {e.LineNumber + 1}, byte {e.BytePositionInLine + 1}.",
+            var m when m.Contains("could not be mapped to any", StringComparison.Ordinal) => ApiMessages.FieldUnknown,
+            var m when m.StartsWith("Duplicate property", StringComparison.Ordinal) => ApiMessages.FieldRepeated,
+            var m when m.StartsWith("The JSON value could not be converted", StringComparison.Ordinal) => ApiMessages.ValueNotAllowed,
+            _ => ApiMessages.JsonInvalid(e.LineNumber + 1, e.BytePositionInLine + 1),
         };
 
     [GeneratedRegex(@"^\$\.([A-Za-z0-9_$-]{1,64})(?:[.\[]|\z)", RegexOptions.CultureInvariant)]

@@ -158,7 +158,7 @@ public sealed class ServiceAccessTests
     {
         public Task<Actor> RequireAsync(Role role, CancellationToken cancellationToken) => throw new AskedException(role);
 
-        public Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken) =>
+        public Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken) =>
             throw new InvalidOperationException("The role comes first.");
     }
 }

@@ -116,7 +116,7 @@ public sealed class TokenServiceTests
         public Task<Actor> RequireAsync(Role role, CancellationToken cancellationToken) =>
             Task.FromResult(new Actor("1", "olga", Role.Administrator, null, "ci") { TokenManagesAccounts = true });
 
-        public Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken) => Task.CompletedTask;
+        public Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken) => Task.CompletedTask;
     }
 
     private sealed class Tokens : ITokenStore

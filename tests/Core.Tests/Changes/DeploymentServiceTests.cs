@@ -78,7 +78,7 @@ public sealed class DeploymentServiceTests
 
         var preview = await planner.PlanAsync(_request, Stop);
 
-        Assert.Contains("installs v1.99.0 by the same rules", preview.Warnings[0], StringComparison.Ordinal);
+        Assert.Contains("installs v1.99.0 by the same rules", preview.Warnings[0].English, StringComparison.Ordinal);
         Assert.Equal("v1.99.0", preview.Plan.Spec.Version.ToString());
     }
 

@@ -89,5 +89,5 @@ public sealed class EtcdStatusTests
     [InlineData("{}")]
     [InlineData("[{\"Endpoint\":\"e\"}]")]
     [InlineData("[{\"Status\":{\"header\":{\"member_id\":-1}}}]")]
-    public void Parse_InvalidJson_IsAFormatError(string json) => Assert.Throws<FormatException>(() => EtcdStatus.Parse(json));
+    public void Parse_InvalidJson_IsAFormatError(string json) => Assert.ThrowsAny<FormatException>(() => EtcdStatus.Parse(json));
 }

@@ -8,7 +8,7 @@ internal sealed class FakeStep(string key, Func<StepContext, CancellationToken, 
 {
     public string Key => key;
 
-    public string Title => $"Title of {key}";
+    public Message Title => $"Title of {key}";
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [

@@ -134,7 +134,7 @@ public sealed class OwnConfigurationMistakesTests
 
         OwnConfiguration.Read(text, removed, errors);
 
-        Assert.Contains(message, Assert.Single(errors).Message, StringComparison.Ordinal);
+        Assert.Contains(message, Assert.Single(errors).Message.English, StringComparison.Ordinal);
         Assert.NotNull(OwnConfiguration.Read(text, removed with { Minor = removed.Minor - 1 }, []));
     }
 
@@ -164,7 +164,7 @@ public sealed class OwnConfigurationMistakesTests
             $"JoinConfiguration.nodeRegistration.kubeletExtraArgs.node-labels has the label {label}, with which kubelet does not start. "
             + "Set it with kubectl label afterwards.";
         string[] expected = isRefused ? [message] : [];
-        Assert.Equal(expected, errors.Select(e => e.Message));
+        Assert.Equal(expected, errors.Select(e => e.Message.English));
     }
 
     [Theory]
@@ -178,7 +178,7 @@ public sealed class OwnConfigurationMistakesTests
 
         Assert.Null(OwnConfiguration.Read(text, new(1, 20, 2), errors));
 
-        Assert.StartsWith("The kubeadm configuration is not valid YAML", Assert.Single(errors).Message, StringComparison.Ordinal);
+        Assert.StartsWith("The kubeadm configuration is not valid YAML", Assert.Single(errors).Message.English, StringComparison.Ordinal);
     }
 
     [Fact]

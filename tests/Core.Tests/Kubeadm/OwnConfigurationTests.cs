@@ -90,7 +90,7 @@ public sealed class OwnConfigurationTests
         {
             var configuration = Read($"{Cluster}{component}: {{extraArgs: {{{name}: \"{value}\"}}}}");
             Assert.Null(configuration.Text);
-            return configuration.Notice(Samples.Spec(), Samples.Package().Manifest);
+            return configuration.Notice(Samples.Spec(), Samples.Package().Manifest)?.English;
         }
 
         Assert.EndsWith($" ClusterConfiguration.{component}.extraArgs.{name}.", Notice(own), StringComparison.Ordinal);

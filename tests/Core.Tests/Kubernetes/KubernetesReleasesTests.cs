@@ -39,7 +39,7 @@ public sealed class KubernetesReleasesTests
             (release.Minor, release.KubeadmApi, release.HostCommands, release.OldestContainerd)
         );
         Assert.Equal((CgroupSupport.OnlyV2, null), (release.Cgroups, release.SupportEnds));
-        Assert.Contains($"installs {version} by the same rules", KubernetesReleases.Notice(KubernetesVersion.Parse(version)));
+        Assert.Contains($"installs {version} by the same rules", KubernetesReleases.Notice(KubernetesVersion.Parse(version))?.English);
     }
 
     [Theory]
@@ -113,7 +113,7 @@ public sealed class KubernetesReleasesTests
 
     [Fact]
     public void Notes_OfAPackageNewerThanThePanel_BeginWithTheNotice() =>
-        Assert.Equal([KubernetesReleases.Notice(KubernetesVersion.Parse("v1.99.0"))!], Samples.Package("v1.99.0").Notes);
+        Assert.Equal([KubernetesReleases.Notice(KubernetesVersion.Parse("v1.99.0"))!.English], Samples.Package("v1.99.0").Notes);
 
     private static string SimulatorVersions([CallerFilePath] string here = "") =>
         Path.GetFullPath(Path.Combine(here, "..", "..", "..", "..", "lab", "simulator", "versions"));

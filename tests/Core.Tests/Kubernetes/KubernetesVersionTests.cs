@@ -26,7 +26,7 @@ public sealed class KubernetesVersionTests
     public void Parse_SomethingElse_IsAnError(string text)
     {
         Assert.False(KubernetesVersion.TryParse(text, out _));
-        Assert.Throws<FormatException>(() => KubernetesVersion.Parse(text));
+        Assert.ThrowsAny<FormatException>(() => KubernetesVersion.Parse(text));
     }
 
     [Fact]

@@ -75,14 +75,14 @@ public sealed class NodeLabelTests
         var reason = NodeLabels.WhyInvalid(text);
 
         Assert.Equal(why is null, reason is null);
-        Assert.Contains(why ?? "", reason ?? "", StringComparison.Ordinal);
+        Assert.Contains(why ?? "", (reason ?? "").English, StringComparison.Ordinal);
     }
 
     [Fact]
     public void WhyInvalid_TooManyWords_SaysHowManyAreAllowed() =>
         Assert.Contains(
             "at most 50",
-            NodeLabels.WhyInvalid(string.Join(',', Enumerable.Range(0, 51).Select(i => $"a{i}=b"))),
+            NodeLabels.WhyInvalid(string.Join(',', Enumerable.Range(0, 51).Select(i => $"a{i}=b")))?.English,
             StringComparison.Ordinal
         );
 

@@ -305,7 +305,7 @@ public sealed class ClusterHealthTests
                 + "logs forbidden\nhosts 10.0.0.11 h1\nhosts 10.0.0.11 apiserver.cluster.local\n"
         );
 
-        Assert.Contains("the ClusterRoleBinding kubeadm:apiserver-kubelet-client is missing", Assert.Single(drift.What));
+        Assert.Contains("the ClusterRoleBinding kubeadm:apiserver-kubelet-client is missing", Assert.Single(drift.What).English);
         Assert.True(drift.CanBeRepaired);
     }
 
@@ -364,15 +364,19 @@ public sealed class ClusterHealthTests
     {
         var spec = Samples.Spec(masters: 1, workers: 1) with { CniManifest = ClusterSpec.OwnNetwork };
         IReadOnlyList<string> Of(params bool[] ready) =>
-            new ClusterView(
-                new ClusterState(
-                    [.. spec.Members.Zip(ready, (m, r) => new NodeState(m.NodeName, m.Role, r, "v1.20.2", m.Address, null, true))],
-                    "h1",
-                    DateTimeOffset.UnixEpoch
-                ),
-                null,
-                null
-            ).Concerns(spec, DateTimeOffset.UnixEpoch, CertificateLimits.Default);
+            [
+                .. new ClusterView(
+                    new ClusterState(
+                        [.. spec.Members.Zip(ready, (m, r) => new NodeState(m.NodeName, m.Role, r, "v1.20.2", m.Address, null, true))],
+                        "h1",
+                        DateTimeOffset.UnixEpoch
+                    ),
+                    null,
+                    null
+                )
+                    .Concerns(spec, DateTimeOffset.UnixEpoch, CertificateLimits.Default)
+                    .Select(m => m.English),
+            ];
 
         Assert.StartsWith(
             "No node is Ready. If you have not installed your pod network yet, ",

@@ -80,7 +80,7 @@ public sealed class EmptiedMasterTests
 
         Assert.StartsWith(
             "The masters belong to different etcd clusters: h1; h2, h3. ",
-            (await ReadAsync()).ForeignEtcd,
+            (await ReadAsync()).ForeignEtcd?.English,
             StringComparison.Ordinal
         );
     }

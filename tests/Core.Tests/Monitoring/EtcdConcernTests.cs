@@ -29,7 +29,7 @@ public sealed class EtcdConcernTests
         var concerns = new ClusterView(null, null, health).Concerns(Spec, DateTimeOffset.UnixEpoch, CertificateLimits.Default);
 
         Assert.True(health.HasQuorum);
-        Assert.Contains("NOSPACE", Assert.Single(concerns), StringComparison.Ordinal);
+        Assert.Contains("NOSPACE", Assert.Single(concerns).English, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class EtcdConcernTests
         var concern = Assert.Single(Of(1 << 20, new EtcdAlarm("CORRUPT", "2a"), new EtcdAlarm("CORRUPT", "")));
 
         Assert.Equal("h2", concern.Replace?.HostName);
-        Assert.Contains("Replace the master h2.", concern.Text, StringComparison.Ordinal);
+        Assert.Contains("Replace the master h2.", concern.Text.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -57,7 +57,7 @@ public sealed class EtcdConcernTests
         var concern = Assert.Single(Of(1 << 20, new EtcdAlarm("CORRUPT", "")));
 
         Assert.Null(concern.Replace);
-        Assert.Contains("hashkv", concern.Text, StringComparison.Ordinal);
+        Assert.Contains("hashkv", concern.Text.English, StringComparison.Ordinal);
     }
 
     private static IReadOnlyList<EtcdConcern> Of(long size, params EtcdAlarm[] alarms) => EtcdConcern.Of(Spec, Health(size, alarms));

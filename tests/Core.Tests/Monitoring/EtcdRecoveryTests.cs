@@ -17,7 +17,7 @@ public sealed class EtcdRecoveryTests
     public void WhyNot_AnotherMasterRespondsWithItsData_IsRefusedWithTheArithmetic() =>
         Assert.StartsWith(
             "h1, h2 can be reached and have etcd data, which is a majority of its 3 members.",
-            EtcdRecovery.WhyNot(Spec, Health(3, (1, 100), (2, 90))),
+            EtcdRecovery.WhyNot(Spec, Health(3, (1, 100), (2, 90)))?.English,
             StringComparison.Ordinal
         );
 
@@ -26,7 +26,7 @@ public sealed class EtcdRecoveryTests
     {
         Assert.Contains(
             "the etcd of h2 has not reported it",
-            EtcdRecovery.WhyNot(Spec, Health(5, (1, 100), (2, null))),
+            EtcdRecovery.WhyNot(Spec, Health(5, (1, 100), (2, null)))?.English,
             StringComparison.Ordinal
         );
         Assert.Null(EtcdRecovery.WhyNot(Spec, Health(5, (1, 100), (2, 90))));
@@ -34,13 +34,13 @@ public sealed class EtcdRecoveryTests
 
     [Fact]
     public void WhyNot_NoneHasData_SaysSo() =>
-        Assert.StartsWith("No reachable master has etcd data.", EtcdRecovery.WhyNot(Spec, Health(3)), StringComparison.Ordinal);
+        Assert.StartsWith("No reachable master has etcd data.", EtcdRecovery.WhyNot(Spec, Health(3))?.English, StringComparison.Ordinal);
 
     [Fact]
     public void WhyNot_OnlyMasterIsDown_IsNoLostQuorum() =>
         Assert.Contains(
             "a majority of its 1 member.",
-            EtcdRecovery.WhyNot(Samples.Spec(masters: 1), Health(1, (1, 100))),
+            EtcdRecovery.WhyNot(Samples.Spec(masters: 1), Health(1, (1, 100)))?.English,
             StringComparison.Ordinal
         );
 

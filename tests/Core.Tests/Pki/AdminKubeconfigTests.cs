@@ -72,7 +72,7 @@ public sealed class AdminKubeconfigTests
     [Theory]
     [MemberData(nameof(Bad), DisableDiscoveryEnumeration = true)]
     public void Read_CertificateAndKeyDoNotMatch_AreRefused(string kubeconfig, string why) =>
-        Assert.Equal(why, Assert.Throws<FormatException>(() => AdminKubeconfig.Read(kubeconfig)).Message);
+        Assert.Equal(why, Assert.ThrowsAny<FormatException>(() => AdminKubeconfig.Read(kubeconfig)).Message);
 
     [Fact]
     public void Read_SeveralCas_KeepsAll()

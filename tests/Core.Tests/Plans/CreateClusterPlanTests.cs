@@ -14,7 +14,7 @@ public sealed class CreateClusterPlanTests
     public void Build_ThreeMastersTwoWorkers_MatchesTheGoldenOutline()
     {
         var plan = CreateClusterPlan.Build(Samples.Input());
-        var text = new StringBuilder(plan.Title + "\n");
+        var text = new StringBuilder((plan.Title + "\n").English);
         foreach (var stage in plan.Stages)
         {
             var previous = stage.WithPrevious ? ", with the previous" : "";

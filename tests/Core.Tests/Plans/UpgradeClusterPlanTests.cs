@@ -94,7 +94,7 @@ public sealed class UpgradeClusterPlanTests
                     string.Join(' ', p.Stages.Where(s => s.Step == "upgrade-control-plane").Select(s => s.Hosts[0].Member.HostName))
                 )
         );
-        Assert.EndsWith("(v1.22.17)", plan.Stages.Single(s => s.Key == "2-upgrade-workers").Title, StringComparison.Ordinal);
+        Assert.EndsWith("(v1.22.17)", plan.Stages.Single(s => s.Key == "2-upgrade-workers").Title.English, StringComparison.Ordinal);
     }
 
     [Fact]

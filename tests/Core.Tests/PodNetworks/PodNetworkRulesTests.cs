@@ -141,7 +141,7 @@ public sealed class PodNetworkRulesTests
         var e = Assert.Throws<InvalidInputException>(() => Build(Unknown));
 
         Assert.Equal(["podInterface", "podMtu"], e.Errors.Select(x => x.Field));
-        Assert.All(e.Errors, x => Assert.StartsWith(why, x.Message, StringComparison.Ordinal));
+        Assert.All(e.Errors, x => Assert.StartsWith(why, x.Message.English, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -182,7 +182,7 @@ public sealed class PodNetworkRulesTests
         );
         Assert.StartsWith(
             "conf/net/cni.yaml could not be parsed and ",
-            Assert.Single(PodNetworkRules.Warnings(Samples.Spec(), Samples.Package().Manifest with { CniTexts = null })),
+            Assert.Single(PodNetworkRules.Warnings(Samples.Spec(), Samples.Package().Manifest with { CniTexts = null })).English,
             StringComparison.Ordinal
         );
     }
@@ -197,7 +197,7 @@ public sealed class PodNetworkRulesTests
         var warnings = PodNetworkRules.Warnings(Build(text, version), Package(version, ("conf/net/cni.yaml", text)).Manifest).ToList();
 
         Assert.Equal(warns, warnings.Count == 1);
-        Assert.All(warnings, w => Assert.Contains("install them in /opt/cni/bin", w, StringComparison.Ordinal));
+        Assert.All(warnings, w => Assert.Contains("install them in /opt/cni/bin", w.English, StringComparison.Ordinal));
     }
 
     private static Host Host(int number, string name, int mtu)

@@ -28,14 +28,14 @@ public sealed class RunningPodNetworkTests
 
     [Theory]
     [InlineData("v1.20.7", "image calico/node:v3.19.1\ntoken copied\n", null)]
-    [InlineData("v1.21.2", "image calico/node:v3.19.1\ntoken copied\n", PodNetworkMessages.TokenExpires)]
-    [InlineData("v1.21.2", "image calico/node:v3.8.2\n", PodNetworkMessages.ImagesMissing)]
+    [InlineData("v1.21.2", "image calico/node:v3.19.1\ntoken copied\n", "PodNetwork.TokenExpires")]
+    [InlineData("v1.21.2", "image calico/node:v3.8.2\n", "PodNetwork.ImagesMissing")]
     public void Gate_NetworkWouldFailLater_IsAWarning(string version, string output, string? fix)
     {
         var package = Samples.OtherPackage(version, m => m with { Images = ["docker.io/calico/node:v3.19.1"] });
 
         var found = PodGates.OfNetwork(new PlanInput(Samples.ClusterId, Samples.Spec(version), package), RunningPodNetwork.Parse(output));
 
-        Assert.Equal((false, fix), (found.Blocks, found.Fix));
+        Assert.Equal((false, fix), (found.Blocks, found.Fix?.Code));
     }
 }

@@ -56,7 +56,7 @@ public sealed class PreflightCheckTests
         var result = Judge(new ModulesCheck(), Samples.Facts(1) with { MissingModules = ["overlay", "br_netfilter"] }, NodeRole.Worker);
 
         Assert.Equal((Verdict.Failed, "overlay, br_netfilter"), (result.Verdict, result.Measured));
-        Assert.Contains("kernel 6.1.0-18-amd64 has no module overlay, br_netfilter.", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("kernel 6.1.0-18-amd64 has no module overlay, br_netfilter.", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Theory]

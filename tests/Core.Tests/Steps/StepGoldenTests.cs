@@ -15,7 +15,7 @@ public sealed class StepGoldenTests
         foreach (var (_, _, host) in PlannedTexts.Files())
         {
             Assert.Equal(host.Commands.Count, host.Commands.Select(c => c.Key).Distinct().Count());
-            Assert.All(host.Commands, c => Assert.False(string.IsNullOrWhiteSpace(c.Sentence)));
+            Assert.All(host.Commands, c => Assert.False(string.IsNullOrWhiteSpace(c.Sentence.English)));
             Assert.All(host.Commands.Where(c => c.Kind != CommandKind.Upload), c => Assert.NotEqual("", c.Script));
         }
     }

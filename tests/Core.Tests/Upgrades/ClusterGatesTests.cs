@@ -306,8 +306,8 @@ public sealed class ClusterGatesTests
     {
         var fix = PodGates.OfObjects(KubernetesVersion.Parse("v1.25.0"), output).Fix!;
 
-        Assert.Equal(hasOldVersions, fix.Contains("Change apiVersion", StringComparison.Ordinal));
-        Assert.Equal(hasPolicies, fix.Contains("Pod Security admission", StringComparison.Ordinal));
+        Assert.Equal(hasOldVersions, fix.English.Contains("Change apiVersion", StringComparison.Ordinal));
+        Assert.Equal(hasPolicies, fix.English.Contains("Pod Security admission", StringComparison.Ordinal));
     }
 
     private static List<EtcdMemberState> Members() => [.. Spec.ControlPlane.Select(m => Samples.Etcd(m))];

@@ -33,7 +33,7 @@ public sealed class EtcdUpdateTests
         var found = EtcdGates.OfVersion(spec, [.. members], wasRestored: true, update);
 
         Assert.Equal((blocks, blocks), (found.Blocks, found.Fix is not null));
-        Assert.Equal(names, found.Measured.Contains(update.Image, StringComparison.Ordinal));
+        Assert.Equal(names, found.Measured.English.Contains(update.Image, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -41,6 +41,9 @@ public sealed class EtcdUpdateTests
     {
         var spec = Samples.Spec("v1.34.0");
 
-        Assert.Contains("etcd:3.5.32-0", EtcdGates.OfVersion(spec, [Samples.Etcd(spec.Members[0]) with { Version = "3.5.21" }]).Fix);
+        Assert.Contains(
+            "etcd:3.5.32-0",
+            EtcdGates.OfVersion(spec, [Samples.Etcd(spec.Members[0]) with { Version = "3.5.21" }]).Fix?.English
+        );
     }
 }

@@ -149,7 +149,7 @@ public sealed class HostGatesTests
         var disk = Find("disk", await CheckAsync("v1.31.0", facts, unpackedMiB: 700, used: used));
 
         Assert.Equal(threshold is not null, disk.Blocks);
-        Assert.Matches(threshold ?? "^$", disk.Fix ?? "");
+        Assert.Matches(threshold ?? "^$", (disk.Fix ?? "").English);
     }
 
     [Fact]
@@ -158,7 +158,7 @@ public sealed class HostGatesTests
         var disk = Find("disk", await CheckAsync("v1.31.0", Facts, used: "mounted noexec\n"));
 
         Assert.True(disk.Blocks);
-        Assert.Contains("without noexec", disk.Fix, StringComparison.Ordinal);
+        Assert.Contains("without noexec", disk.Fix?.English, StringComparison.Ordinal);
     }
 
     // The host has 5,859 MiB. Without the package, it needs 5,600 of them for files and images.

@@ -236,7 +236,7 @@ public sealed class LifeOfAClusterTests
                 "The panel's entries in /etc/hosts are missing.",
                 "Its load balancer trusts a different CA than the cluster's.",
             ],
-            before[1].What.Where(w => !w.StartsWith("Its load balancer lists", StringComparison.Ordinal))
+            before[1].What.Where(w => !w.English.StartsWith("Its load balancer lists", StringComparison.Ordinal))
         );
         Assert.Empty(await life.DriftAsync());
         if (BalancerProgram.Exists)

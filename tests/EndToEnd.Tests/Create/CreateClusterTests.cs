@@ -134,7 +134,7 @@ public sealed class CreateClusterTests
 
         Assert.Contains("Request its replacement explicitly", unasked.Message, StringComparison.Ordinal);
         Assert.Equal(FailureKind.Authentication, attempt.Failure!.Kind);
-        Assert.Contains(hosts[0].TrustedKey!.Fingerprint, attempt.Failure.Message, StringComparison.Ordinal);
+        Assert.Contains(hosts[0].TrustedKey!.Fingerprint, attempt.Failure.Message.English, StringComparison.Ordinal);
         Assert.NotEqual(hosts[0].TrustedKey, seen.SeenKey);
     }
 

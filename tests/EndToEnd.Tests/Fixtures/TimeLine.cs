@@ -39,7 +39,7 @@ internal static class TimeLine
         foreach (var (row, stage) in plan.Stages.Index())
         {
             var top = (row + 1) * rowHeight;
-            shapes.Add(Text(4, top + 12, stage.Title, "#000"));
+            shapes.Add(Text(4, top + 12, stage.Title.English, "#000"));
             shapes.AddRange(
                 attempts
                     .Where(a => a.Stage == stage.Key)

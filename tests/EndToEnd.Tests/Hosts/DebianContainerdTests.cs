@@ -38,7 +38,7 @@ public sealed class DebianContainerdTests
         Assert.Equal(Verdict.Failed, refused.Verdict);
         Assert.Contains(
             $"Start containerd {(isNew ? "1.3 or later, but before 2.0" : "2.0 or later")}",
-            refused.Fix,
+            refused.Fix?.English,
             StringComparison.Ordinal
         );
         Assert.DoesNotContain(refused.Commands, c => c.Title!.StartsWith("Reconfigure", StringComparison.Ordinal));

@@ -232,5 +232,5 @@ public sealed class GuestTests
         );
 
     private static string Cell(Core.Preflight.PreflightReport report, string host, string title) =>
-        report.Rows.Single(r => r.HostName == host).Results[report.Checks.ToList().IndexOf(title)].Measured;
+        report.Rows.Single(r => r.HostName == host).Results[report.Checks.ToList().IndexOf(title)].Measured.English;
 }

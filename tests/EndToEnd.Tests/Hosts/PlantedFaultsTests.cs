@@ -105,9 +105,9 @@ public sealed class PlantedFaultsTests
 
     // Every host without a login is unreachable. The advice has the reason.
     private static bool IsFound(PreflightReport report, Planted fault) =>
-        Result(report, fault) is { Fix: { Length: > 0 } fix } result
+        Result(report, fault) is { Fix.English: { Length: > 0 } fix } result
         && result.Verdict != Verdict.Ok
-        && (result.Measured == "unreachable" ? fix : result.Measured).Contains(fault.Says, StringComparison.Ordinal);
+        && (result.Measured == "unreachable" ? fix : result.Measured.English).Contains(fault.Says, StringComparison.Ordinal);
 
     // Another host finds out that this one does not respond.
     private static CheckResult Result(PreflightReport report, Planted fault) =>
@@ -118,7 +118,7 @@ public sealed class PlantedFaultsTests
     private static Guid IdOf(PreflightReport report, Planted fault) => report.Rows.Single(r => r.HostName == fault.Host).HostId;
 
     private static IEnumerable<(string Host, string Check, string Fix)> Findings(PreflightReport report) =>
-        PreflightIssue.Of(report.Rows).SelectMany(i => i.Rows.Select(r => (r.HostName, i.Title, i.Fix)));
+        PreflightIssue.Of(report.Rows).SelectMany(i => i.Rows.Select(r => (r.HostName, i.Title.English, i.Fix.English)));
 
     /// <summary>A fault of lab/faults.</summary>
     /// <param name="Name">Its name.</param>

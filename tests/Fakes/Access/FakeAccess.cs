@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 
 namespace ClusterPanel.Tests.Fakes;
@@ -18,6 +19,6 @@ public sealed class FakeAccess(Role role = Role.Administrator, string name = "ol
             ? Task.FromResult(new Actor("1", name, Role, "10.0.0.99", null))
             : throw new AccessDeniedException(true, $"This requires the role {role}.");
 
-    public Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken) =>
+    public Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken) =>
         NoPassword ? throw new AccessDeniedException(true, $"{act} requires your password again.") : Task.CompletedTask;
 }

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Packages;
@@ -91,6 +92,6 @@ public sealed class PackageUpkeepTests(SqliteDatabases databases) : DatabaseTest
     {
         public Task<Actor> RequireAsync(Role role, CancellationToken cancellationToken) => throw new NotSupportedException();
 
-        public Task ConfirmAsync(Actor actor, string act, CancellationToken cancellationToken) => throw new NotSupportedException();
+        public Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken) => throw new NotSupportedException();
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Web.Tests.Fakes;
@@ -23,8 +24,8 @@ public sealed class MemoryIncoming : IIncomingPackages
 
     public void Complete(IncomingPackage package) => Delete(package.Id);
 
-    public void Stop(IncomingPackage package, string problem, bool keepContent) =>
-        Packages[package.Id] = package with { IsStopped = true, Problem = problem };
+    public void Stop(IncomingPackage package, Message problem, bool keepContent) =>
+        Packages[package.Id] = package with { IsStopped = true, Problem = problem.English };
 
     public void Delete(Guid id) => Packages.TryRemove(id, out _);
 }

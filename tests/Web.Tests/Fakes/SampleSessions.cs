@@ -68,11 +68,11 @@ public sealed class SampleSessions : FakeSessions
     private string Answer(Host host, HostCommand command) =>
         command switch
         {
-            { Summary: "Read the host's facts" } => Facts(host),
-            { Summary: "Check how the host's network suits the cluster" } => "end ok\n",
-            { Summary: "Read etcd's members" } => Etcd,
-            { Summary: "Read the node's certificates" } => Certificates,
-            { Summary: "Read the node's state" } when Balancer is { } balancer => balancer,
+            { Summary.English: "Read the host's facts" } => Facts(host),
+            { Summary.English: "Check how the host's network suits the cluster" } => "end ok\n",
+            { Summary.English: "Read etcd's members" } => Etcd,
+            { Summary.English: "Read the node's certificates" } => Certificates,
+            { Summary.English: "Read the node's state" } when Balancer is { } balancer => balancer,
             _ => Left.GetValueOrDefault(host.Address, "clean\n"),
         };
 

@@ -21,14 +21,14 @@ internal static class AddOnRules
     }
 
     /// <summary>Why the add-ons of a new cluster may not run.</summary>
-    public static IEnumerable<string> Warnings(ClusterSpec spec) =>
+    public static IEnumerable<Message> Warnings(ClusterSpec spec) =>
         spec.AddOns is null ? []
         : spec.HasOwnNetwork ? [AddOnMessages.NoNetwork]
         : spec.Workers.Any() ? []
         : [AddOnMessages.NoWorker];
 
     /// <summary>A warning if nodes that are installed from the package lack images of the cluster's add-ons, or null.</summary>
-    public static string? MissingImages(ClusterSpec spec, OfflinePackage package) =>
+    public static Message? MissingImages(ClusterSpec spec, OfflinePackage package) =>
         spec.AddOns?.Where(a => a.Images.Except(package.Manifest.Images).Any()).ToList() is { Count: > 0 } lacking
             ? AddOnMessages.ImagesMissing(package, lacking, lacking.SelectMany(a => a.Images).Except(package.Manifest.Images))
             : null;

@@ -18,7 +18,7 @@ public sealed class ClusterService(
 )
 {
     /// <summary>The action for which the password must be entered again.</summary>
-    public const string KubeconfigAct = ChangesMessages.DownloadingKubeconfig;
+    public static Message KubeconfigAct => ChangesMessages.DownloadingKubeconfig;
 
     // Longer than the 30 s after which a read over SSH stops.
     private static readonly TimeSpan FirstReadTimeout = TimeSpan.FromSeconds(40);
@@ -137,7 +137,7 @@ public sealed class ClusterService(
         }
         catch (Hosts.HostException e)
         {
-            await audit.AddAsync(actor.Failed(action, target, e.Message), CancellationToken.None);
+            await audit.AddAsync(actor.Failed(action, target, e.Reason), CancellationToken.None);
             throw;
         }
 

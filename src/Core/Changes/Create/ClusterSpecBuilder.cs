@@ -214,7 +214,7 @@ public static class ClusterSpecBuilder
         ClusterRequest request,
         Host host,
         NodeRole role,
-        (LoadBalancerKind Kind, string Reason)? balancer
+        (LoadBalancerKind Kind, Message Reason)? balancer
     ) =>
         new(
             host.Id,
@@ -223,7 +223,7 @@ public static class ClusterSpecBuilder
             ClusterMember.AddressOf(host, request)!,
             role,
             balancer?.Kind,
-            balancer?.Reason ?? ""
+            (balancer?.Reason ?? "").English
         )
         {
             Labels = NodeLabels.Change(null, request.Labels.GetValueOrDefault(host.Id, "")),
@@ -275,7 +275,7 @@ public static class ClusterSpecBuilder
         }
     }
 
-    private static (LoadBalancerKind Kind, string Reason) ChooseLoadBalancer(
+    private static (LoadBalancerKind Kind, Message Reason) ChooseLoadBalancer(
         ClusterRequest request,
         Host worker,
         OfflinePackage? package,

@@ -33,12 +33,12 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
         {
             Warnings =
             [
-                .. KubernetesReleases.Notice(spec.Version) is { } notice ? [notice] : Array.Empty<string>(),
-                .. CgroupCheck.Mixed(spec.Members, inventory) is { } mixed ? [mixed] : Array.Empty<string>(),
+                .. KubernetesReleases.Notice(spec.Version) is { } notice ? [notice] : Array.Empty<Message>(),
+                .. CgroupCheck.Mixed(spec.Members, inventory) is { } mixed ? [mixed] : Array.Empty<Message>(),
                 .. KubeProxyCheck.Warnings(spec),
-                .. MasterCount.Advice(spec.ControlPlane.Count()) is { } advice ? [advice] : Array.Empty<string>(),
-                .. own?.Notice(spec, input.Package.Manifest) is { } determined ? [determined] : Array.Empty<string>(),
-                .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<string>(),
+                .. MasterCount.Advice(spec.ControlPlane.Count()) is { } advice ? [advice] : Array.Empty<Message>(),
+                .. own?.Notice(spec, input.Package.Manifest) is { } determined ? [determined] : Array.Empty<Message>(),
+                .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<Message>(),
                 .. AddOnRules.Warnings(spec),
                 .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
             ],

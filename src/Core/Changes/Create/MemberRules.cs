@@ -64,7 +64,7 @@ internal static class MemberRules
     /// <summary>
     /// A sentence for each member that the panel reaches at another address. Only the host itself claims the address in the cluster.
     /// </summary>
-    public static IReadOnlyList<string> ClaimedAddresses(IEnumerable<ClusterMember> members, IReadOnlyList<Host> inventory) =>
+    public static IReadOnlyList<Message> ClaimedAddresses(IEnumerable<ClusterMember> members, IReadOnlyList<Host> inventory) =>
         [
             .. members
                 .Join(inventory, m => m.HostId, h => h.Id, (m, h) => (Member: m, Host: h))

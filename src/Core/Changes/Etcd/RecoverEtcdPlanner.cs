@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class RecoverEtcdPlanner(RunningCluster running, ClusterHealthService health)
     : ChangePlanner<RecoverEtcd>(DeploymentKind.RecoverEtcd, "etcd.recover")
 {
-    public override string? Confirms => ChangesMessages.RecoveringEtcd;
+    public override Message? Confirms => ChangesMessages.RecoveringEtcd;
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, RecoverEtcd change, CancellationToken cancellationToken)
     {
@@ -40,5 +40,5 @@ internal sealed class RecoverEtcdPlanner(RunningCluster running, ClusterHealthSe
     }
 
     // The API server reads the nodes from etcd, which needs the quorum. etcdctl can fail on a master where etcd works.
-    private static string? WhyNot(ClusterState? state) => state is null ? null : ChangesMessages.EtcdHasQuorum(state.Through);
+    private static Message? WhyNot(ClusterState? state) => state is null ? null : ChangesMessages.EtcdHasQuorum(state.Through);
 }

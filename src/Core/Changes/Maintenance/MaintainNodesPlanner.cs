@@ -19,7 +19,7 @@ internal sealed class MaintainNodesPlanner(RunningCluster running, ClusterHealth
     // The command's script, and what carries it to the host, end at lines with these beginnings.
     private static readonly string[] Reserved = ["CLUSTERPANEL_", "clusterpanel-begin", "clusterpanel-end"];
 
-    public override string? WhatToConfirm(ClusterChange change) =>
+    public override Message? WhatToConfirm(ClusterChange change) =>
         change is MaintainNodes { Work.Command: not null } ? ChangesMessages.RunningCommand : null;
 
     public override string? AuditedCommand(ClusterChange change) =>
@@ -119,14 +119,14 @@ internal sealed class MaintainNodesPlanner(RunningCluster running, ClusterHealth
         ]);
     }
 
-    private static string? Warning(ClusterSpec spec, List<ClusterMember> nodes, MaintenanceWork work)
+    private static Message? Warning(ClusterSpec spec, List<ClusterMember> nodes, MaintenanceWork work)
     {
         var interrupts = !work.OnlyDrains && nodes.Any(m => m.Role == NodeRole.ControlPlane) && spec.ControlPlane.Count() < 3;
-        string[] warnings =
+        Message[] warnings =
         [
-            .. interrupts ? [ChangesMessages.ApiInterrupted] : Array.Empty<string>(),
-            .. work is { Drain: null, Restart: not null } ? [ChangesMessages.PodsStopWithHosts] : Array.Empty<string>(),
+            .. interrupts ? [ChangesMessages.ApiInterrupted] : Array.Empty<Message>(),
+            .. work is { Drain: null, Restart: not null } ? [ChangesMessages.PodsStopWithHosts] : Array.Empty<Message>(),
         ];
-        return warnings.Length == 0 ? null : string.Join(' ', warnings);
+        return warnings.Length == 0 ? null : Message.Join(" ", warnings);
     }
 }

@@ -62,7 +62,7 @@ internal sealed class JoiningMembers(RunningCluster running, ClusterHealthServic
     }
 
     /// <summary>A warning if new nodes lack plugins or images of the pod network or of add-ons, or null.</summary>
-    public async Task<string?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
+    public async Task<Message?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
     {
         // Another master may be down, and would delay the plan.
         var through = (await running.ReadStateAsync(cluster, cancellationToken)).Through;

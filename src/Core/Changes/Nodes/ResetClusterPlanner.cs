@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Changes;
 
 internal sealed class ResetClusterPlanner() : ChangePlanner<ResetCluster>(DeploymentKind.ResetCluster, "cluster.reset")
 {
-    public override string? Confirms => ChangesMessages.ResettingCluster;
+    public override Message? Confirms => ChangesMessages.ResettingCluster;
 
     protected override Task<Plan> PlanAsync(Cluster cluster, ResetCluster change, CancellationToken cancellationToken)
     {

@@ -13,12 +13,12 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="Items">What is affected, by name: hosts, objects, flags. Empty if the gate is open.</param>
 public sealed record UpgradeGate(
     string Key,
-    string Title,
+    Message Title,
     Verdict Verdict,
-    string Measured,
-    string? Limit,
-    string Why,
-    string? Fix,
+    Message Measured,
+    Message? Limit,
+    Message Why,
+    Message? Fix,
     IReadOnlyList<string> Items
 )
 {

@@ -81,7 +81,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             return [];
         }
 
-        if (chosen.Select(p => ObstacleOf(spec, p)).OfType<string>().FirstOrDefault() is { } obstacle)
+        if (chosen.Select(p => ObstacleOf(spec, p)).OfType<Message>().FirstOrDefault() is { } obstacle)
         {
             errors.Add(new(Field, obstacle));
         }
@@ -106,7 +106,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     {
         var (version, usable) = (target.Manifest.Version, own.Where(p => p.Obstacle is null).ToList());
         var hops = new List<Guid>();
-        string? obstacle = null;
+        Message? obstacle = null;
         if (mastersOld && version != spec.Version)
         {
             Add(usable.Find(p => p.Manifest.Version == spec.Version), spec.Version.ToString());
@@ -135,12 +135,12 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     }
 
     // https://github.com/kubernetes/kubeadm/issues/3049. A cluster whose configuration already has 1.30.0 must be able to complete it.
-    private static string? ObstacleOf(ClusterSpec spec, OfflinePackage package) =>
+    private static Message? ObstacleOf(ClusterSpec spec, OfflinePackage package) =>
         package.Manifest.Version is { Minor: 30, Patch: 0 } version && version != spec.Version
             ? ChangesMessages.KubeadmResetsConfiguration(version)
             : package.Obstacle;
 
-    private static string? WhyNotNext(KubernetesVersion current, KubernetesVersion next, bool mayRepeat, bool mustRepeat) =>
+    private static Message? WhyNotNext(KubernetesVersion current, KubernetesVersion next, bool mayRepeat, bool mustRepeat) =>
         next < current ? ChangesMessages.DowngradeNotSupported(current, next)
         : next == current && !mayRepeat ? ChangesMessages.VersionAlreadyRuns(current)
         : next != current && mustRepeat ? ChangesMessages.UpgradeToBeCompleted(current)

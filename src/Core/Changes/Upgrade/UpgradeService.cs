@@ -112,7 +112,7 @@ public sealed class UpgradeService(
                         new(Gates.Nodes, ChangesMessages.HostUnreadable)
                         {
                             Blocks = r.Member.Role == NodeRole.ControlPlane,
-                            Fix = r.Error!.Message,
+                            Fix = r.Error!.Reason,
                         },
                     ]
                 ).Select(f => (Host: (string?)r.Member.HostName, Finding: f))

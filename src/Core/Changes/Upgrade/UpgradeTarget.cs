@@ -17,6 +17,6 @@ public sealed record UpgradeTarget(
     Guid PackageId,
     KubernetesVersion Version,
     IReadOnlyList<Guid> Hops,
-    string? Obstacle,
+    Message? Obstacle,
     KubernetesVersion Current
 );

@@ -124,7 +124,7 @@ internal sealed class BackgroundCommands(AttemptScope scope)
     }
 
     // Manages the panel's own units on the host. This is not part of a step and therefore not in the plan.
-    private async Task HousekeepAsync(string sentence, string script, CancellationToken cancellationToken)
+    private async Task HousekeepAsync(Message sentence, string script, CancellationToken cancellationToken)
     {
         var session = await scope.SessionAsync(scope.Target, cancellationToken);
         var result = await session.RunAsync(new HostCommand(sentence, script, HousekeepingTimeout), cancellationToken);

@@ -42,7 +42,7 @@ public sealed class UnitFollower
     public bool Ended => State == "ended";
 
     /// <summary>Why a finished command has no exit code, as a sentence.</summary>
-    public string WhyNotEnded => State == "rebooted" ? EngineMessages.HostRestarted : EngineMessages.ResultMissing;
+    public Message WhyNotEnded => State == "rebooted" ? EngineMessages.HostRestarted : EngineMessages.ResultMissing;
 
     /// <summary>Exit code of the command.</summary>
     public int ExitCode { get; private set; }
@@ -67,14 +67,14 @@ public sealed class UnitFollower
             is not [var state and ("running" or "more" or "ended" or "rebooted" or "lost" or "absent"), var outputs, var errors, var code]
         )
         {
-            throw new FormatException(EngineMessages.FollowHeaderInvalid);
+            throw new MalformedException(EngineMessages.FollowHeaderInvalid);
         }
 
         var output = (int)HostAnswer.Number(EngineMessages.FollowOutputLength, outputs, 0, BackgroundUnit.ChunkBytes);
         var error = (int)HostAnswer.Number(EngineMessages.FollowErrorLength, errors, 0, BackgroundUnit.ChunkBytes);
         if (answer.Length - end - 1 != output + error)
         {
-            throw new FormatException(EngineMessages.FollowLengthWrong(answer.Length - end - 1, output + error));
+            throw new MalformedException(EngineMessages.FollowLengthWrong(answer.Length - end - 1, output + error));
         }
 
         // A command that ended without a valid exit code counts as failed.
@@ -108,7 +108,7 @@ public sealed class UnitFollower
                 .ToList();
         if (numbers.Count != 4 || answer.Length - header - 1 != numbers[0] + numbers[2])
         {
-            throw new FormatException(EngineMessages.UnitEndsInvalid);
+            throw new MalformedException(EngineMessages.UnitEndsInvalid);
         }
 
         var output = EndOf(answer.Slice(header + 1, (int)numbers[0]), LineSource.Output);

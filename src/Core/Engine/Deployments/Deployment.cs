@@ -52,7 +52,7 @@ public sealed class Deployment
         };
 
     /// <summary>A message that refuses other changes of the cluster until this deployment ends.</summary>
-    public string InTheWay => EngineMessages.DeploymentUnfinished(this);
+    public Message InTheWay => EngineMessages.DeploymentUnfinished(this);
 
     /// <summary>True if the deployment is neither queued nor running, so that the cluster can have another one.</summary>
     public bool IsFinished => Status is not (DeploymentStatus.Queued or DeploymentStatus.Running);

@@ -8,7 +8,7 @@ public sealed record DeploymentStart(MaintenanceWindow? Window, bool NeedsApprov
     /// <summary>Why the deployment must wait now, as a sentence, or null if it can work.</summary>
     /// <param name="requests">The users' requests for the deployment.</param>
     /// <param name="now">The current time.</param>
-    public string? WhyWaiting(IReadOnlyList<DeploymentRequest> requests, DateTimeOffset now) =>
+    public Message? WhyWaiting(IReadOnlyList<DeploymentRequest> requests, DateTimeOffset now) =>
         NeedsApproval && requests.All(r => r.Kind != RequestKind.Approve) ? EngineMessages.ApprovalMissing(Window)
         : Window is { } window && requests.All(r => r.Kind != RequestKind.StartNow) && !window.IsOpen(now)
             ? EngineMessages.WindowClosed(window)

@@ -36,7 +36,7 @@ internal static class EvidenceScript
         }
         catch (HostException e)
         {
-            return [new Evidence(EngineMessages.EvidenceNotCollected, e.Message)];
+            return [new Evidence(EngineMessages.EvidenceNotCollected.English, e.Message)];
         }
     }
 

@@ -17,7 +17,7 @@ internal static class FullDisk
     /// <summary>
     /// A sentence that names the target's full disks. Null if there are none, or if the target does not respond or its output is invalid.
     /// </summary>
-    public static async Task<string?> FindAsync(AttemptScope scope, CancellationToken cancellationToken)
+    public static async Task<Message?> FindAsync(AttemptScope scope, CancellationToken cancellationToken)
     {
         try
         {

@@ -5,10 +5,13 @@ namespace ClusterPanel.Core.Engine;
 /// <summary>The details of a failed step for users: what failed, where, why, and what to do next.</summary>
 /// <param name="Kind">How the panel reacts to the failure.</param>
 /// <param name="Message">The failure, as a sentence.</param>
-public sealed record StepFailure(FailureKind Kind, string Message)
+public sealed record StepFailure(FailureKind Kind, Message Message)
 {
+    /// <summary>The <see cref="Message.Code"/> of the cause. Null if an earlier version stored the failure.</summary>
+    public string? Code { get; init; }
+
     /// <summary>The purpose of the failed command. Null if no command failed.</summary>
-    public string? Command { get; init; }
+    public Message? Command { get; init; }
 
     /// <summary>The command's exit code, or null.</summary>
     public int? ExitCode { get; init; }
@@ -21,8 +24,9 @@ public sealed record StepFailure(FailureKind Kind, string Message)
 
     /// <summary>The failure without secrets and endless lines. Only this version may be stored or shown.</summary>
     public StepFailure Clean(Redactor redactor) =>
-        new(Kind, Shorten(redactor.Clean(Message)))
+        new(Kind, Message.WithText(Shorten(redactor.Clean(Message.English))))
         {
+            Code = Code,
             Command = Command,
             ExitCode = ExitCode,
             LastLines = LastLines.Count == 0 ? [] : [.. redactor.Clean(string.Join('\n', LastLines)).Split('\n').Select(Shorten)],

@@ -48,7 +48,7 @@ public sealed partial record Fence(Guid Panel, Guid Cluster, long Token, string 
 
     /// <summary>The error for a host that has seen a higher token, although this lease is the newest in the database.</summary>
     /// <param name="message">The host's message.</param>
-    public string Disputed(string message) =>
+    public Message Disputed(string message) =>
         EngineMessages.HostSawHigherToken(SeenToken().Match(message) is { Success: true } seen ? seen.Groups[1].Value : null, Token);
 
     [GeneratedRegex(@"\btoken ([0-9]{1,19})\b", RegexOptions.CultureInvariant)]

@@ -2,4 +2,4 @@ namespace ClusterPanel.Core.Engine;
 
 /// <summary>Another process has claimed the cluster. This one must stop at once and write nothing more.</summary>
 /// <param name="lease">The lost lease.</param>
-public sealed class LeaseLostException(Lease lease) : Exception(EngineMessages.LeaseTakenOver(lease));
+public sealed class LeaseLostException(Lease lease) : Exception(EngineMessages.LeaseTakenOver(lease).English);

@@ -50,9 +50,9 @@ public sealed class DeploymentLog : IAsyncDisposable
     /// <param name="stream">Source of the line.</param>
     /// <param name="text">The text. Line breaks split it into several lines.</param>
     /// <param name="cancellationToken">Cancels the wait for space in the queue.</param>
-    public async ValueTask WriteAsync(string stage, string host, LineSource stream, string text, CancellationToken cancellationToken)
+    public async ValueTask WriteAsync(string stage, string host, LineSource stream, Message text, CancellationToken cancellationToken)
     {
-        var lines = text.Split('\n').Select(l => new NewLogLine(_time.GetUtcNow(), stage, host, stream, l.TrimEnd('\r')));
+        var lines = text.English.Split('\n').Select(l => new NewLogLine(_time.GetUtcNow(), stage, host, stream, l.TrimEnd('\r')));
         foreach (var line in Clean(lines))
         {
             await QueueAsync(new Entry([line], null, null), cancellationToken);

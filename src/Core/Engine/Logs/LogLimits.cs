@@ -20,5 +20,6 @@ public sealed record LogLimits(long BytesPerCommand)
     public static LogLimits Default { get; } = new(16 * 1024 * 1024);
 
     /// <summary>Shortens text and adds the number of omitted characters.</summary>
-    public static string Shorten(string text, int length) => text.Length <= length ? text : EngineMessages.TextShortened(text, length);
+    public static string Shorten(string text, int length) =>
+        text.Length <= length ? text : EngineMessages.TextShortened(text, length).English;
 }

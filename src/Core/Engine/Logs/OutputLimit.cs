@@ -47,9 +47,9 @@ internal sealed class OutputLimit
     public void Drop(long lines) => _dropped += lines;
 
     /// <summary>Returns the last lines after the command has ended, preceded by the number of omitted lines.</summary>
-    public IReadOnlyList<OutputLine> End() => _dropped == 0 ? [.. _end] : [new(LineSource.Panel, Omission), .. _end];
+    public IReadOnlyList<OutputLine> End() => _dropped == 0 ? [.. _end] : [new(LineSource.Panel, Omission.English), .. _end];
 
-    private string Omission =>
+    private Message Omission =>
         _bytes >= _limits.BytesPerCommand ? EngineMessages.LinesOverLogSize(_dropped, _limits.BytesPerCommand)
         : _lines >= _limits.LinesPerCommand ? EngineMessages.LinesOverLogLength(_dropped, _limits.LinesPerCommand)
         : EngineMessages.LinesNotKeptByHost(_dropped, BackgroundUnit.HeadBytes);

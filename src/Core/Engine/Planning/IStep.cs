@@ -12,7 +12,7 @@ public interface IStep
     string Key { get; }
 
     /// <summary>What the step does, for users.</summary>
-    string Title { get; }
+    Message Title { get; }
 
     /// <summary>How the step affects the host's membership.</summary>
     StageEffect Effect => StageEffect.None;

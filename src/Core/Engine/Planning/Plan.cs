@@ -1,5 +1,4 @@
 using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ClusterPanel.Core.Clusters;
@@ -14,13 +13,13 @@ namespace ClusterPanel.Core.Engine;
 /// <param name="Title">The title for users.</param>
 /// <param name="Stages">The stages, in order.</param>
 /// <param name="Spec">The state of the cluster after the plan. The steps are computed from it.</param>
-public sealed record Plan(string Title, IReadOnlyList<Stage> Stages, ClusterSpec Spec)
+public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpec Spec)
 {
     /// <summary>
     /// A warning for the user who starts the plan, or null. It counts for the hash, so that nobody starts a plan without having seen it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public string? Warning { get; init; }
+    public Message? Warning { get; init; }
 
     /// <summary>Warnings of the preflight checks that the user has accepted, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -38,11 +37,13 @@ public sealed record Plan(string Title, IReadOnlyList<Stage> Stages, ClusterSpec
     public Plan Accepting(IReadOnlyList<string> warnings) => this with { AcceptedWarnings = warnings.Count > 0 ? warnings : null };
 
     /// <summary>
-    /// SHA-256 of the plan in lowercase hexadecimal, without <see cref="AcceptedWarnings"/> and <see cref="Start"/>. Equal plans have equal
-    /// hashes.
+    /// SHA-256 of the plan in lowercase hexadecimal, without <see cref="AcceptedWarnings"/> and <see cref="Start"/>. It covers the keys and
+    /// arguments of messages, and not their wording.
     /// </summary>
     public string Hash() =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes((this with { AcceptedWarnings = null, Start = null }).ToJson())));
+        Convert.ToHexStringLower(
+            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this with { AcceptedWarnings = null, Start = null }, HashOptions))
+        );
 
     /// <summary>Every host of the plan once, in the order of its first appearance.</summary>
     public IEnumerable<ClusterMember> Members() => Stages.SelectMany(s => s.Hosts).Select(h => h.Member).DistinctBy(m => m.HostId);
@@ -153,7 +154,7 @@ public sealed record Plan(string Title, IReadOnlyList<Stage> Stages, ClusterSpec
     /// <param name="steps">The panel's steps, whose effects complete plans from before stages had any.</param>
     public static Plan FromJson(string json, StepCatalog steps)
     {
-        var plan = JsonSerializer.Deserialize<Plan>(json, JsonOptions) ?? throw new JsonException(EngineMessages.StoredPlanEmpty);
+        var plan = JsonSerializer.Deserialize<Plan>(json, JsonOptions) ?? throw new JsonException(EngineMessages.StoredPlanEmpty.English);
         return plan.Stages.Any(s => s.Effect != StageEffect.None)
             ? plan
             : plan with
@@ -165,5 +166,10 @@ public sealed record Plan(string Title, IReadOnlyList<Stage> Stages, ClusterSpec
     private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
     {
         Converters = { new JsonStringEnumConverter() },
+    };
+
+    private static readonly JsonSerializerOptions HashOptions = new(JsonOptions)
+    {
+        Converters = { new MessageJson { OmitsWording = true } },
     };
 }

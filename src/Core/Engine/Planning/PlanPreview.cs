@@ -6,10 +6,10 @@ namespace ClusterPanel.Core.Engine;
 public sealed record PlanPreview(Plan Plan, string Hash)
 {
     /// <summary>Warnings for the user.</summary>
-    public IReadOnlyList<string> Warnings { get; init; } = [];
+    public IReadOnlyList<Message> Warnings { get; init; } = [];
 
     /// <summary>A sentence for each address that only the host itself claims. Users must confirm them, API clients get a warning.</summary>
-    public IReadOnlyList<string> ClaimedAddresses { get; init; } = [];
+    public IReadOnlyList<Message> ClaimedAddresses { get; init; } = [];
 
     /// <summary>The panel's changes to the package's CNI manifest in the unified diff format. Empty if there are none.</summary>
     public string ManifestDiff { get; init; } = "";

@@ -5,12 +5,12 @@ namespace ClusterPanel.Core.Engine;
 /// <param name="Kind">How the command affects the host.</param>
 /// <param name="Sentence">What the command does, for users.</param>
 /// <param name="Script">The exact POSIX shell script. It must not contain secrets.</param>
-public sealed record PlannedCommand(string Key, CommandKind Kind, string Sentence, string Script)
+public sealed record PlannedCommand(string Key, CommandKind Kind, Message Sentence, string Script)
 {
     /// <summary>
     /// Description of the data on standard input, for users: "the join configuration, with its token". Null if there is none.
     /// </summary>
-    public string? Input { get; init; }
+    public Message? Input { get; init; }
 
     /// <summary>True if the command runs on a master and not on the stage's own host.</summary>
     public bool OnControlPlane { get; init; }
@@ -19,12 +19,12 @@ public sealed record PlannedCommand(string Key, CommandKind Kind, string Sentenc
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
 
     /// <summary>Creates a command that changes nothing.</summary>
-    public static PlannedCommand Read(string key, string sentence, string script) => new(key, CommandKind.Read, sentence, script);
+    public static PlannedCommand Read(string key, Message sentence, string script) => new(key, CommandKind.Read, sentence, script);
 
     /// <summary>Creates a command for a short change.</summary>
-    public static PlannedCommand Change(string key, string sentence, string script) => new(key, CommandKind.Change, sentence, script);
+    public static PlannedCommand Change(string key, Message sentence, string script) => new(key, CommandKind.Change, sentence, script);
 
     /// <summary>Creates a command for a long change.</summary>
-    public static PlannedCommand Background(string key, string sentence, string script, int minutes) =>
+    public static PlannedCommand Background(string key, Message sentence, string script, int minutes) =>
         new(key, CommandKind.Background, sentence, script) { Timeout = TimeSpan.FromMinutes(minutes) };
 }

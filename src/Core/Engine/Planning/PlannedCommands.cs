@@ -51,7 +51,7 @@ internal sealed class PlannedCommands(AttemptScope scope)
         );
         scope.ThrowIfFailed(result with { Output = "" }, host, command);
         return result.IsCut
-            ? throw new CommandFailedException(host.HostName, command.Sentence, result.ExitCode, [EngineMessages.OutputTooLarge])
+            ? throw new CommandFailedException(host.HostName, command.Sentence, result.ExitCode, EngineMessages.OutputTooLarge)
             : result;
     }
 
@@ -85,7 +85,7 @@ internal sealed class PlannedCommands(AttemptScope scope)
                 (on ?? scope.Target).HostName,
                 scope.Find(key, CommandKind.Change).Sentence,
                 0,
-                [EngineMessages.OutputMalformed]
+                EngineMessages.OutputMalformed
             );
         }
 

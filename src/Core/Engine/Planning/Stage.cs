@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Engine;
 /// <param name="Title">The title for users: "Join masters".</param>
 /// <param name="Width">The maximum number of hosts at once. When one is done, the next one starts.</param>
 /// <param name="Hosts">The hosts in order, with their commands.</param>
-public sealed record Stage(string Key, string Step, string Title, int Width, IReadOnlyList<StageHost> Hosts)
+public sealed record Stage(string Key, string Step, Message Title, int Width, IReadOnlyList<StageHost> Hosts)
 {
     /// <summary>
     /// True if a host can start this stage as soon as it has completed the previous one. False if the stage waits for all hosts.

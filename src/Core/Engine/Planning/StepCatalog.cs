@@ -17,7 +17,7 @@ public sealed class StepCatalog
     /// <summary>The step with this key.</summary>
     /// <exception cref="InvalidOperationException">This version of the panel does not know the step.</exception>
     public IStep Find(string key) =>
-        _steps.TryGetValue(key, out var step) ? step : throw new InvalidOperationException(EngineMessages.StepUnknown(key));
+        _steps.TryGetValue(key, out var step) ? step : throw new InvalidOperationException(EngineMessages.StepUnknown(key).English);
 
     /// <summary>How the step with this key affects the membership of hosts. None if this version of the panel does not know it.</summary>
     public StageEffect EffectOf(string key) => _steps.GetValueOrDefault(key)?.Effect ?? StageEffect.None;

@@ -64,7 +64,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         }
         catch (Exception e)
         {
-            var message = e is HostException ? e.Message : EngineMessages.InternalError(e);
+            var message = e is HostException ? e.Reason : EngineMessages.InternalError(e);
             await _scope.SayAsync(EngineMessages.StepFailed(stage, message), stop);
             _attempt.Failure = (await DescribeAsync(e, message, stop)).Clean(run.Log.Redactor);
             return await EndAsync(StepStatus.Failed, null, stop);
@@ -101,7 +101,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         return attempt;
     }
 
-    private async Task<Attempt> EndAsync(StepStatus status, string? message, CancellationToken stop)
+    private async Task<Attempt> EndAsync(StepStatus status, Message? message, CancellationToken stop)
     {
         if (message is not null)
         {
@@ -163,14 +163,14 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
     }
 
     // Why a retry can succeed, or null if it cannot. A command that fails because of a full disk can print any error or none.
-    private async Task<string?> WhyRetryAsync(HostException e, CancellationToken cancellationToken) =>
+    private async Task<Message?> WhyRetryAsync(HostException e, CancellationToken cancellationToken) =>
         e.Kind switch
         {
-            FailureKind.Network or FailureKind.Busy => e.Message,
-            FailureKind.Permanent when LostSystemd.IsCauseOf(e) => $"{e.Message} {EngineMessages.SystemdWentAway}",
-            FailureKind.Permanent when LostApi.IsCauseOf(e, host.Commands) => e.Message,
-            FailureKind.Permanent when await FullDisk.FindAsync(_scope, cancellationToken) is { } full => $"{e.Message} {full}",
-            FailureKind.Permanent when ReportsFullDisk(e) => $"{e.Message} {EngineMessages.DiskWasFull}",
+            FailureKind.Network or FailureKind.Busy => e.Reason,
+            FailureKind.Permanent when LostSystemd.IsCauseOf(e) => e.Reason + " " + EngineMessages.SystemdWentAway,
+            FailureKind.Permanent when LostApi.IsCauseOf(e, host.Commands) => e.Reason,
+            FailureKind.Permanent when await FullDisk.FindAsync(_scope, cancellationToken) is { } full => e.Reason + " " + full,
+            FailureKind.Permanent when ReportsFullDisk(e) => e.Reason + " " + EngineMessages.DiskWasFull,
             _ => null,
         };
 
@@ -181,16 +181,17 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
             l.Contains("No space left on device", StringComparison.Ordinal) || l.EndsWith("echo: I/O error", StringComparison.Ordinal)
         );
 
-    private async Task<StepFailure> DescribeAsync(Exception e, string message, CancellationToken stop)
+    private async Task<StepFailure> DescribeAsync(Exception e, Message message, CancellationToken stop)
     {
         if (e is not HostException failure)
         {
-            return new StepFailure(FailureKind.Permanent, message);
+            return new StepFailure(FailureKind.Permanent, message) { Code = message.Code };
         }
 
         var command = failure as CommandFailedException;
         return new StepFailure(failure.Kind, message)
         {
+            Code = command?.Cause?.Code ?? message.Code,
             Command = command?.Summary,
             ExitCode = command?.ExitCode,
             LastLines = command?.LastLines ?? [],

@@ -19,7 +19,7 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
     public ClusterMember Target => stageHost.Member;
 
     /// <summary>Sets the attempt's activity.</summary>
-    public void Report(string? activity) => run.Report(attempt, activity);
+    public void Report(Message? activity) => run.Report(attempt, activity);
 
     /// <summary>The unit in which this attempt runs a command on the target.</summary>
     public BackgroundUnit UnitOf(string key) => BackgroundUnit.For(run.Lease.DeploymentId, stage.Key, Target.HostName, attempt.Number, key);
@@ -40,13 +40,13 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
     /// <summary>Finds a planned command. Steps cannot run any other.</summary>
     public PlannedCommand Find(string key, CommandKind kind) =>
         stageHost.Commands.SingleOrDefault(c => c.Key == key && c.Kind == kind)
-        ?? throw new InvalidOperationException(EngineMessages.CommandNotPlanned(stage, key, kind));
+        ?? throw new InvalidOperationException(EngineMessages.CommandNotPlanned(stage, key, kind).English);
 
     public Task<IHostSession> SessionAsync(ClusterMember member, CancellationToken cancellationToken) =>
         run.Sessions.GetAsync(member.HostId, member.HostName, cancellationToken);
 
     /// <summary>Writes a message of the panel to the log.</summary>
-    public ValueTask SayAsync(string text, CancellationToken cancellationToken) =>
+    public ValueTask SayAsync(Message text, CancellationToken cancellationToken) =>
         run.Log.WriteAsync(stage.Key, Target.HostName, LineSource.Panel, text, cancellationToken);
 
     /// <summary>Announces a command in the log and as the attempt's activity. Stores the log before the command changes anything.</summary>
@@ -101,7 +101,7 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
             throw new LeaseLostException(run.Lease);
         }
 
-        throw new CommandFailedException(member.HostName, command.Sentence, result.ExitCode, [run.Fence.Disputed(result.LastLine)]);
+        throw new CommandFailedException(member.HostName, command.Sentence, result.ExitCode, run.Fence.Disputed(result.LastLine));
     }
 
     /// <summary>Throws if a command has failed.</summary>

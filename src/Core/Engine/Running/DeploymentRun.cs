@@ -48,13 +48,13 @@ internal sealed class DeploymentRun
     public DeploymentStart? Start { get; init; }
 
     /// <summary>Why no other host may start now, or null.</summary>
-    public string? WhyWaiting => Start is null ? null : Requests.WhyWaiting(Start, Time.GetUtcNow());
+    public Message? WhyWaiting => Start is null ? null : Requests.WhyWaiting(Start, Time.GetUtcNow());
 
     /// <summary>Why the deployment pauses after the current hosts, or null.</summary>
-    public string? WhyPaused { get; set; }
+    public Message? WhyPaused { get; set; }
 
     /// <summary>Messages about commands that could not be stopped on hosts.</summary>
-    public ConcurrentBag<string> NotStopped { get; } = [];
+    public ConcurrentBag<Message> NotStopped { get; } = [];
 
     /// <summary>The input from which the steps of a stage were computed.</summary>
     public PlanInput InputOf(Stage stage) => EarlierInputs.GetValueOrDefault(stage.Key, Input);
@@ -77,12 +77,12 @@ internal sealed class DeploymentRun
     public bool IsToBeRepeated(Attempt attempt) => _toRepeat.Contains(attempt.Id);
 
     /// <summary>Sets an attempt's activity. It changes often and is therefore stored later, within a second.</summary>
-    public void Report(Attempt attempt, string? activity)
+    public void Report(Attempt attempt, Message? activity)
     {
-        activity = activity is null ? null : LogLimits.Shorten(Log.Redactor.Clean(activity), MaximumActivityLength);
+        activity = activity is null ? null : LogLimits.Shorten(Log.Redactor.Clean(activity).English, MaximumActivityLength);
         if (attempt.Activity != activity)
         {
-            attempt.Activity = activity;
+            attempt.Activity = activity?.English;
             _changedActivities[attempt.Id] = attempt;
         }
     }

@@ -63,7 +63,7 @@ public sealed class DeploymentRunner(
             await leases.FinishAsync(
                 lease,
                 DeploymentStatus.Interrupted,
-                Redactor.OfShapes.Clean(EngineMessages.DeploymentNotSupported(e)),
+                Redactor.OfShapes.Clean(EngineMessages.DeploymentNotSupported(e)).English,
                 CancellationToken.None
             );
         }
@@ -78,7 +78,7 @@ public sealed class DeploymentRunner(
     {
         var plan = await store.ReadPlanAsync(lease.DeploymentId, stop);
         var cluster = await clusters.FindAsync(lease.ClusterId, stop)
-            ?? throw new InvalidOperationException(EngineMessages.ClusterMissing(lease));
+            ?? throw new InvalidOperationException(EngineMessages.ClusterMissing(lease).English);
         await using var log = await DeploymentLog.OpenAsync(logLines, lease, time, stop);
         await using var pool = new SessionPool(hosts, sessions, credentials, log.Redactor);
         var attempts = await store.ListAttemptsAsync(lease.DeploymentId, stop);
@@ -176,7 +176,7 @@ public sealed class DeploymentRunner(
     }
 
     // Returns the reason for a failure. Null if all stages succeeded, a user stopped the deployment, or it pauses.
-    private async Task<string?> RunStagesAsync(DeploymentRun run, Plan plan, int reached, CancellationToken stop)
+    private async Task<Message?> RunStagesAsync(DeploymentRun run, Plan plan, int reached, CancellationToken stop)
     {
         using var work = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var watched = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -260,7 +260,7 @@ public sealed class DeploymentRunner(
     }
 
     // A deployment can wait before its first stage, and before others that allow it.
-    private static string? WhyPauseBefore(IReadOnlyList<Stage> group, Plan plan, DeploymentRun run) =>
+    private static Message? WhyPauseBefore(IReadOnlyList<Stage> group, Plan plan, DeploymentRun run) =>
         group is [var first, ..] && (first.MayPause || first.Key == plan.Stages[0].Key) && !run.HasBegun(group) ? run.WhyWaiting : null;
 
     // From now on, the plan's spec is the cluster's.
@@ -273,7 +273,7 @@ public sealed class DeploymentRunner(
         var cordoned = skipped
             .Where(m => plan.LeavesCordoned(m, s => run.HasSucceeded(s, m) || succeeded.Contains((s.Key, m.HostId))))
             .ToList();
-        List<string> remarks = skipped.Count == 0 ? [] : [EngineMessages.HostsSkipped(skipped)];
+        List<Message> remarks = skipped.Count == 0 ? [] : [EngineMessages.HostsSkipped(skipped)];
         remarks.AddRange(remaining.Select(EngineMessages.NodeRemains));
         remarks.AddRange(cordoned.Select(EngineMessages.NodeCordoned));
         foreach (var stage in plan.Stages.Where(s => s.Optional))
@@ -286,9 +286,9 @@ public sealed class DeploymentRunner(
             );
         }
 
-        var reason = remarks.Count == 0 ? null : run.Log.Redactor.Clean(string.Join(' ', remarks));
+        var reason = remarks.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join(" ", remarks));
         await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, stop);
-        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, stop);
+        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason?.English, stop);
     }
 
     // A group consists of a stage and the following ones with WithPrevious.
@@ -331,19 +331,19 @@ public sealed class DeploymentRunner(
         }
     }
 
-    private async Task EndAsync(Lease lease, DeploymentLog log, DeploymentStatus status, string? reason, CancellationToken stop)
+    private async Task EndAsync(Lease lease, DeploymentLog log, DeploymentStatus status, Message? reason, CancellationToken stop)
     {
         reason = reason is null ? null : log.Redactor.Clean(reason);
         await SayEndAsync(log, status, reason, stop);
-        await leases.FinishAsync(lease, status, reason, stop);
+        await leases.FinishAsync(lease, status, reason?.English, stop);
     }
 
-    private static async Task SayEndAsync(DeploymentLog log, DeploymentStatus status, string? reason, CancellationToken stop)
+    private static async Task SayEndAsync(DeploymentLog log, DeploymentStatus status, Message? reason, CancellationToken stop)
     {
         await SayAsync(log, EngineMessages.DeploymentEnded(status, reason), stop);
         await log.FlushAsync(stop);
     }
 
-    private static ValueTask SayAsync(DeploymentLog log, string text, CancellationToken cancellationToken) =>
+    private static ValueTask SayAsync(DeploymentLog log, Message text, CancellationToken cancellationToken) =>
         log.WriteAsync("", "", LineSource.Panel, text, cancellationToken);
 }

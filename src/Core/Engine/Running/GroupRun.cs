@@ -13,11 +13,11 @@ namespace ClusterPanel.Core.Engine;
 internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, StepCatalog steps, bool undoes = false)
 {
     private readonly List<StageWindow> _windows = [.. group.Select(stage => new StageWindow(stage))];
-    private string? _whyWaiting;
+    private Message? _whyWaiting;
 
     /// <summary>Runs the group. Returns the reason for a failure, or null. Some hosts may then wait for the maintenance window.</summary>
     /// <param name="running">Controls all work of the deployment. Canceled here if another process has taken over.</param>
-    public async Task<string?> RunAsync(CancellationTokenSource running)
+    public async Task<Message?> RunAsync(CancellationTokenSource running)
     {
         var active = new Dictionary<Guid, Task<bool>>();
         try

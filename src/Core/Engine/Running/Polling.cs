@@ -13,7 +13,7 @@ internal sealed class Polling(AttemptScope scope)
     /// <param name="check">Returns null if the condition is met, otherwise the reason why not.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="CommandFailedException">The time limit was exceeded. The exception contains the last reason.</exception>
-    public async Task UntilAsync(Wait wait, Func<CancellationToken, Task<string?>> check, CancellationToken cancellationToken)
+    public async Task UntilAsync(Wait wait, Func<CancellationToken, Task<Message?>> check, CancellationToken cancellationToken)
     {
         var notices = new WaitNotices(scope, wait.What);
         var polling = PollAsync(wait, check, notices, cancellationToken);
@@ -23,7 +23,7 @@ internal sealed class Polling(AttemptScope scope)
 
     private async Task PollAsync(
         Wait wait,
-        Func<CancellationToken, Task<string?>> check,
+        Func<CancellationToken, Task<Message?>> check,
         WaitNotices notices,
         CancellationToken cancellationToken
     )
@@ -47,7 +47,7 @@ internal sealed class Polling(AttemptScope scope)
                     scope.Target.HostName,
                     EngineMessages.WaitedTooLong(wait),
                     1,
-                    [EngineMessages.ConditionNotMet(wait, reason)]
+                    EngineMessages.ConditionNotMet(wait, reason)
                 );
             }
 

@@ -37,7 +37,7 @@ internal sealed class RunRequests(IDeploymentStore store, Guid deployment) : IDi
         _all.Any(r => r.Kind == RequestKind.Retry && r.HostId == failed.HostId && r.Stage == failed.Stage && r.Attempt >= failed.Number);
 
     /// <summary>Why the deployment must wait now, or null.</summary>
-    public string? WhyWaiting(DeploymentStart start, DateTimeOffset now) => start.WhyWaiting(_all, now);
+    public Message? WhyWaiting(DeploymentStart start, DateTimeOffset now) => start.WhyWaiting(_all, now);
 
     /// <summary>Reads the requests from the database.</summary>
     public async Task ReadAsync(CancellationToken cancellationToken)

@@ -7,12 +7,12 @@ internal sealed class StageWindow(Stage stage) : IDisposable
 {
     private readonly SemaphoreSlim _slots = new(stage.Width, stage.Width);
     private readonly SemaphoreSlim? _wave = stage.Wave is { } hosts ? new SemaphoreSlim(hosts, hosts) : null;
-    private readonly ConcurrentDictionary<Guid, string> _failures = new();
+    private readonly ConcurrentDictionary<Guid, Message> _failures = new();
 
     public Stage Stage => stage;
 
     /// <summary>Why the first failed host in the plan's order failed, or null.</summary>
-    public string? Failure => stage.Hosts.Select(h => _failures.GetValueOrDefault(h.Member.HostId)).FirstOrDefault(f => f is not null);
+    public Message? Failure => stage.Hosts.Select(h => _failures.GetValueOrDefault(h.Member.HostId)).FirstOrDefault(f => f is not null);
 
     /// <summary>
     /// True if no other host may start. After a failure, this applies to stages that work on one host at a time, such as joining masters.
@@ -21,7 +21,7 @@ internal sealed class StageWindow(Stage stage) : IDisposable
 
     public StageHost? Find(Guid host) => stage.Hosts.FirstOrDefault(h => h.Member.HostId == host);
 
-    public void Fail(Guid host, string reason) => _failures[host] = reason;
+    public void Fail(Guid host, Message reason) => _failures[host] = reason;
 
     public void ClearFailure(Guid host) => _failures.TryRemove(host, out _);
 

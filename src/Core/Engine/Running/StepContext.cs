@@ -82,7 +82,7 @@ public sealed class StepContext
     public TimeSpan TimeLimit(string key) => _scope.Commands.Single(c => c.Key == key).Timeout;
 
     /// <summary>Writes a message of the panel to the log.</summary>
-    public ValueTask SayAsync(string text, CancellationToken cancellationToken) => _scope.SayAsync(text, cancellationToken);
+    public ValueTask SayAsync(Message text, CancellationToken cancellationToken) => _scope.SayAsync(text, cancellationToken);
 
     /// <inheritdoc cref="PlannedCommands.TryReadAsync"/>
     public Task<CommandResult> TryReadAsync(
@@ -150,6 +150,6 @@ public sealed class StepContext
         );
 
     /// <inheritdoc cref="Polling.UntilAsync"/>
-    public Task UntilAsync(Wait wait, Func<CancellationToken, Task<string?>> check, CancellationToken cancellationToken) =>
+    public Task UntilAsync(Wait wait, Func<CancellationToken, Task<Message?>> check, CancellationToken cancellationToken) =>
         _polling.UntilAsync(wait, check, cancellationToken);
 }

@@ -4,4 +4,4 @@ namespace ClusterPanel.Core.Engine;
 /// <param name="What">The condition, for example "h2 to be Ready".</param>
 /// <param name="Limit">The time limit.</param>
 /// <param name="LikelyCause">The usual cause of a long wait.</param>
-public sealed record Wait(string What, TimeSpan Limit, string LikelyCause);
+public sealed record Wait(Message What, TimeSpan Limit, Message LikelyCause);

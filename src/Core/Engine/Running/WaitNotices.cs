@@ -3,17 +3,17 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>Says in the log every 30 seconds what an attempt waits for, and what it saw last.</summary>
-internal sealed class WaitNotices(AttemptScope scope, string what)
+internal sealed class WaitNotices(AttemptScope scope, Message what)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(30);
 
     // The log would not recognize a single line from the middle of a private key.
     private readonly KeyBlock _output = new();
     private readonly KeyBlock _error = new();
-    private volatile string? _last;
+    private volatile Message? _last;
 
     /// <summary>Notes why a condition is not met.</summary>
-    public void See(string reason) => _last = reason;
+    public void See(Message reason) => _last = reason;
 
     /// <summary>Notes a line of a command.</summary>
     public void See(OutputLine line)

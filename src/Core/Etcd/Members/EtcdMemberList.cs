@@ -15,8 +15,8 @@ internal static class EtcdMemberList
         members.FirstOrDefault(m => m.Serves(master.Address));
 
     /// <summary>The members in one line, for messages.</summary>
-    public static string Describe(IReadOnlyList<EtcdMember> members) =>
-        "members: " + string.Join(", ", members.Select(m => $"{(m.Started ? m.Name : m.PeerUrl)} {(m.Healthy ? "healthy" : "unhealthy")}"));
+    public static Message Describe(IReadOnlyList<EtcdMember> members) =>
+        EtcdMessages.Members(members.Select(m => $"{(m.Started ? m.Name : m.PeerUrl)} {(m.Healthy ? "healthy" : "unhealthy")}"));
 
     /// <summary>Parses the output of <see cref="EtcdText.Members"/>.</summary>
     /// <exception cref="FormatException">The text is not the output of etcdctl.</exception>
@@ -88,7 +88,7 @@ internal static class EtcdMemberList
             .Select(l =>
                 l.Split(' ', 4) is [_, "is", "healthy:" or "unhealthy:", _] words
                     ? (Endpoint: words[0], IsHealthy: words[2] == "healthy:")
-                    : throw new FormatException(EtcdMessages.OutputInvalid)
+                    : throw new MalformedException(EtcdMessages.OutputInvalid)
             )
             .Where(e => e.IsHealthy)
             .DistinctBy(e => e.Endpoint)

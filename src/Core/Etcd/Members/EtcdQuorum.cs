@@ -12,7 +12,7 @@ public static class EtcdQuorum
     /// Why a member must not be removed, or null if it can be. etcd needs a majority of healthy members before the removal, to commit it,
     /// and afterwards. All other members must have started.
     /// </summary>
-    public static string? WhyNotRemove(IReadOnlyList<EtcdMember> members, EtcdMember leaving)
+    public static Message? WhyNotRemove(IReadOnlyList<EtcdMember> members, EtcdMember leaving)
     {
         if (!leaving.Learner && members.Count(m => !m.Learner) <= 1)
         {
@@ -42,7 +42,7 @@ public static class EtcdQuorum
     /// </summary>
     /// <param name="members">The members of etcd.</param>
     /// <param name="restarted">The member, or null if the master has none.</param>
-    public static string? WhyNotRestart(IReadOnlyList<EtcdMember> members, EtcdMember? restarted)
+    public static Message? WhyNotRestart(IReadOnlyList<EtcdMember> members, EtcdMember? restarted)
     {
         var voters = members.Where(m => !m.Learner).ToList();
         var healthy = voters.Count(m => m.Healthy && m.Id != restarted?.Id);
@@ -51,7 +51,7 @@ public static class EtcdQuorum
     }
 
     /// <summary>A message if etcd has lost its quorum, otherwise null.</summary>
-    public static string? WhyLost(IReadOnlyList<EtcdMember> members)
+    public static Message? WhyLost(IReadOnlyList<EtcdMember> members)
     {
         var voters = members.Where(m => !m.Learner).ToList();
         var healthy = voters.Count(m => m.Healthy);
@@ -66,7 +66,7 @@ public static class EtcdQuorum
     /// <param name="leaving">
     /// Members that will leave. If only their data differs, the change is the repair, and the alarm is disarmed afterwards.
     /// </param>
-    public static string? WhyReadOnly(IReadOnlyList<EtcdMember> members, params IReadOnlyCollection<EtcdMember?> leaving) =>
+    public static Message? WhyReadOnly(IReadOnlyList<EtcdMember> members, params IReadOnlyCollection<EtcdMember?> leaving) =>
         members.Any(m => m.Alarms.Any(a => a.Name == EtcdAlarm.Corrupt && !leaving.Any(l => l is not null && a.IsAbout(l))))
             ? EtcdMessages.DataDiffers
         : members.Any(m => m.Alarms.Any(a => a.Name == EtcdAlarm.NoSpace)) ? EtcdMessages.DatabaseFull(members)
@@ -89,7 +89,7 @@ public static class EtcdQuorum
     /// <param name="members">The current members of etcd.</param>
     /// <param name="leaving">The masters that will leave, in this order.</param>
     /// <param name="masters">The cluster's masters.</param>
-    public static string? WhyNotRemove(
+    public static Message? WhyNotRemove(
         IReadOnlyList<EtcdMember> members,
         IEnumerable<ClusterMember> leaving,
         IEnumerable<ClusterMember> masters
@@ -117,7 +117,7 @@ public static class EtcdQuorum
     /// Why no member can be added, or null if one can be. Every member must have started and be healthy, which kubeadm join also checks
     /// (phase check-etcd). A new member counts for the majority as soon as it is added, even before it starts.
     /// </summary>
-    public static string? WhyNotAdd(IReadOnlyList<EtcdMember> members) =>
+    public static Message? WhyNotAdd(IReadOnlyList<EtcdMember> members) =>
         WhyReadOnly(members)
         ?? (members.FirstOrDefault(m => !m.Started || !m.Healthy) is not { } peer ? null : EtcdMessages.MemberBlocksJoin(peer, members));
 

@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Etcd;
 public static class MasterCount
 {
     /// <summary>A recommendation for the number of masters, or null if it needs none.</summary>
-    public static string? Advice(int masters) =>
+    public static Message? Advice(int masters) =>
         masters switch
         {
             1 => EtcdMessages.SingleMaster,

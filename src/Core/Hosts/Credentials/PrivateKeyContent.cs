@@ -26,7 +26,7 @@ internal static class PrivateKeyContent
     /// <param name="label">The file's label, such as <c>RSA PRIVATE KEY</c>.</param>
     /// <param name="isEncrypted">True if the content is encrypted as a whole, so that only the label says something about it.</param>
     /// <param name="content">The content.</param>
-    public static string? Problem(string label, bool isEncrypted, byte[] content)
+    public static Message? Problem(string label, bool isEncrypted, byte[] content)
     {
         try
         {
@@ -48,7 +48,7 @@ internal static class PrivateKeyContent
     }
 
     /// <summary>What is wrong with a key of this type, named as in SSH, or null.</summary>
-    public static string? TypeProblem(string type) =>
+    public static Message? TypeProblem(string type) =>
         SshTypes.Contains(type) ? null
         : type.StartsWith("sk-", StringComparison.Ordinal) ? PrivateKeyMessages.SecurityKey
         : type == "ssh-dss" ? PrivateKeyMessages.Dsa
@@ -57,7 +57,7 @@ internal static class PrivateKeyContent
     // Throws if a part is missing, because the length is at the beginning.
     private static AsnReader Sequence(byte[] content) => new AsnReader(content, AsnEncodingRules.BER).ReadSequence();
 
-    private static string? Pkcs8(AsnReader key)
+    private static Message? Pkcs8(AsnReader key)
     {
         key.ReadInteger();
         var algorithm = key.ReadSequence();
@@ -71,20 +71,20 @@ internal static class PrivateKeyContent
         };
     }
 
-    private static string? Ec(AsnReader key)
+    private static Message? Ec(AsnReader key)
     {
         key.ReadInteger();
         key.ReadOctetString();
         return key.HasData && key.PeekTag() == Parameters ? Curve(key.ReadSequence(Parameters)) : null;
     }
 
-    private static string? Curve(AsnReader parameters) =>
+    private static Message? Curve(AsnReader parameters) =>
         parameters.PeekTag() == Asn1Tag.ObjectIdentifier && Curves.Contains(parameters.ReadObjectIdentifier())
             ? null
             : PrivateKeyMessages.OtherCurve;
 
     // https://github.com/openssh/openssh-portable/blob/master/PROTOCOL.key
-    private static string? OpenSsh(ReadOnlySpan<byte> rest)
+    private static Message? OpenSsh(ReadOnlySpan<byte> rest)
     {
         var magic = "openssh-key-v1\0"u8;
         if (!rest.StartsWith(magic))

@@ -21,7 +21,7 @@ internal static partial class PrivateKeyText
     /// <summary>
     /// Returns the key as it is in its file, and null. If something is wrong with it, returns the pasted text and the problem.
     /// </summary>
-    public static (string Text, string? Problem) Read(string pasted)
+    public static (string Text, Message? Problem) Read(string pasted)
     {
         if (pasted.Contains(PuttyKeyText.Beginning, StringComparison.Ordinal))
         {
@@ -64,7 +64,7 @@ internal static partial class PrivateKeyText
     /// <summary>Breaks base64 into lines.</summary>
     public static string Wrap(string base64, int width) => string.Join('\n', base64.Chunk(width).Select(line => new string(line)));
 
-    private static (string Text, string? Problem) ReadKey(string pasted, string label, string rest)
+    private static (string Text, Message? Problem) ReadKey(string pasted, string label, string rest)
     {
         // The last line may be missing. The content shows whether the key is complete, unless it is encrypted as a whole.
         var end = LastLine().Match(rest);
@@ -118,7 +118,7 @@ internal static partial class PrivateKeyText
         return Encoding.UTF8.GetString(Convert.FromBase64String(base64[..(base64.Length / 4 * 4)]));
     }
 
-    private static string Other(string pasted) =>
+    private static Message Other(string pasted) =>
         FilePath().IsMatch(pasted) ? PrivateKeyMessages.PathOfAFile
         : pasted.Contains("-cert-v01@openssh.com", StringComparison.Ordinal) ? PrivateKeyMessages.SshCertificate
         : PublicKey().IsMatch(pasted) ? PrivateKeyMessages.PublicKey

@@ -48,7 +48,7 @@ public sealed class PublicKeyService(
         var (credential, key) = await ReadAsync(host.CredentialId, cancellationToken);
         var login = new Credential
         {
-            Name = PrivateKeyMessages.OneTimePassword,
+            Name = PrivateKeyMessages.OneTimePassword.English,
             User = credential.User,
             Kind = CredentialKind.Password,
         };
@@ -73,7 +73,7 @@ public sealed class PublicKeyService(
         }
         catch (HostException e)
         {
-            await audit.AddAsync(actor.Failed(Action, target, e.Message), CancellationToken.None);
+            await audit.AddAsync(actor.Failed(Action, target, e.Reason), CancellationToken.None);
             throw;
         }
 

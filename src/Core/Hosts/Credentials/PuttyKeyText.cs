@@ -12,7 +12,7 @@ internal static partial class PuttyKeyText
     private const int Width = 64;
 
     /// <inheritdoc cref="PrivateKeyText.Read(string)"/>
-    public static (string Text, string? Problem) Read(string pasted)
+    public static (string Text, Message? Problem) Read(string pasted)
     {
         // The comment may contain a backslash, and the key's checksum covers it.
         var key = KeyFile().Match(pasted);

@@ -210,7 +210,7 @@ public static class HostFactsScript
             )
                 ? clock <= LastSecond
                     ? (double)clock - startedAt.ToUnixTimeMilliseconds() / 1000.0
-                    : throw new FormatException(HostsMessages.TimeTooLate)
+                    : throw new MalformedException(HostsMessages.TimeTooLate)
                 : 0,
             Swap = All("swap"),
             Commands = All("command"),

@@ -28,13 +28,13 @@ internal static class AddressRange
 
         if (!Ipv4Networks.IsIPv4(end))
         {
-            throw new FormatException(HostsMessages.RangeEndInvalid(text));
+            throw new MalformedException(HostsMessages.RangeEndInvalid(text));
         }
 
         var (first, count) = (Number(from), (long)Number(end) - Number(from) + 1);
         return count is > 0 and <= HostList.MaximumHosts
             ? [.. Enumerable.Range(0, (int)count).Select(i => Text(first + (uint)i))]
-            : throw new FormatException(
+            : throw new MalformedException(
                 count <= 0 ? HostsMessages.RangeReversed(text) : HostsMessages.RangeTooLong(text, count, HostList.MaximumHosts)
             );
     }

@@ -25,7 +25,7 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
             .ToList();
         if (isOpen)
         {
-            throw new FormatException(HostsMessages.LineQuotationOpen);
+            throw new MalformedException(HostsMessages.LineQuotationOpen);
         }
 
         if (words.Count > 1 && words[0].EndsWith(':') && !words[0].EndsWith("::", StringComparison.Ordinal))
@@ -36,19 +36,19 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
         var at = words.FindIndex(w => AddressPattern().IsMatch(w));
         if (words.FindLast(w => AddressPattern().IsMatch(w)) is { } last && last != words[at])
         {
-            throw new FormatException(HostsMessages.LineHasTwoAddresses(words[at], last));
+            throw new MalformedException(HostsMessages.LineHasTwoAddresses(words[at], last));
         }
 
         return at switch
         {
             0 => AddressFirst(words, isHostsFile),
-            > 1 => throw new FormatException(HostsMessages.LineIncomplete),
+            > 1 => throw new MalformedException(HostsMessages.LineIncomplete),
             _ when words.Count > 1 => IsLongForm(words[0], words[1])
                 ? Of(words[1], words[0], words[2..])
                 : Of(words[0], words[1], words[2..]),
             // A word without a dot is more likely a name whose address is missing.
             _ when words is [var only] && only.AsSpan().ContainsAny(".@") => Of(null, only, []),
-            _ => throw new FormatException(HostsMessages.LineIncomplete),
+            _ => throw new MalformedException(HostsMessages.LineIncomplete),
         };
     }
 
@@ -60,7 +60,7 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
         var (user, (address, port)) = (at < 0 ? null : Address[..at], SplitEndpoint(Address[(at + 1)..]));
         if ((user ?? User) != (User ?? user) || (port ?? Port) != (Port ?? port))
         {
-            throw new FormatException(HostsMessages.LineTooLong);
+            throw new MalformedException(HostsMessages.LineTooLong);
         }
 
         var number = DefaultPort;
@@ -69,7 +69,7 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
             && (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out number) || number is < 1 or > 65535)
         )
         {
-            throw new FormatException(HostsMessages.LinePortInvalid(port is null ? digits : Address));
+            throw new MalformedException(HostsMessages.LinePortInvalid(port is null ? digits : Address));
         }
 
         var addresses = AddressRange.Parse(address) ?? NumberRange.Expand(address);
@@ -81,7 +81,7 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
 
         return names.Count == addresses.Count
             ? [.. names.Zip(addresses, (n, a) => Checked(new NewHost(n, a, number, user ?? User)))]
-            : throw new FormatException(HostsMessages.RangesDiffer(names.Count, addresses.Count));
+            : throw new MalformedException(HostsMessages.RangesDiffer(names.Count, addresses.Count));
     }
 
     private static HostListEntry AddressFirst(List<string> words, bool isHostsFile)
@@ -98,7 +98,7 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
         var others = rest.FindAll(w => w != port);
         return rest.Count - others.Count <= 1 && others.Count <= 1
             ? new HostListEntry(name, address, port, others.FirstOrDefault())
-            : throw new FormatException(HostsMessages.LineTooLong);
+            : throw new MalformedException(HostsMessages.LineTooLong);
     }
 
     private static bool IsNumber(string word) => word.All(char.IsAsciiDigit);
@@ -107,9 +107,7 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
     private static bool IsLongForm(string name, string shortForm) => name.StartsWith(shortForm + ".", StringComparison.OrdinalIgnoreCase);
 
     private static NewHost Checked(NewHost host) =>
-        HostRules.Check(host) is [var error, ..]
-            ? throw new FormatException(char.ToLowerInvariant(error.Message[0]) + error.Message[1..])
-            : host;
+        HostRules.Check(host) is [var error, ..] ? throw new MalformedException(HostsMessages.EntryFieldInvalid(error)) : host;
 
     // Returns web1, web2, … or web09, web10, … For a name without a number: web, web2, …
     private static string NumberedName(string name, int offset)

@@ -61,7 +61,7 @@ internal sealed partial class HostListHeader
         var cells = Cells(row, out var isOpen);
         if (isOpen)
         {
-            throw new FormatException(HostsMessages.LineQuotationOpen);
+            throw new MalformedException(HostsMessages.LineQuotationOpen);
         }
 
         if (cells.Count < 2 || (_hasBlanks && cells.Count != _columns) || HasCommentedAddress(cells[0]))
@@ -73,7 +73,7 @@ internal sealed partial class HostListHeader
         cells[^1] = cells[^1].Split('#')[0].TrimEnd();
         return new HostListEntry(
             Cell(cells, _name),
-            Cell(cells, _address) ?? throw new FormatException(HostsMessages.LineIncomplete),
+            Cell(cells, _address) ?? throw new MalformedException(HostsMessages.LineIncomplete),
             Cell(cells, _port),
             Cell(cells, _user)
         );

@@ -112,7 +112,7 @@ internal sealed partial class HostListReader
         }
         catch (FormatException e)
         {
-            Refuse(first, end, HostsMessages.LineInvalid(first + 1, e.Message));
+            Refuse(first, end, HostsMessages.LineInvalid(first + 1, e.Reason));
         }
 
         return end;
@@ -140,7 +140,7 @@ internal sealed partial class HostListReader
                     _endpoints.Remove(Endpoint(added));
                 }
 
-                throw new FormatException(problem);
+                throw new MalformedException(problem);
             }
 
             _names[host.Name] = line;
@@ -150,7 +150,7 @@ internal sealed partial class HostListReader
         _hosts.AddRange(hosts);
     }
 
-    private void Refuse(int first, int end, string message)
+    private void Refuse(int first, int end, Message message)
     {
         _errors.Add(new("list", message));
         _rest.Append("# ").Append(message).Append('\n');

@@ -20,13 +20,13 @@ internal static partial class NumberRange
         var ranges = match.Groups["numbers"].Value.Split(',').Select(r => r.Split('-', ':')).ToList();
         if (ranges.Any(r => Number(r[^1]) < Number(r[0])))
         {
-            throw new FormatException(HostsMessages.RangeReversed(text));
+            throw new MalformedException(HostsMessages.RangeReversed(text));
         }
 
         var count = ranges.Sum(r => (long)Number(r[^1]) - Number(r[0]) + 1);
         if (count > HostList.MaximumHosts)
         {
-            throw new FormatException(HostsMessages.RangeHasTooManyNumbers(text, count, HostList.MaximumHosts));
+            throw new MalformedException(HostsMessages.RangeHasTooManyNumbers(text, count, HostList.MaximumHosts));
         }
 
         // The first number of a range says how many digits all of them have.

@@ -62,7 +62,7 @@ public static class HostChoice
         }
         catch (FormatException e)
         {
-            throw new InvalidInputException("addresses", char.ToUpperInvariant(e.Message[0]) + e.Message[1..]);
+            throw new InvalidInputException("addresses", HostsMessages.ChoiceRangeInvalid(e.Reason));
         }
     }
 }

@@ -6,16 +6,25 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="exitCode">Its exit code.</param>
 /// <param name="lastLines">The last lines of its output, and the first errors before them.</param>
 /// <param name="kind">How the panel reacts.</param>
+/// <param name="cause">The panel's explanation, or null to take it from the output.</param>
 public sealed class CommandFailedException(
     string hostName,
-    string summary,
+    Message summary,
     int exitCode,
     IReadOnlyList<string> lastLines,
-    FailureKind kind = FailureKind.Permanent
-) : HostException(hostName, HostsMessages.CommandFailed(summary, exitCode, hostName, FailureReason.Of(lastLines)))
+    FailureKind kind = FailureKind.Permanent,
+    Message? cause = null
+) : HostException(hostName, HostsMessages.CommandFailed(summary, exitCode, hostName, cause ?? FailureReason.Of(lastLines)))
 {
+    /// <summary>Creates a failure that the panel explains, instead of the command's output.</summary>
+    public CommandFailedException(string hostName, Message summary, int exitCode, Message cause, FailureKind kind = FailureKind.Permanent)
+        : this(hostName, summary, exitCode, [cause.English], kind, cause) { }
+
+    /// <summary>The panel's explanation, or null.</summary>
+    public Message? Cause { get; } = cause;
+
     /// <summary>The purpose of the command.</summary>
-    public string Summary { get; } = summary;
+    public Message Summary { get; } = summary;
 
     /// <summary>Its exit code.</summary>
     public int ExitCode { get; } = exitCode;

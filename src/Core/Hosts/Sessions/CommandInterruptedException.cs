@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="hostName">Name of the host in the inventory.</param>
 /// <param name="summary">The purpose of the command.</param>
 /// <param name="why">What happened to it, as a sentence.</param>
-public sealed class CommandInterruptedException(string hostName, string summary, string why)
+public sealed class CommandInterruptedException(string hostName, Message summary, Message why)
     : HostException(hostName, HostsMessages.CommandInterrupted(summary, hostName, why))
 {
     /// <inheritdoc/>

@@ -32,7 +32,7 @@ public sealed record CommandResult(int ExitCode, string Output, string Error)
     public bool Succeeded => ExitCode == 0;
 
     /// <summary>The last line of the output without secrets, for messages.</summary>
-    public string LastLine => LastLines(1) is [var line] ? line : HostsMessages.NoOutput;
+    public string LastLine => LastLines(1) is [var line] ? line : HostsMessages.NoOutput.English;
 
     /// <summary>The last lines of both streams without secrets, for messages.</summary>
     /// <param name="count">The maximum number of lines.</param>

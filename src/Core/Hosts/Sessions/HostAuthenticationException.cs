@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="message">A sentence that names the cause and what to do.</param>
 /// <param name="inner">The SSH library's exception, or null.</param>
 /// <param name="loggedIn">True if the host accepted the login, but runs no commands as root.</param>
-public sealed class HostAuthenticationException(string hostName, string message, Exception? inner = null, bool loggedIn = false)
+public sealed class HostAuthenticationException(string hostName, Message message, Exception? inner = null, bool loggedIn = false)
     : HostException(hostName, message, inner)
 {
     /// <summary>True if the host accepted the login, but runs no commands as root. A bastion needs no more.</summary>

@@ -4,7 +4,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="Summary">What the command does, for error messages.</param>
 /// <param name="Script">The script. It must not contain secrets.</param>
 /// <param name="Timeout">The time limit. When it is exceeded, <see cref="HostTimeoutException"/> is thrown.</param>
-public sealed record HostCommand(string Summary, string Script, TimeSpan Timeout)
+public sealed record HostCommand(Message Summary, string Script, TimeSpan Timeout)
 {
     /// <summary>Standard input of the script. Secrets and files travel here.</summary>
     public ReadOnlyMemory<byte> Input { get; init; }

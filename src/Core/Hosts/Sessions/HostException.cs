@@ -4,8 +4,13 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="hostName">Name of the host in the inventory, or its address.</param>
 /// <param name="message">A sentence that names the cause and what to do.</param>
 /// <param name="inner">The cause, or null.</param>
-public abstract class HostException(string hostName, string message, Exception? inner = null) : Exception(message, inner)
+public abstract class HostException(string hostName, Message message, Exception? inner = null)
+    : Exception(message.English, inner),
+        IExplained
 {
+    /// <inheritdoc/>
+    public Message Reason => message;
+
     /// <summary>Name of the host in the inventory, or its address.</summary>
     public string HostName { get; } = hostName;
 

@@ -4,7 +4,8 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="hostName">Name of the host in the inventory, or its address.</param>
 /// <param name="message">A sentence that names the cause and what to do.</param>
 /// <param name="inner">The SSH library's exception, or null.</param>
-public sealed class HostTimeoutException(string hostName, string message, Exception? inner = null) : HostException(hostName, message, inner)
+public sealed class HostTimeoutException(string hostName, Message message, Exception? inner = null)
+    : HostException(hostName, message, inner)
 {
     /// <inheritdoc/>
     public override FailureKind Kind => FailureKind.Network;

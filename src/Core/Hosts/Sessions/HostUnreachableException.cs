@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="message">A sentence that names the cause and what to do.</param>
 /// <param name="inner">The SSH library's exception, or null.</param>
 /// <param name="responded">True if something responded at its address, although no session was possible.</param>
-public sealed class HostUnreachableException(string hostName, string message, Exception? inner = null, bool responded = false)
+public sealed class HostUnreachableException(string hostName, Message message, Exception? inner = null, bool responded = false)
     : HostException(hostName, message, inner)
 {
     /// <inheritdoc/>

@@ -4,7 +4,7 @@ namespace ClusterPanel.Core.Hosts;
 
 /// <summary>
 /// Parses the output of hosts, of their programs and of the cluster's API. This output is untrusted, so every text goes through <see
-/// cref="Read{T}(string, string, string, Func{string, T})"/>, which returns values within limits or throws a <see
+/// cref="Read{T}(string, Message, string, Func{string, T})"/>, which returns values within limits or throws a <see
 /// cref="HostAnswerException"/> that names the host. The other methods check single fields for the parsers, and name the field.
 /// </summary>
 public static class HostAnswer
@@ -22,7 +22,7 @@ public static class HostAnswer
     /// <param name="answer">The output.</param>
     /// <param name="parse">Parses the output and uses no other input. May throw any exception.</param>
     /// <exception cref="HostAnswerException">The output is too long, or <paramref name="parse"/> failed.</exception>
-    public static T Read<T>(string hostName, string what, string answer, Func<string, T> parse) =>
+    public static T Read<T>(string hostName, Message what, string answer, Func<string, T> parse) =>
         answer.Length <= Longest
             ? Read(hostName, what, () => parse(answer))
             : throw new HostAnswerException(hostName, what, HostsMessages.AnswerTooLong(Longest));
@@ -32,7 +32,7 @@ public static class HostAnswer
     /// <param name="what">The content, as the beginning of a sentence: "The certificate".</param>
     /// <param name="parse">Parses the input and uses no other. May throw any exception.</param>
     /// <exception cref="HostAnswerException"><paramref name="parse"/> failed.</exception>
-    public static T Read<T>(string hostName, string what, Func<T> parse)
+    public static T Read<T>(string hostName, Message what, Func<T> parse)
     {
         try
         {
@@ -42,7 +42,7 @@ public static class HostAnswer
         {
             // Libraries report invalid input with many types of exceptions. The parser has no other input, so the host's output caused
             // them.
-            throw new HostAnswerException(hostName, what, e is FormatException ? e.Message : HostsMessages.AnswerMalformed, e);
+            throw new HostAnswerException(hostName, what, e is FormatException ? e.Reason : HostsMessages.AnswerMalformed, e);
         }
     }
 
@@ -52,7 +52,7 @@ public static class HostAnswer
     {
         if (answer.AsSpan().Count('\n') > MaximumLines)
         {
-            throw new FormatException(HostsMessages.AnswerHasTooManyLines(MaximumLines));
+            throw new MalformedException(HostsMessages.AnswerHasTooManyLines(MaximumLines));
         }
 
         return answer
@@ -60,7 +60,7 @@ public static class HostAnswer
             .Select(l =>
                 l.Length <= MaximumLineLength
                     ? l.Split(' ', 2)
-                    : throw new FormatException(HostsMessages.AnswerLineTooLong(MaximumLineLength))
+                    : throw new MalformedException(HostsMessages.AnswerLineTooLong(MaximumLineLength))
             )
             .Where(p => p.Length == 2)
             .ToLookup(p => p[0], p => p[1].Trim());
@@ -71,9 +71,9 @@ public static class HostAnswer
     /// <param name="value">The text.</param>
     /// <param name="most">The maximum length.</param>
     /// <exception cref="FormatException">The text is too long or has hidden characters.</exception>
-    public static string Text(string field, string value, int most) =>
-        value.Length > most ? throw new FormatException(HostsMessages.FieldTooLong(field, most))
-        : !InputText.IsPlain(value) ? throw new FormatException(HostsMessages.FieldNotPlain(field))
+    public static string Text(Message field, string value, int most) =>
+        value.Length > most ? throw new MalformedException(HostsMessages.FieldTooLong(field, most))
+        : !InputText.IsPlain(value) ? throw new MalformedException(HostsMessages.FieldNotPlain(field))
         : value;
 
     /// <summary>Parses an integer.</summary>
@@ -82,19 +82,19 @@ public static class HostAnswer
     /// <param name="least">The minimum.</param>
     /// <param name="most">The maximum.</param>
     /// <exception cref="FormatException">The text is not an integer in this range.</exception>
-    public static long Number(string field, string value, long least, long most) =>
+    public static long Number(Message field, string value, long least, long most) =>
         long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
         && number >= least
         && number <= most
             ? number
-            : throw new FormatException(HostsMessages.FieldOutOfRange(field, least, most));
+            : throw new MalformedException(HostsMessages.FieldOutOfRange(field, least, most));
 
     /// <summary>Parses an integer. Other text gives 0, because a missing program prints nothing or leaves the shell's error.</summary>
     /// <param name="field">Name of the field, for the message.</param>
     /// <param name="value">The digits.</param>
     /// <param name="most">The maximum.</param>
     /// <exception cref="FormatException">The number is too large.</exception>
-    public static long NumberOrZero(string field, string value, long most) =>
+    public static long NumberOrZero(Message field, string value, long most) =>
         value.Length == 0 || value.AsSpan().ContainsAnyExceptInRange('0', '9') ? 0 : Number(field, value, 0, most);
 
     /// <summary>Reads a list of limited length.</summary>
@@ -102,9 +102,9 @@ public static class HostAnswer
     /// <param name="items">The items. At most one more than <paramref name="most"/> is enumerated.</param>
     /// <param name="most">The maximum number of items.</param>
     /// <exception cref="FormatException">There are more items.</exception>
-    public static IReadOnlyList<T> List<T>(string field, IEnumerable<T> items, int most)
+    public static IReadOnlyList<T> List<T>(Message field, IEnumerable<T> items, int most)
     {
         var list = items.Take(most + 1).ToList();
-        return list.Count <= most ? list : throw new FormatException(HostsMessages.FieldHasTooManyItems(field, most));
+        return list.Count <= most ? list : throw new MalformedException(HostsMessages.FieldHasTooManyItems(field, most));
     }
 }

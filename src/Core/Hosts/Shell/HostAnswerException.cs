@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="what">The content of the output, as the beginning of a sentence: "The facts".</param>
 /// <param name="why">The invalid field, and what is wrong with it.</param>
 /// <param name="inner">The parser's exception, or null.</param>
-public sealed class HostAnswerException(string hostName, string what, string why, Exception? inner = null)
+public sealed class HostAnswerException(string hostName, Message what, Message why, Exception? inner = null)
     : HostException(hostName, HostsMessages.AnswerInvalid(what, hostName, Shorten(why)), inner)
 {
     // A library's message can contain the host's output.
@@ -14,5 +14,6 @@ public sealed class HostAnswerException(string hostName, string what, string why
     /// <inheritdoc/>
     public override FailureKind Kind => FailureKind.Permanent;
 
-    private static string Shorten(string why) => why.Length <= MaximumReasonLength ? why : why[..MaximumReasonLength] + "…";
+    private static Message Shorten(Message why) =>
+        why.English.Length <= MaximumReasonLength ? why : why.WithText(why.English[..MaximumReasonLength] + "…");
 }

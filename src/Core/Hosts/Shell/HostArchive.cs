@@ -28,7 +28,7 @@ internal static class HostArchive
         {
             if (output.Length + read > limit)
             {
-                throw new InvalidDataException(HostsMessages.ArchiveTooLarge);
+                throw new InvalidDataException(HostsMessages.ArchiveTooLarge.English);
             }
 
             output.Write(buffer, 0, read);
@@ -56,7 +56,7 @@ internal static class HostArchive
         }
         catch (Exception e) when (e is IOException or FormatException or ArgumentException or OverflowException or NotSupportedException)
         {
-            throw new InvalidDataException(HostsMessages.ArchiveIncomplete, e);
+            throw new InvalidDataException(HostsMessages.ArchiveIncomplete.English, e);
         }
 
         return entries;
@@ -77,12 +77,12 @@ internal static class HostArchive
                 || (type is 'x' or 'g' && tar.Slice((int)offset + BlockSize, (int)size).IndexOf(" size="u8) >= 0)
             )
             {
-                throw new InvalidDataException(HostsMessages.ArchiveSizeWrong);
+                throw new InvalidDataException(HostsMessages.ArchiveSizeWrong.English);
             }
 
             if (++entries > MaximumEntries)
             {
-                throw new InvalidDataException(HostsMessages.ArchiveHasTooManyEntries);
+                throw new InvalidDataException(HostsMessages.ArchiveHasTooManyEntries.English);
             }
 
             offset += BlockSize + (size + BlockSize - 1) / BlockSize * BlockSize;
@@ -104,7 +104,7 @@ internal static class HostArchive
             {
                 >= (byte)'0' and <= (byte)'7' => size * 8 + digit - '0',
                 (byte)' ' => size,
-                _ => throw new InvalidDataException(HostsMessages.ArchiveSizeWrong),
+                _ => throw new InvalidDataException(HostsMessages.ArchiveSizeWrong.English),
             };
         }
 

@@ -37,18 +37,18 @@ public readonly struct HostJson
         try
         {
             using var document = JsonDocument.Parse(json, Options);
-            return read(new HostJson(document.RootElement, HostsMessages.JsonRoot));
+            return read(new HostJson(document.RootElement, HostsMessages.JsonRoot.English));
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
             // An escaped unpaired surrogate causes an InvalidOperationException.
-            throw new FormatException(HostsMessages.JsonInvalid, e);
+            throw new MalformedException(HostsMessages.JsonInvalid, e);
         }
     }
 
     /// <summary>Returns the same value, which must exist.</summary>
     /// <exception cref="FormatException">The value is missing.</exception>
-    public HostJson Required() => IsThere ? this : throw new FormatException(HostsMessages.FieldMissing(_name));
+    public HostJson Required() => IsThere ? this : throw new MalformedException(HostsMessages.FieldMissing(_name));
 
     /// <summary>The items of a list.</summary>
     /// <exception cref="FormatException">The value is not a list, or has more than <paramref name="most"/> items.</exception>
@@ -61,8 +61,8 @@ public readonly struct HostJson
 
         var (list, name) = (Is(JsonValueKind.Array), _name);
         return list.GetArrayLength() <= most
-            ? list.EnumerateArray().Select(e => new HostJson(e, HostsMessages.JsonItem(name)))
-            : throw new FormatException(HostsMessages.FieldHasTooManyItems(name, most));
+            ? list.EnumerateArray().Select(e => new HostJson(e, HostsMessages.JsonItem(name).English))
+            : throw new MalformedException(HostsMessages.FieldHasTooManyItems(name, most));
     }
 
     /// <summary>The value as text.</summary>
@@ -76,12 +76,12 @@ public readonly struct HostJson
     public ulong Number(ulong most = ulong.MaxValue) =>
         !IsThere ? 0
         : _element.ValueKind == JsonValueKind.Number && _element.TryGetUInt64(out var number) && number <= most ? number
-        : throw new FormatException(HostsMessages.FieldOutOfRange(_name, 0, most));
+        : throw new MalformedException(HostsMessages.FieldOutOfRange(_name, 0, most));
 
     /// <summary>The value as true or false.</summary>
     /// <exception cref="FormatException">The value has another type.</exception>
     public bool Flag() => IsThere && (_element.ValueKind == JsonValueKind.True || Is(JsonValueKind.False).ValueKind == JsonValueKind.True);
 
     private JsonElement Is(JsonValueKind kind) =>
-        _element.ValueKind == kind ? _element : throw new FormatException(HostsMessages.FieldHasOtherType(_name, kind));
+        _element.ValueKind == kind ? _element : throw new MalformedException(HostsMessages.FieldHasOtherType(_name, kind));
 }

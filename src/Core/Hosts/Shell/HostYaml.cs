@@ -21,7 +21,7 @@ public static class HostYaml
             depth += parsingEvent.NestingIncrease;
             if (depth > MaximumDepth)
             {
-                throw new FormatException(HostsMessages.YamlTooDeep);
+                throw new MalformedException(HostsMessages.YamlTooDeep);
             }
 
             yield return parsingEvent;

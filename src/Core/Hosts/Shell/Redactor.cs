@@ -178,4 +178,7 @@ public sealed partial class Redactor
             return text;
         }
     }
+
+    /// <summary>The message without secrets.</summary>
+    public Message Clean(Message message) => message.WithText(Clean(message.English));
 }

@@ -32,17 +32,17 @@ public static partial class ShellScript
                 used.Add(argument);
                 return Array.Find(arguments, a => a.Name == argument).Value is { } value
                     ? Convert.ToString(value, CultureInfo.InvariantCulture)!
-                    : throw new ArgumentException(HostsMessages.ScriptArgumentMissing(name, argument), nameof(arguments));
+                    : throw new ArgumentException(HostsMessages.ScriptArgumentMissing(name, argument).English, nameof(arguments));
             });
         return Array.Find(arguments, a => !used.Contains(a.Name)).Name is { } unknown
-            ? throw new ArgumentException(HostsMessages.ScriptArgumentUnknown(name, unknown), nameof(arguments))
+            ? throw new ArgumentException(HostsMessages.ScriptArgumentUnknown(name, unknown).English, nameof(arguments))
             : text;
     }
 
     private static string Read((Assembly Assembly, string Name) script)
     {
         using var stream = script.Assembly.GetManifestResourceStream($"{script.Name}.sh")
-            ?? throw new ArgumentException(HostsMessages.ScriptMissing(script.Name, script.Assembly));
+            ?? throw new ArgumentException(HostsMessages.ScriptMissing(script.Name, script.Assembly).English);
         using var reader = new StreamReader(stream);
         var text = ReaderComments().Replace(reader.ReadToEnd(), "").TrimEnd('\n');
         return Includes().Replace(text, match => Read((script.Assembly, match.Groups[1].Value)));

@@ -87,7 +87,7 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessio
         }
         catch (HostException e)
         {
-            await audit.AddAsync(actor.Failed(action, target, e.Message), CancellationToken.None);
+            await audit.AddAsync(actor.Failed(action, target, e.Reason), CancellationToken.None);
             throw;
         }
 

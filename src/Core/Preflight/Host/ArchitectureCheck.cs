@@ -3,11 +3,11 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the package supports the host's processor.</summary>
 internal sealed class ArchitectureCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Architecture;
+    public Message Why => ReasonMessages.Architecture;
 
-    public string Title => "Architecture";
+    public Message Title => PreflightMessages.ArchitectureCheckTitle;
 
-    public string Limit(PreflightSubject subject) => subject.Package.Manifest.Architecture;
+    public Message Limit(PreflightSubject subject) => subject.Package.Manifest.Architecture;
 
     public CheckResult Judge(PreflightSubject subject) =>
         subject.Facts.Architecture == subject.Package.Manifest.Architecture

@@ -7,9 +7,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that kubelet starts with the host's version of cgroup.</summary>
 internal sealed class CgroupCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Cgroup;
+    public Message Why => ReasonMessages.Cgroup;
 
-    public string Title => "cgroup";
+    public Message Title => PreflightMessages.CgroupCheckTitle;
 
     // https://kubernetes.io/docs/concepts/architecture/cgroups/#requirements. Red Hat has added what is missing to the kernel of RHEL 8.
     private static readonly Version OldestKernel = new(5, 8);
@@ -33,13 +33,13 @@ internal sealed class CgroupCheck : IPreflightCheck
     /// <summary>A sentence for users if some nodes of a cluster have cgroup v1 and others v2. Null otherwise.</summary>
     /// <param name="members">The members of the cluster.</param>
     /// <param name="inventory">Hosts with their facts.</param>
-    public static string? Mixed(IEnumerable<ClusterMember> members, IEnumerable<Host> inventory)
+    public static Message? Mixed(IEnumerable<ClusterMember> members, IEnumerable<Host> inventory)
     {
         var hosts = members.Join(inventory, m => m.HostId, h => h.Id, (_, h) => h).ToLookup(h => h.Facts?.CgroupVersion);
         return hosts[1].Any() && hosts[2].Any() ? PreflightMessages.CgroupsDiffer(hosts[1]) : null;
     }
 
-    private static string WayToV2(HostFacts facts) =>
+    private static Message WayToV2(HostFacts facts) =>
         IsTooOld(facts) ? PreflightMessages.KernelWithoutCgroupV2(facts.Kernel, OldestKernel)
         : facts.Commands.Contains("grubby") ? PreflightMessages.CgroupV2WithGrubby
         : facts.Commands.Contains("update-grub") ? PreflightMessages.CgroupV2WithUpdateGrub

@@ -3,14 +3,14 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the clocks agree. A host whose clock is behind would reject new certificates.</summary>
 internal sealed class ClockCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Clock;
+    public Message Why => ReasonMessages.Clock;
 
-    public string Title => "Clock";
+    public Message Title => PreflightMessages.ClockCheckTitle;
 
     private const double WarnSeconds = 1;
     private const double FailSeconds = 5;
 
-    public string Limit(PreflightSubject subject) => $"{WarnSeconds} s";
+    public Message Limit(PreflightSubject subject) => $"{WarnSeconds} s";
 
     public CheckResult Judge(PreflightSubject subject)
     {

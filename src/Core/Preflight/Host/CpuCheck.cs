@@ -5,13 +5,13 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks the number of processors. kubeadm requires two on masters (preflight check NumCPU).</summary>
 internal sealed class CpuCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Cpu;
+    public Message Why => ReasonMessages.Cpu;
 
-    public string Title => "CPU";
+    public Message Title => PreflightMessages.CpuCheckTitle;
 
     private const int ControlPlaneCpus = 2;
 
-    public string? Limit(PreflightSubject subject) =>
+    public Message? Limit(PreflightSubject subject) =>
         subject.Role == NodeRole.ControlPlane ? PreflightMessages.Cpus(ControlPlaneCpus) : null;
 
     public CheckResult Judge(PreflightSubject subject)

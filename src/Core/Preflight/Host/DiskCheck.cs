@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks the free disk space for the unpacked package and its images, and that kubelet leaves them there.</summary>
 internal sealed class DiskCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Disk;
+    public Message Why => ReasonMessages.Disk;
 
-    public string Title => "Disk";
+    public Message Title => PreflightMessages.DiskCheckTitle;
 
     private const long ComfortableMiB = 10 * 1024;
 
@@ -18,7 +18,7 @@ internal sealed class DiskCheck : IPreflightCheck
     private const int LeastForImages = 15;
     private const int LeastInodes = 5;
 
-    public string Limit(PreflightSubject subject) => PreflightMessages.DiskFree(ComfortableMiB);
+    public Message Limit(PreflightSubject subject) => PreflightMessages.DiskFree(ComfortableMiB);
 
     public CheckResult Judge(PreflightSubject subject)
     {

@@ -5,26 +5,26 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that a master's disk is fast enough for etcd.</summary>
 internal sealed class EtcdDiskCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.EtcdDisk;
+    public Message Why => ReasonMessages.EtcdDisk;
 
-    public string Title => "etcd disk";
+    public Message Title => PreflightMessages.EtcdDiskCheckTitle;
 
     // The limit of etcd's documentation for the 99th percentile: https://etcd.io/docs/v3.5/faq/
     private const double MostMilliseconds = 10;
 
-    public string? Limit(PreflightSubject subject) =>
+    public Message? Limit(PreflightSubject subject) =>
         subject.Role == NodeRole.ControlPlane ? PreflightMessages.Milliseconds(MostMilliseconds) : null;
 
     public CheckResult Judge(PreflightSubject subject)
     {
         if (subject.Role != NodeRole.ControlPlane)
         {
-            return new(Verdict.Ok, "not needed") { IsChecked = false };
+            return new(Verdict.Ok, PreflightMessages.NotNeeded) { IsChecked = false };
         }
 
         if (subject.EtcdDiskSync is not { } sync)
         {
-            return new(Verdict.Ok, "not measured") { IsChecked = false };
+            return new(Verdict.Ok, PreflightMessages.NotMeasured) { IsChecked = false };
         }
 
         var measured = PreflightMessages.Milliseconds(sync.TotalMilliseconds);

@@ -30,5 +30,5 @@ internal static class EtcdDiskScript
     private static decimal Seconds(string text) =>
         decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0 and <= MostSeconds
             ? seconds
-            : throw new FormatException(HostsMessages.FieldOutOfRange("sync", 0, MostSeconds));
+            : throw new MalformedException(HostsMessages.FieldOutOfRange("sync", 0, MostSeconds));
 }

@@ -8,15 +8,15 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class FilesCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Files;
+    public Message Why => ReasonMessages.Files;
 
-    public string Title => "Files";
+    public Message Title => PreflightMessages.FilesCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
         var runtime = ContainerRuntimes.Of(subject.Package.Manifest.Runtime);
         var unused = ContainerRuntimes.All.Where(r => r != runtime).Select(r => r.Data);
-        (IReadOnlyList<string> Paths, Func<IReadOnlyList<string>, string> Fix)[] obstacles =
+        (IReadOnlyList<string> Paths, Func<IReadOnlyList<string>, Message> Fix)[] obstacles =
         [
             (subject.Facts.ReadOnlyMounts, PreflightMessages.MountsReadOnly),
             (subject.Facts.ImmutablePaths, PreflightMessages.PathsImmutable),
@@ -26,7 +26,7 @@ internal sealed class FilesCheck : IPreflightCheck
         var found = obstacles.Where(o => o.Paths.Count > 0).ToList();
         return found.Count == 0
             ? new(Verdict.Ok, "writable")
-            : new(Verdict.Failed, string.Join(", ", found.SelectMany(o => o.Paths)), string.Join(' ', found.Select(o => o.Fix(o.Paths))))
+            : new(Verdict.Failed, string.Join(", ", found.SelectMany(o => o.Paths)), Message.Join(" ", found.Select(o => o.Fix(o.Paths))))
             {
                 Commands = [.. Fixes(subject.Host, subject.Facts)],
             };

@@ -11,9 +11,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the hostname is a valid node name and unique.</summary>
 internal sealed partial class HostNameCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.HostName;
+    public Message Why => ReasonMessages.HostName;
 
-    public string Title => "Hostname";
+    public Message Title => PreflightMessages.HostNameCheckTitle;
 
     /// <summary>True if the redactor has changed the hostname. It is then not the name that kubeadm would use.</summary>
     public static bool IsHidden(string name) => name.Contains(Redactor.Mask, StringComparison.Ordinal);
@@ -77,7 +77,7 @@ internal sealed partial class HostNameCheck : IPreflightCheck
 
     /// <summary>The owner of a node name, or null if the name is free.</summary>
     /// <remarks>A master may have an additional name of the API server, because its certificate contains the name anyway.</remarks>
-    public static string? WhoseName(ClusterRequest request, string name, NodeRole role) =>
+    public static Message? WhoseName(ClusterRequest request, string name, NodeRole role) =>
         name switch
         {
             _ when name == "localhost" || name.StartsWith("localhost.", StringComparison.Ordinal) => PreflightMessages.NameOfEveryHost,

@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the host has no other Kubernetes installation, no other owner and no panel.</summary>
 internal sealed class LeftoversCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Leftovers;
+    public Message Why => ReasonMessages.Leftovers;
 
-    public string Title => "Leftovers";
+    public Message Title => PreflightMessages.LeftoversCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

@@ -5,14 +5,14 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks the memory. kubeadm requires 1700 MB on masters (preflight check Mem).</summary>
 internal sealed class MemoryCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Memory;
+    public Message Why => ReasonMessages.Memory;
 
-    public string Title => "Memory";
+    public Message Title => PreflightMessages.MemoryCheckTitle;
 
     private const long ControlPlaneMiB = 1700;
     private const long WorkerMiB = 700;
 
-    public string Limit(PreflightSubject subject) => PreflightMessages.Memory(Needed(subject.Role));
+    public Message Limit(PreflightSubject subject) => PreflightMessages.Memory(Needed(subject.Role));
 
     public CheckResult Judge(PreflightSubject subject)
     {

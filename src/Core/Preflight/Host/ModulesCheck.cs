@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class ModulesCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Modules;
+    public Message Why => ReasonMessages.Modules;
 
-    public string Title => "Kernel modules";
+    public Message Title => PreflightMessages.ModulesCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

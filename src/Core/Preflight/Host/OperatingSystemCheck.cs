@@ -3,14 +3,14 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that systemd supports transient units with custom names, and that kubeadm accepts the kernel.</summary>
 internal sealed class OperatingSystemCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.OperatingSystem;
+    public Message Why => ReasonMessages.OperatingSystem;
 
-    public string Title => "System";
+    public Message Title => PreflightMessages.OperatingSystemCheckTitle;
 
     // The version of RHEL 7. The panel uses no newer features.
     private const int OldestSystemd = 219;
 
-    public string Limit(PreflightSubject subject) =>
+    public Message Limit(PreflightSubject subject) =>
         subject.Package.Manifest.Version.Release.OldestKernel is { } kernel
             ? $"systemd {OldestSystemd}, Linux {kernel}"
             : $"systemd {OldestSystemd}";

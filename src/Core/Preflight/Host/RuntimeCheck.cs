@@ -11,9 +11,9 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class RuntimeCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Runtime;
+    public Message Why => ReasonMessages.Runtime;
 
-    public string Title => "Runtime";
+    public Message Title => PreflightMessages.RuntimeCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
@@ -54,7 +54,7 @@ internal sealed class RuntimeCheck : IPreflightCheck
 
         var commands = Offer([runtime.IsUsable(installed, package.Version) ? runtime.Adapt(installed, driver) : null, replacement]);
         var advice = PreflightMessages.RuntimeUnfit(runtime, why, runtime.Advice(package.Version, driver));
-        return new(Verdict.Failed, $"{runtime.Name} {why}", commands.Count == 0 ? advice : $"{advice} {PreflightMessages.RuntimeKept}")
+        return new(Verdict.Failed, runtime.Name + " " + why, commands.Count == 0 ? advice : advice + " " + PreflightMessages.RuntimeKept)
         {
             Commands = commands,
         };

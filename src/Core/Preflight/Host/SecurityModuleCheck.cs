@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Names SELinux and AppArmor, which stay on, and what containerd needs for AppArmor.</summary>
 internal sealed class SecurityModuleCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.SecurityModule;
+    public Message Why => ReasonMessages.SecurityModule;
 
-    public string Title => "SELinux, AppArmor";
+    public Message Title => PreflightMessages.SecurityModuleCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

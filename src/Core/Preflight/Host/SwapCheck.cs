@@ -3,9 +3,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Announces that the deployment disables swap.</summary>
 internal sealed class SwapCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Swap;
+    public Message Why => ReasonMessages.Swap;
 
-    public string Title => "Swap";
+    public Message Title => PreflightMessages.SwapCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject) =>
         subject.Facts.Swap.Count == 0

@@ -7,9 +7,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the host has the commands that the panel's scripts and kubeadm's preflight use.</summary>
 internal sealed class ToolsCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Tools;
+    public Message Why => ReasonMessages.Tools;
 
-    public string Title => "Tools";
+    public Message Title => PreflightMessages.ToolsCheckTitle;
 
     private static readonly string[] NeededByPanel =
     [
@@ -58,7 +58,7 @@ internal sealed class ToolsCheck : IPreflightCheck
         var fromPackage = absent.Intersect(PossiblyInPackage).Intersect(subject.Package.Manifest.Binaries).ToList();
         var missing = absent.Except(fromPackage).ToList();
         return missing.Count == 0
-            ? new(Verdict.Ok, fromPackage.Count == 0 ? "all installed" : PreflightMessages.ToolsInPackage(fromPackage))
+            ? new(Verdict.Ok, fromPackage.Count == 0 ? PreflightMessages.AllInstalled : PreflightMessages.ToolsInPackage(fromPackage))
             : new(
                 Verdict.Failed,
                 string.Join(", ", missing),

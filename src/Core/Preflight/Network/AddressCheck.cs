@@ -5,9 +5,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the host has an address that only it has in the cluster.</summary>
 internal sealed class AddressCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Address;
+    public Message Why => ReasonMessages.Address;
 
-    public string Title => "Address";
+    public Message Title => PreflightMessages.AddressCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the host reaches the ports that nodes of its role need on the other hosts.</summary>
 internal sealed class ConnectionsCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Connections;
+    public Message Why => ReasonMessages.Connections;
 
-    public string Title => "Connections";
+    public Message Title => PreflightMessages.ConnectionsCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
@@ -31,7 +31,10 @@ internal sealed class ConnectionsCheck : IPreflightCheck
         ];
         if (found.Count == 0)
         {
-            return new(Verdict.Ok, subject.Network.TriedPorts ? "open" : "not tried") { IsChecked = subject.Network.TriedPorts };
+            return new(Verdict.Ok, subject.Network.TriedPorts ? "open" : PreflightMessages.NotTried)
+            {
+                IsChecked = subject.Network.TriedPorts,
+            };
         }
 
         // The deployment opens the ports in firewalls that it knows, and a member of the cluster may be off.

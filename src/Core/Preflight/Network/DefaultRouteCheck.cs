@@ -3,9 +3,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Announces that the deployment adds a route to Services on a host without a default route.</summary>
 internal sealed class DefaultRouteCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.DefaultRoute;
+    public Message Why => ReasonMessages.DefaultRoute;
 
-    public string Title => "Default route";
+    public Message Title => PreflightMessages.DefaultRouteCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject) =>
         subject.Facts.DefaultInterface.Length > 0

@@ -7,26 +7,26 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class DnsCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Dns;
+    public Message Why => ReasonMessages.Dns;
 
-    public string Title => "DNS";
+    public Message Title => PreflightMessages.DnsCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
         var (file, servers) = (subject.Network.ResolverFile, subject.Network.Nameservers);
         if (file.Length == 0)
         {
-            return new(Verdict.Ok, "not read") { IsChecked = false };
+            return new(Verdict.Ok, PreflightMessages.NotRead) { IsChecked = false };
         }
 
         if (!subject.Network.HasResolver)
         {
-            return new(Verdict.Failed, "no file", PreflightMessages.ResolverMissing(file));
+            return new(Verdict.Failed, PreflightMessages.NoFile, PreflightMessages.ResolverMissing(file));
         }
 
         // Cluster DNS usually runs on the masters.
         var verdict = subject.Role == NodeRole.Worker ? Verdict.Warning : Verdict.Failed;
-        var measured = servers.Count == 0 ? "no nameserver" : string.Join(", ", servers);
+        var measured = servers.Count == 0 ? PreflightMessages.NoNameserver : string.Join(", ", servers);
         if (servers.Count == 0)
         {
             return new(verdict, measured, PreflightMessages.NameserverMissing(file));

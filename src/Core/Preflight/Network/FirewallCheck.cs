@@ -7,9 +7,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Names the host's firewall, and what the deployment opens in it.</summary>
 internal sealed class FirewallCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Firewall;
+    public Message Why => ReasonMessages.Firewall;
 
-    public string Title => "Firewall";
+    public Message Title => PreflightMessages.FirewallCheckTitle;
 
     // kubeadm's default, which new clusters have.
     private const int ApiServerPort = 6443;
@@ -30,7 +30,7 @@ internal sealed class FirewallCheck : IPreflightCheck
         return new(
             Verdict.Warning,
             string.Join(", ", firewalls),
-            network?.Network is null ? $"{opened} {PreflightMessages.PodNetworkPortsUnknown}" : opened
+            network?.Network is null ? opened + " " + PreflightMessages.PodNetworkPortsUnknown : opened
         );
     }
 }

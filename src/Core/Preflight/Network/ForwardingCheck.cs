@@ -7,9 +7,9 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class ForwardingCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Forwarding;
+    public Message Why => ReasonMessages.Forwarding;
 
-    public string Title => "SSH forwarding";
+    public Message Title => PreflightMessages.ForwardingCheckTitle;
 
     // Their Debian packages have the same names. bash queries cluster DNS, and openssl reads certificates of the control plane.
     private static readonly string[] NeededByMasters = ["bash", "openssl"];

@@ -8,9 +8,9 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed partial class InterfacesCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Interfaces;
+    public Message Why => ReasonMessages.Interfaces;
 
-    public string Title => "Interfaces";
+    public Message Title => PreflightMessages.InterfacesCheckTitle;
 
     /// <summary>True for an interface that only pod networks and kube-proxy create.</summary>
     /// <remarks>The same ones as when a host is cleaned (cleaning-functions.sh).</remarks>
@@ -20,7 +20,7 @@ internal sealed partial class InterfacesCheck : IPreflightCheck
     {
         var left = subject.Facts.Addresses.Select(a => a.Split(' ')[0]).Where(IsOfCluster).Distinct().ToList();
         return left.Count == 0
-            ? new(Verdict.Ok, "none left")
+            ? new(Verdict.Ok, PreflightMessages.NoneLeft)
             : new(Verdict.Failed, string.Join(", ", left), PreflightMessages.InterfacesLeft(left));
     }
 

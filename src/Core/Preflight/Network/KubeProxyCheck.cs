@@ -9,9 +9,9 @@ internal sealed class KubeProxyCheck : IPreflightCheck
     // kube-proxy does not start with older ones, because it could make the host's own nft fail (kubernetes/kubernetes#122743).
     private static readonly Version OldestForNftables = new(5, 13);
 
-    public string Why => ReasonMessages.KubeProxy;
+    public Message Why => ReasonMessages.KubeProxy;
 
-    public string Title => "kube-proxy";
+    public Message Title => PreflightMessages.KubeProxyCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
@@ -26,17 +26,17 @@ internal sealed class KubeProxyCheck : IPreflightCheck
             // Only nft can tell, and kube-proxy has its own.
             KubeProxyMode.Nftables when facts.Commands.Contains("nft") && !facts.HasNftables => new(
                 Verdict.Failed,
-                "no nftables",
+                PreflightMessages.NoNftables,
                 PreflightMessages.KubeProxyNeedsNftables
             ),
-            KubeProxyMode.Ipvs when !facts.HasIpvs => new(Verdict.Failed, "no IPVS", PreflightMessages.KubeProxyNeedsIpvs),
+            KubeProxyMode.Ipvs when !facts.HasIpvs => new(Verdict.Failed, PreflightMessages.NoIpvs, PreflightMessages.KubeProxyNeedsIpvs),
             _ => new(Verdict.Ok, mode.Text()),
         };
     }
 
     /// <summary>Sentences for users about the mode of a new cluster.</summary>
     /// <param name="spec">The cluster.</param>
-    public static IEnumerable<string> Warnings(ClusterSpec spec)
+    public static IEnumerable<Message> Warnings(ClusterSpec spec)
     {
         if (spec.KubeProxyMode == KubeProxyMode.Ipvs && spec.Version.Release.DeprecatesIpvs)
         {

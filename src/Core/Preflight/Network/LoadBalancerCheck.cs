@@ -7,22 +7,25 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that a worker's kernel and tools support a load balancer.</summary>
 internal sealed class LoadBalancerCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.LoadBalancer;
+    public Message Why => ReasonMessages.LoadBalancer;
 
-    public string Title => "Load balancer";
+    public Message Title => PreflightMessages.LoadBalancerCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
         if (subject.Role == NodeRole.ControlPlane)
         {
-            return new(Verdict.Ok, "not needed") { IsChecked = false };
+            return new(Verdict.Ok, PreflightMessages.NotNeeded) { IsChecked = false };
         }
 
         var kind = subject.Facts.Choose(subject.Request, subject.Package);
         return (kind, subject.Facts.CanServe(kind, subject.Package)) switch
         {
             (LoadBalancerKind.Ipvs, true) => new(Verdict.Ok, "IPVS"),
-            (LoadBalancerKind.Ipvs, false) => new(Verdict.Failed, "no IPVS", PreflightMessages.IpvsMissing) { Commands = Offer(subject) },
+            (LoadBalancerKind.Ipvs, false) => new(Verdict.Failed, PreflightMessages.NoIpvs, PreflightMessages.IpvsMissing)
+            {
+                Commands = Offer(subject),
+            },
             (_, true) => new(Verdict.Ok, "nftables"),
             _ => new(Verdict.Failed, "none", PreflightMessages.LoadBalancerMissing) { Commands = Offer(subject) },
         };

@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the network between the hosts passes packets of the size that their interfaces send.</summary>
 internal sealed class MtuCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Mtu;
+    public Message Why => ReasonMessages.Mtu;
 
-    public string Title => "MTU";
+    public Message Title => PreflightMessages.MtuCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

@@ -3,9 +3,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the cluster's names will resolve to the addresses that the panel writes to <c>/etc/hosts</c>.</summary>
 internal sealed class NamesCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Names;
+    public Message Why => ReasonMessages.Names;
 
-    public string Title => "Names";
+    public Message Title => PreflightMessages.NamesCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the kernel does not drop the packets of pods and of other nodes.</summary>
 internal sealed class PodTrafficCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.PodTraffic;
+    public Message Why => ReasonMessages.PodTraffic;
 
-    public string Title => "Pod traffic";
+    public Message Title => PreflightMessages.PodTrafficCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {

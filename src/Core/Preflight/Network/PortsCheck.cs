@@ -5,9 +5,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Checks that the ports of Kubernetes are free.</summary>
 internal sealed class PortsCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Ports;
+    public Message Why => ReasonMessages.Ports;
 
-    public string Title => "Ports";
+    public Message Title => PreflightMessages.PortsCheckTitle;
 
     private static readonly int[] ControlPlanePorts = [2379, 2380, 6443, 10250, 10257, 10259];
     private static readonly int[] WorkerPorts = [10250];

@@ -6,15 +6,15 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class ProxyCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Proxy;
+    public Message Why => ReasonMessages.Proxy;
 
-    public string Title => "Proxy";
+    public Message Title => PreflightMessages.ProxyCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
         var (network, name) = (subject.Network, subject.Request.ApiServerName);
         return network.Proxies.Count == 0 ? new(Verdict.Ok, "none")
-            : network.NoProxy.Any(n => Excepts(n, name)) ? new(Verdict.Ok, "with exceptions")
+            : network.NoProxy.Any(n => Excepts(n, name)) ? new(Verdict.Ok, PreflightMessages.WithExceptions)
             : new(Verdict.Warning, network.Proxies[0], PreflightMessages.ProxySet(network.Proxies, name));
     }
 

@@ -9,28 +9,30 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed class RangesCheck : IPreflightCheck
 {
-    public string Why => ReasonMessages.Ranges;
+    public Message Why => ReasonMessages.Ranges;
 
-    public string Title => "Address ranges";
+    public Message Title => PreflightMessages.RangesCheckTitle;
 
     public CheckResult Judge(PreflightSubject subject)
     {
         var request = subject.Request;
-        (string Name, IPNetwork Range)[] ranges =
+        (Message Name, IPNetwork Range)[] ranges =
         [
-            ("Pod CIDR", Ipv4Networks.Parse(request.PodSubnet)),
-            ("Service CIDR", Ipv4Networks.Parse(request.ServiceSubnet)),
-            ("virtual IP", Ipv4Networks.Parse($"{request.VirtualIp}/32")),
+            (PreflightMessages.PodCidr, Ipv4Networks.Parse(request.PodSubnet)),
+            (PreflightMessages.ServiceCidr, Ipv4Networks.Parse(request.ServiceSubnet)),
+            (PreflightMessages.VirtualIp, Ipv4Networks.Parse($"{request.VirtualIp}/32")),
         ];
-        var servers = subject.Network.Nameservers.Where(Ipv4Networks.IsIPv4).Select(s => (What: $"nameserver {s}", Address: s));
+        var servers = subject
+            .Network.Nameservers.Where(Ipv4Networks.IsIPv4)
+            .Select(s => (What: PreflightMessages.Nameserver(s), Address: s));
         var routes = subject
             .Network.Routes.Where(r => !InterfacesCheck.IsOfCluster(r.Interface))
-            .Select(r => (What: $"route {r.Destination}", Address: r.Destination.Split('/')[0]));
+            .Select(r => (What: PreflightMessages.Route(r.Destination), Address: r.Destination.Split('/')[0]));
         // Some VPNs give the host a single address, for which it has no route.
         var addresses = ClusterMember
             .AddressesOf(subject.Facts)
             .Where(a => !InterfacesCheck.IsOfCluster(a.Interface))
-            .Select(a => (What: $"address {a.Address}", a.Address))
+            .Select(a => (What: PreflightMessages.Address(a.Address), a.Address))
             .ToList();
         var found = servers
             .Concat(routes)

@@ -18,7 +18,7 @@ public sealed class ApplyAddOn : IStep<AddOnOptions>
     public string Key => StepKey;
 
     /// <inheritdoc/>
-    public string Title => "Apply add-on";
+    public Message Title => AddOnMessages.ApplyAddOnTitle;
 
     /// <inheritdoc/>
     public AddOnOptions DefaultArguments(PlanInput input) => new("", Overwrite: false);

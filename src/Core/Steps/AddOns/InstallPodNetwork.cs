@@ -16,7 +16,7 @@ public sealed class InstallPodNetwork : IStep
     public string Key => "pod-network";
 
     /// <inheritdoc/>
-    public string Title => "Install pod network";
+    public Message Title => AddOnMessages.InstallPodNetworkTitle;
 
     /// <summary>The panel's changes to the package's manifest in the unified diff format. Empty if there are none.</summary>
     public static string Diff(PlanInput input) =>

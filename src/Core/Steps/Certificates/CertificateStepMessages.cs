@@ -5,86 +5,66 @@ namespace ClusterPanel.Core.Steps;
 
 internal static class CertificateStepMessages
 {
-    private const string CompareAuthorities =
-        "Compare /etc/kubernetes/pki/ca.crt on the masters. If the cluster's CA was replaced on purpose, "
-        + "an administrator must discard the panel's copy of the old one (DELETE /api/v1/clusters/ID/kubeconfig) and renew admin.conf";
+    private static readonly MessageCatalog Texts = new(nameof(CertificateStepMessages));
 
-    public const string MasterFilesAreUnusable = "The master's files cannot be used";
+    private static Message CompareAuthorities => Texts.Get();
+    public static Message MasterFilesAreUnusable => Texts.Get();
 
-    public static string AdminKubeconfigIsInvalid(string problem) =>
-        $"/etc/kubernetes/admin.conf {problem}. Restore it from another master, or renew it";
+    public static Message AdminKubeconfigIsInvalid(Message problem) => Texts.Get([problem]);
 
-    public const string AdminKubeconfigHasOtherAuthority =
-        $"/etc/kubernetes/admin.conf has a different CA than the cluster. {CompareAuthorities}";
+    public static Message AdminKubeconfigHasOtherAuthority => Texts.Get([CompareAuthorities]);
 
-    public static string AuthorityIsUnusable(string authority) =>
-        $"/etc/kubernetes/pki/{authority}.crt or its key is missing, unreadable or does not match. Restore them from another master";
+    public static Message AuthorityIsUnusable(string authority) => Texts.Get([authority]);
 
-    public const string ServiceAccountKeysAreUnusable =
-        "/etc/kubernetes/pki/sa.pub or sa.key is missing, unreadable or does not match. Restore them from another master";
+    public static Message ServiceAccountKeysAreUnusable => Texts.Get();
+    public static Message MasterHasOtherAuthority => Texts.Get([CompareAuthorities]);
 
-    public const string MasterHasOtherAuthority = $"/etc/kubernetes/pki/ca.crt is not the cluster's CA. {CompareAuthorities}";
+    public static Message AuthorityIsInvalid(Message problem) => Texts.Get([problem]);
 
-    public static string AuthorityIsInvalid(string problem) => $"/etc/kubernetes/pki/ca.crt {problem}. Restore it from another master";
+    public static Message CheckKubeletCertificate => Texts.Get();
+    public static Message ReadAuthorityForKubelet => Texts.Get();
+    public static Message ReadKubeletValidity => Texts.Get();
+    public static Message WriteKubeletCertificates => Texts.Get();
+    public static Message KubeletCertificatesAsArchive => Texts.Get();
+    public static Message KubeletCertificateIsValid => Texts.Get();
+    public static Message Authority => Texts.Get();
+    public static Message ForeignCertificate => Texts.Get();
+    public static Message KubeletResponds => Texts.Get();
+    public static Message KubeletServesNewCertificate => Texts.Get();
+    public static Message KubeletIsStarting => Texts.Get();
+    public static Message ReadMasterCertificates => Texts.Get();
+    public static Message BackUpFiles => Texts.Get([HostDirectories.Root]);
 
-    public const string CheckKubeletCertificate = "Check whether kubelet serves a certificate of the cluster's CA for this node's address";
+    public static Message Renew(RenewableCertificate certificate) =>
+        Texts.Get([certificate.IsKubeconfig ? "" : Texts.Variant("Certificate"), certificate.Name]);
 
-    public const string ReadAuthorityForKubelet = "Read the cluster's CA, to sign this kubelet's certificate";
+    public static Message KubeconfigAsArchive => Texts.Get();
+    public static Message CertificateAsArchive => Texts.Get();
 
-    public const string ReadKubeletValidity = "Read how long kubelet's certificates are valid";
+    public static Message Restart(string component) => Texts.Get([component]);
 
-    public const string WriteKubeletCertificates = "Write kubelet's certificates and keys, readable only by root, and restart kubelet";
+    public static Message ReadServedCertificate => Texts.Get();
+    public static Message PortAndServerName => Texts.Get();
 
-    public const string KubeletCertificatesAsArchive = "the certificates and their keys, as an archive";
+    public static Message CertificateIsNotOnMaster(RenewableCertificate certificate) => Texts.Get([certificate.Name]);
 
-    public const string KubeletCertificateIsValid = "kubelet serves a certificate of the cluster's CA.";
+    public static Message PortServesAgain(int port, string component) => Texts.Get([port, component]);
 
-    public const string Authority = "The CA";
+    public static Message PortServesNewCertificate(int port, string certificate) => Texts.Get([port, certificate]);
 
-    public const string ForeignCertificate = "its certificate is not the cluster's";
+    public static Message ComponentIsStarting => Texts.Get();
 
-    public const string KubeletResponds = "kubelet to respond";
+    public static Message PortIsUnresponsive(int port) => Texts.Get([port]);
 
-    public const string KubeletServesNewCertificate = "kubelet to serve its new certificate";
+    public static Message PortServesOldCertificate(int port, DateTime expires) => Texts.Get([port, expires]);
 
-    public const string KubeletIsStarting = "kubelet is starting";
+    public static Message CheckApiServerNames => Texts.Get();
 
-    public const string ReadMasterCertificates = "Read the CAs and the current certificates, to sign new ones";
+    public static Message WriteApiServerNames(IReadOnlyList<string> names, IReadOnlyList<string> removed) =>
+        Texts.Get([names, removed.Count > 0 ? Texts.Variant("Remove", [removed]) : ""]);
 
-    public const string BackUpFiles =
-        $"Back up the files to {HostDirectories.Root}/certificates, readable only by root; the three latest backups are kept";
-
-    public static string Renew(RenewableCertificate certificate) =>
-        $"Renew {(certificate.IsKubeconfig ? "" : "the certificate ")}{certificate.Name}";
-
-    public const string KubeconfigAsArchive = "the kubeconfig, as an archive";
-
-    public const string CertificateAsArchive = "the certificate and its key, as an archive";
-
-    public static string Restart(string component) => $"Restart {component}";
-
-    public const string ReadServedCertificate =
-        "Read the certificate that a port serves, with openssl (only if the host's SSH server forbids forwarding)";
-
-    public const string PortAndServerName = "the port and the server name";
-
-    public static string CertificateIsNotOnMaster(RenewableCertificate certificate) => $"{certificate.Name} is not on this master.";
-
-    public static string PortServesAgain(int port, string component) => $"port {port} to serve {component} again";
-
-    public static string PortServesNewCertificate(int port, string certificate) =>
-        $"port {port} to serve the new certificate {certificate}";
-
-    public const string ComponentIsStarting = "the component is starting";
-
-    public static string PortIsUnresponsive(int port) => $"nothing responds on port {port}";
-
-    public static string PortServesOldCertificate(int port, DateTime expires) =>
-        $"port {port} still serves the old certificate, which expires on {expires:yyyy-MM-dd}";
-
-    public const string CheckApiServerNames = "Check whether kubeadm's ConfigMap has exactly these names";
-
-    public static string WriteApiServerNames(IReadOnlyList<string> names, IReadOnlyList<string> removed) =>
-        $"Write the API server names to kubeadm's ConfigMap: {string.Join(", ", names)}"
-        + (removed.Count > 0 ? $"; remove {string.Join(", ", removed)}" : "");
+    public static Message IssueKubeletCertificatesTitle => Texts.Get();
+    public static Message KeepCertificateValidityTitle => Texts.Get();
+    public static Message RenewMasterCertificatesTitle => Texts.Get();
+    public static Message UpdateApiServerNamesTitle => Texts.Get();
 }

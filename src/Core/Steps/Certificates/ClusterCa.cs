@@ -23,7 +23,7 @@ internal static class ClusterCa
         }
         catch (FormatException e)
         {
-            throw Refused(context.Target, CertificateStepMessages.AdminKubeconfigIsInvalid(e.Message));
+            throw Refused(context.Target, CertificateStepMessages.AdminKubeconfigIsInvalid(e.Reason));
         }
 
         return await context.Kubeconfig.OpenAsync(cancellationToken) is { } stored && !stored.HasCaOf(administrator)
@@ -51,7 +51,7 @@ internal static class ClusterCa
         CancellationToken cancellationToken
     )
     {
-        var problem = "";
+        Message problem = "";
         try
         {
             var files = HostAnswer.Read(master.HostName, "/etc/kubernetes/pki", () => FileArchive.Read(pki));
@@ -93,10 +93,10 @@ internal static class ClusterCa
         }
         catch (FormatException e)
         {
-            throw Refused(master, CertificateStepMessages.AuthorityIsInvalid(e.Message));
+            throw Refused(master, CertificateStepMessages.AuthorityIsInvalid(e.Reason));
         }
     }
 
-    private static CommandFailedException Refused(ClusterMember master, string why) =>
-        new(master.HostName, CertificateStepMessages.MasterFilesAreUnusable, 1, [why], FailureKind.Configuration);
+    private static CommandFailedException Refused(ClusterMember master, Message why) =>
+        new(master.HostName, CertificateStepMessages.MasterFilesAreUnusable, 1, why, FailureKind.Configuration);
 }

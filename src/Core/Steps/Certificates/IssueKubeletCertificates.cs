@@ -21,7 +21,7 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
     public string Key => "kubelet-certificate";
 
     /// <inheritdoc/>
-    public string Title => "Issue kubelet serving certificates";
+    public Message Title => CertificateStepMessages.IssueKubeletCertificatesTitle;
 
     /// <inheritdoc/>
     public CertificateRenewal DefaultArguments(PlanInput input) => new([]);
@@ -40,7 +40,7 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
                 )
                 case $? in
                   0) echo {{Right}} ;;
-                  60) echo "{{CertificateStepMessages.ForeignCertificate}}" ;;
+                  60) echo "{{CertificateStepMessages.ForeignCertificate.English}}" ;;
                   *) echo "kubelet does not respond at {{target.Address}}:10250 ($code)" ;;
                 esac
                 """
@@ -101,7 +101,7 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
             async token =>
             {
                 served = await context.ReadAsync("served", token);
-                var isSigned = served is Right or CertificateStepMessages.ForeignCertificate;
+                var isSigned = served == Right || served == CertificateStepMessages.ForeignCertificate.English;
                 return isSigned || context.Time.GetElapsedTime(startTime) > TimeSpan.FromMinutes(1) ? null : served;
             },
             cancellationToken

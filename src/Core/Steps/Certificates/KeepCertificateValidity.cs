@@ -18,7 +18,7 @@ public sealed class KeepCertificateValidity : IStep
     public string Key => "keep-certificate-validity";
 
     /// <inheritdoc/>
-    public string Title => "Keep the validity of certificates";
+    public Message Title => CertificateStepMessages.KeepCertificateValidityTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -24,7 +24,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
     public string Key => "renew-certificates";
 
     /// <inheritdoc/>
-    public string Title => "Renew master certificates";
+    public Message Title => CertificateStepMessages.RenewMasterCertificatesTitle;
 
     /// <inheritdoc/>
     public CertificateRenewal DefaultArguments(PlanInput input) => new([]);

@@ -17,7 +17,7 @@ public sealed class UpdateApiServerNames : IStep<IReadOnlyList<string>>
     public string Key => "api-server-names";
 
     /// <inheritdoc/>
-    public string Title => "Update API server names in kubeadm's configuration";
+    public Message Title => CertificateStepMessages.UpdateApiServerNamesTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<string> DefaultArguments(PlanInput input) => [];

@@ -15,7 +15,7 @@ public sealed class CleanHost : IStep
     public string Key => "clean-host";
 
     /// <inheritdoc/>
-    public string Title => "Clean hosts";
+    public Message Title => HostStepMessages.CleanHostTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.CleansHost;
@@ -96,7 +96,7 @@ public sealed class CleanHost : IStep
                     context.Target.HostName,
                     HostStepMessages.OriginalStateLost,
                     1,
-                    [HostStepMessages.RecordLost],
+                    HostStepMessages.RecordLost,
                     FailureKind.Configuration
                 );
             await context.ChangeAsync("restore-record", cancellationToken, input: record);

@@ -15,7 +15,7 @@ public sealed class DeleteNode : IStep
     public string Key => "delete-node";
 
     /// <inheritdoc/>
-    public string Title => "Delete nodes";
+    public Message Title => HostStepMessages.DeleteNodeTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.DeletesNode;

@@ -17,7 +17,7 @@ public sealed class CompactEtcd : IStep
     public string Key => "compact-etcd";
 
     /// <inheritdoc/>
-    public string Title => "Snapshot and compact etcd";
+    public Message Title => EtcdStepMessages.CompactEtcdTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

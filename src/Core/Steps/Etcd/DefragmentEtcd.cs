@@ -22,7 +22,7 @@ public sealed class DefragmentEtcd : IStep
     public string Key => "defragment-etcd";
 
     /// <inheritdoc/>
-    public string Title => "Defragment etcd";
+    public Message Title => EtcdStepMessages.DefragmentEtcdTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -77,7 +77,7 @@ public sealed class DefragmentEtcd : IStep
                 context.Target.HostName,
                 EtcdStepMessages.DefragmentationHadNoEffect,
                 1,
-                [EtcdStepMessages.FileIsStillLarge(after)]
+                EtcdStepMessages.FileIsStillLarge(after)
             );
         }
 

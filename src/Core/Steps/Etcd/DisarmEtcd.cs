@@ -14,7 +14,7 @@ public sealed class DisarmEtcd : IStep
     public string Key => "disarm-etcd";
 
     /// <inheritdoc/>
-    public string Title => "Disarm etcd's alarm";
+    public Message Title => EtcdStepMessages.DisarmEtcdTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -49,7 +49,7 @@ public sealed class DisarmEtcd : IStep
                 context.Target.HostName,
                 EtcdStepMessages.AlarmReturned,
                 1,
-                [EtcdStepMessages.DataExceedsQuota(remaining)]
+                EtcdStepMessages.DataExceedsQuota(remaining)
             );
         }
     }

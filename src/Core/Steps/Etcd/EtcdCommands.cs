@@ -45,7 +45,7 @@ internal static class EtcdCommands
                 context.Target.HostName,
                 EtcdStepMessages.MembersHaveDifferentData,
                 1,
-                [EtcdStepMessages.ReplaceMasterFirst],
+                EtcdStepMessages.ReplaceMasterFirst,
                 FailureKind.Configuration
             );
 
@@ -56,7 +56,7 @@ internal static class EtcdCommands
     public const string RemoveKey = "remove-member";
 
     /// <summary>Removes a member. Runs on a master that stays.</summary>
-    public static PlannedCommand RemoveMember(string sentence) =>
+    public static PlannedCommand RemoveMember(Message sentence) =>
         PlannedCommand.Change(RemoveKey, sentence, EtcdText.RemoveMember) with
         {
             OnControlPlane = true,
@@ -108,7 +108,7 @@ internal static class EtcdCommands
                 context.Target.HostName,
                 EtcdStepMessages.MemberIsNotRemovable,
                 1,
-                [why],
+                why,
                 FailureKind.Configuration
             );
         }

@@ -18,7 +18,7 @@ public sealed class RelaxEtcdProbes : IStep
     public string Key => "etcd-probes";
 
     /// <inheritdoc/>
-    public string Title => "Keep etcd running during alarms";
+    public Message Title => EtcdStepMessages.RelaxEtcdProbesTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

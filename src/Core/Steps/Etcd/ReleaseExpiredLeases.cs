@@ -17,7 +17,7 @@ public sealed class ReleaseExpiredLeases : IStep
     public string Key => "expired-leases";
 
     /// <inheritdoc/>
-    public string Title => "Release expired Leases of leaders";
+    public Message Title => EtcdStepMessages.ReleaseExpiredLeasesTitle;
 
     /// <summary>
     /// True if the step is needed. Before 1.20, leaders also hold an Endpoints object. Since 1.29, etcd's new members are learners.

@@ -18,7 +18,7 @@ public sealed class RemoveEtcdMember : IStep
     public string Key => "remove-etcd-member";
 
     /// <inheritdoc/>
-    public string Title => "Remove etcd members";
+    public Message Title => EtcdStepMessages.RemoveEtcdMemberTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.RemovesEtcdMember;

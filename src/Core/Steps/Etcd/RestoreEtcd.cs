@@ -16,7 +16,7 @@ public sealed class RestoreEtcd : IStep
     public string Key => "restore-etcd";
 
     /// <inheritdoc/>
-    public string Title => "Restore etcd from this master's data";
+    public Message Title => EtcdStepMessages.RestoreEtcdTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -43,7 +43,7 @@ public sealed class RestoreEtcd : IStep
                     context.Target.HostName,
                     EtcdStepMessages.RestoredEtcdDoesNotWork,
                     1,
-                    [EtcdStepMessages.RestoredMemberIsNotAlone]
+                    EtcdStepMessages.RestoredMemberIsNotAlone
                 );
             }
         }

@@ -14,7 +14,7 @@ public sealed class SetEtcdQuota : IStep
     public string Key => "etcd-quota";
 
     /// <inheritdoc/>
-    public string Title => "Change etcd's quota on masters";
+    public Message Title => EtcdStepMessages.SetEtcdQuotaTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

@@ -16,7 +16,7 @@ public sealed class SnapshotEtcd : IStep
     public string Key => "snapshot-etcd";
 
     /// <inheritdoc/>
-    public string Title => "Check quorum and snapshot etcd";
+    public Message Title => EtcdStepMessages.SnapshotEtcdTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

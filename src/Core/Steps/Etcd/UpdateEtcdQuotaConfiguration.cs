@@ -16,7 +16,7 @@ public sealed class UpdateEtcdQuotaConfiguration : IStep
     public string Key => "etcd-quota-configuration";
 
     /// <inheritdoc/>
-    public string Title => "Update etcd's quota in kubeadm's configuration";
+    public Message Title => EtcdStepMessages.UpdateEtcdQuotaConfigurationTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

@@ -15,7 +15,7 @@ public sealed class ClaimHost : IStep
     public string Key => "claim-host";
 
     /// <inheritdoc/>
-    public string Title => "Claim hosts";
+    public Message Title => HostStepMessages.ClaimHostTitle;
 
     /// <summary>Reads the fence's mark: panel, cluster and last writer, separated by blanks. Empty if there is none.</summary>
     internal static PlannedCommand Owner =>
@@ -61,11 +61,9 @@ public sealed class ClaimHost : IStep
                 context.Target.HostName,
                 HostStepMessages.HostInUse,
                 1,
-                [
-                    leftover == HostFactsScript.InstalledPanel
-                        ? HostStepMessages.PanelInstalled
-                        : HostStepMessages.KubernetesFound(leftover, foreign),
-                ],
+                leftover == HostFactsScript.InstalledPanel
+                    ? HostStepMessages.PanelInstalled
+                    : HostStepMessages.KubernetesFound(leftover, foreign),
                 FailureKind.Configuration
             );
         }
@@ -78,7 +76,7 @@ public sealed class ClaimHost : IStep
                     context.Target.HostName,
                     HostStepMessages.HostInUse,
                     Fence.Foreign,
-                    [HostStepMessages.HostIsForeign(mark)],
+                    HostStepMessages.HostIsForeign(mark),
                     FailureKind.Foreign
                 );
             await context.SayAsync(HostStepMessages.HostTakenOver(user, mark), cancellationToken);

@@ -16,7 +16,7 @@ public sealed class ConfigureApiServerName : IStep
     public string Key => "api-server-name";
 
     /// <inheritdoc/>
-    public string Title => "Configure API server hostname";
+    public Message Title => HostStepMessages.ConfigureApiServerNameTitle;
 
     /// <summary>The lines in the hosts file of a member that has joined.</summary>
     public static IReadOnlyList<string> FinalLines(ClusterSpec spec, ClusterMember member) => Lines(spec, member, ApiAddress(spec, member));

@@ -34,7 +34,7 @@ public sealed class ConfigureKernel : IStep
     public string Key => "kernel-settings";
 
     /// <inheritdoc/>
-    public string Title => "Configure kernel";
+    public Message Title => HostStepMessages.ConfigureKernelTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

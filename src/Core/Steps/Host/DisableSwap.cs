@@ -14,7 +14,7 @@ public sealed class DisableSwap : IStep
     public string Key => "swap-off";
 
     /// <inheritdoc/>
-    public string Title => "Disable swap";
+    public Message Title => HostStepMessages.DisableSwapTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -267,7 +267,7 @@ internal static class HostSnapshot
                 context.Target.HostName,
                 HostStepMessages.StoreRecord,
                 1,
-                [HostStepMessages.RecordRejected(e.Message)],
+                HostStepMessages.RecordRejected(e.Message),
                 FailureKind.Configuration
             );
         }

@@ -18,7 +18,7 @@ public sealed class OpenFirewall : IStep
     public string Key => "firewall";
 
     /// <inheritdoc/>
-    public string Title => "Open firewall";
+    public Message Title => HostStepMessages.OpenFirewallTitle;
 
     /// <summary>What a node accepts from other machines: ports such as <c>2379-2380/tcp</c>, and protocols without ports.</summary>
     /// <param name="role">The role of the node.</param>

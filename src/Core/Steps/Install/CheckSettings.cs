@@ -25,7 +25,7 @@ public sealed class CheckSettings : IStep<SettingsCheck>
     public string Key => "check-settings";
 
     /// <inheritdoc/>
-    public string Title => "Check settings and images";
+    public Message Title => HostStepMessages.CheckSettingsTitle;
 
     /// <inheritdoc/>
     public SettingsCheck DefaultArguments(PlanInput input) => SettingsCheck.Creation;
@@ -75,7 +75,7 @@ public sealed class CheckSettings : IStep<SettingsCheck>
             images = await ImagesAsync(context, check, text, cancellationToken);
         }
 
-        List<string> rejected = [];
+        List<Message> rejected = [];
         foreach (var question in questions)
         {
             if (await PackagePrograms.AskAsync(context, question, images, cancellationToken) is { } sentence)
@@ -180,11 +180,11 @@ public sealed class CheckSettings : IStep<SettingsCheck>
         }
     }
 
-    private static string WayOut(SettingsCheck check) =>
+    private static Message WayOut(SettingsCheck check) =>
         check.NodeExists ? ProgramsMessages.CorrectCluster
         : check.ClusterExists ? ProgramsMessages.CorrectBeforeJoin
         : ProgramsMessages.CorrectRequest;
 
-    private static CommandFailedException Failure(StepContext context, params string[] sentences) =>
-        new(context.Target.HostName, ProgramsMessages.DoesNotFit, 1, [string.Join(' ', sentences)], FailureKind.Configuration);
+    private static CommandFailedException Failure(StepContext context, params Message[] sentences) =>
+        new(context.Target.HostName, ProgramsMessages.DoesNotFit, 1, Message.Join(" ", sentences), FailureKind.Configuration);
 }

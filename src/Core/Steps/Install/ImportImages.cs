@@ -13,7 +13,7 @@ public sealed class ImportImages : IStep
     public string Key => "import-images";
 
     /// <inheritdoc/>
-    public string Title => "Import container images";
+    public Message Title => HostStepMessages.ImportImagesTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

@@ -19,7 +19,7 @@ public sealed class InstallContainerRuntime : IStep
     public string Key => "container-runtime";
 
     /// <inheritdoc/>
-    public string Title => "Install container runtime";
+    public Message Title => HostStepMessages.InstallContainerRuntimeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
@@ -76,7 +76,7 @@ public sealed class InstallContainerRuntime : IStep
                 context.Target.HostName,
                 HostStepMessages.RuntimeUnusable(runtime),
                 1,
-                [HostStepMessages.RuntimeDoesNotFit(runtime, context.Spec, state[8..])],
+                HostStepMessages.RuntimeDoesNotFit(runtime, context.Spec, state[8..]),
                 FailureKind.Configuration
             );
         }

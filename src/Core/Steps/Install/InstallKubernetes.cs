@@ -28,7 +28,7 @@ public sealed class InstallKubernetes : IStep
     public string Key => "kubernetes-binaries";
 
     /// <inheritdoc/>
-    public string Title => "Install kubeadm, kubelet and kubectl";
+    public Message Title => HostStepMessages.InstallKubernetesTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

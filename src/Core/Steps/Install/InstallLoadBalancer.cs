@@ -13,7 +13,7 @@ public sealed class InstallLoadBalancer : IStep
     public string Key => "load-balancer";
 
     /// <inheritdoc/>
-    public string Title => "Install load balancer on workers";
+    public Message Title => HostStepMessages.InstallLoadBalancerTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -16,7 +16,7 @@ public sealed class SendPackage : IStep<string>
     public string Key => "send-package";
 
     /// <inheritdoc/>
-    public string Title => "Send and unpack package";
+    public Message Title => HostStepMessages.SendPackageTitle;
 
     /// <inheritdoc/>
     public string DefaultArguments(PlanInput input) => input.Package.HostAddress ?? "";

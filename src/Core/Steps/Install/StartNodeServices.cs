@@ -17,7 +17,7 @@ public sealed class StartNodeServices : IStep
     public string Key => "node-services";
 
     /// <inheritdoc/>
-    public string Title => "Start container runtime and kubelet";
+    public Message Title => HostStepMessages.StartNodeServicesTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -41,7 +41,7 @@ public sealed class StartNodeServices : IStep
                 "start-services",
                 HostStepMessages.StartServices,
                 $$"""
-                {{HasJoined}} || { echo "{{HostStepMessages.NotJoined}}" >&2; exit 1; }
+                {{HasJoined}} || { echo "{{HostStepMessages.NotJoined.English}}" >&2; exit 1; }
                 for unit in {{ContainerRuntimes.Of(input.Spec).Unit}}.service kubelet.service; do
                   systemctl enable -q "$unit"
                   systemctl is-active -q "$unit" || { systemctl reset-failed "$unit" 2>/dev/null || :; systemctl restart "$unit"; }

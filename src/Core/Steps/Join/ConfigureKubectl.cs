@@ -11,7 +11,7 @@ public sealed class ConfigureKubectl : IStep
     public string Key => "kubectl";
 
     /// <inheritdoc/>
-    public string Title => "Configure kubectl on masters";
+    public Message Title => NodeStepMessages.ConfigureKubectlTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

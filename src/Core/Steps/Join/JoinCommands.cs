@@ -127,7 +127,7 @@ internal static partial class JoinCommands
         catch (CommandFailedException e)
             when (e.Kind == FailureKind.Permanent && e.ExitCode != RejectedConfiguration.ExitCode && context.IsOf("join", e))
         {
-            await context.SayAsync(NodeStepMessages.JoinRepeated(e.Message), cancellationToken);
+            await context.SayAsync(NodeStepMessages.JoinRepeated(e.Reason), cancellationToken);
             await context.ForgetBackgroundAsync("join", cancellationToken);
             await join(cancellationToken);
         }

@@ -18,7 +18,7 @@ public sealed class JoinControlPlane : IStep
     public string Key => "join-control-plane";
 
     /// <inheritdoc/>
-    public string Title => "Join masters";
+    public Message Title => NodeStepMessages.JoinControlPlaneTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.MakesNode;
@@ -141,7 +141,7 @@ public sealed class JoinControlPlane : IStep
                 context.Target.HostName,
                 NodeStepMessages.IncompleteJoinRemains,
                 1,
-                [NodeStepMessages.FilesOfJoinRemain]
+                NodeStepMessages.FilesOfJoinRemain
             );
         }
 
@@ -196,7 +196,7 @@ public sealed class JoinControlPlane : IStep
         {
             if (EtcdQuorum.WhyNotRemove(members, own) is { } why)
             {
-                throw new CommandFailedException(context.Target.HostName, NodeStepMessages.EtcdMemberNotRemovable, 1, [why]);
+                throw new CommandFailedException(context.Target.HostName, NodeStepMessages.EtcdMemberNotRemovable, 1, why);
             }
 
             await context.ChangeAsync(EtcdCommands.RemoveKey, cancellationToken, master, Encoding.ASCII.GetBytes(own.Id + "\n"));

@@ -14,7 +14,7 @@ public sealed class JoinWorker : IStep
     public string Key => "join-worker";
 
     /// <inheritdoc/>
-    public string Title => "Join workers";
+    public Message Title => NodeStepMessages.JoinWorkerTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.MakesNode;
@@ -97,7 +97,7 @@ public sealed class JoinWorker : IStep
                 context.Target.HostName,
                 NodeStepMessages.KubeletStoppedAfterJoin,
                 1,
-                [NodeStepMessages.StateAfterKubeadm(state)]
+                NodeStepMessages.StateAfterKubeadm(state)
             );
         }
     }

@@ -44,7 +44,7 @@ internal static class MasterFiles
 
     /// <summary>Writes the files on a master.</summary>
     /// <param name="sentence">What the command does, for users.</param>
-    public static PlannedCommand Write(string sentence) =>
+    public static PlannedCommand Write(Message sentence) =>
         PlannedCommand.Change(WriteKey, sentence, ShellScript.Text("write-master-files")) with
         {
             Input = HostStepMessages.MasterFilesInput,
@@ -80,7 +80,7 @@ internal static class MasterFiles
             names.Length > MaximumSans ? HostStepMessages.TooManySans(names.Length)
             : names.FirstOrDefault(n => !MasterCertificates.IsSan(n)) is { } wrong ? HostStepMessages.InvalidSan(wrong)
             : null;
-        return why is null ? names : throw new CommandFailedException(master.HostName, Sans.Sentence, 1, [why], FailureKind.Configuration);
+        return why is null ? names : throw new CommandFailedException(master.HostName, Sans.Sentence, 1, why, FailureKind.Configuration);
     }
 
     /// <summary>The files of the first master: CAs, service account keys, and everything that the CAs sign.</summary>

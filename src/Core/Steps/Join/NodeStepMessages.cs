@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 
@@ -7,229 +6,196 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>The sentences of the steps that create, verify and remove nodes, in the order of a node's life.</summary>
 internal static class NodeStepMessages
 {
-    public const string CheckInit = "Check the state of kubeadm init on this master";
-    public const string UndoInit = "Undo an incomplete kubeadm init (only if there is one)";
+    private static readonly MessageCatalog Texts = new(nameof(NodeStepMessages));
 
-    public static string WriteFilesForInit(int years) =>
-        $"Write CAs, certificates, keys and kubeconfigs that the panel created, valid for {Years(years)}, "
-        + "to an empty /etc/kubernetes/pki, and kubelet's to its own folder; kubeadm and kubelet keep them";
+    public static Message CheckInit => Texts.Get();
+    public static Message UndoInit => Texts.Get();
 
-    public const string RunInit = "Run kubeadm init";
-    public const string ReadKubeconfig = "Read the admin kubeconfig, to store it encrypted in the panel";
-    public const string IncompleteInitFound = "Found an incomplete kubeadm init. Undoing it and running it again.";
-    public const string ControlPlaneIncomplete = "The control plane is incomplete after kubeadm init";
+    public static Message WriteFilesForInit(int years) => Texts.Get([Years(years)]);
 
-    public static string StateAfterKubeadm(string state) => $"its state is: {state}";
+    public static Message RunInit => Texts.Get();
+    public static Message ReadKubeconfig => Texts.Get();
+    public static Message IncompleteInitFound => Texts.Get();
+    public static Message ControlPlaneIncomplete => Texts.Get();
 
-    public const string ApiServerReadiness = "the API server's /readyz";
-    public const string ApiServerStarting = "its container is starting, or etcd's disk is slow";
-    public const string KubeconfigStored = "The API server is ready; the admin kubeconfig is stored.";
+    public static Message StateAfterKubeadm(string state) => Texts.Get([state]);
 
-    public static string AdaptPodNetwork(string manifest) => $"Adapt {manifest} to this cluster";
+    public static Message ApiServerReadiness => Texts.Get();
+    public static Message ApiServerStarting => Texts.Get();
+    public static Message KubeconfigStored => Texts.Get();
+
+    public static Message AdaptPodNetwork(string manifest) => Texts.Get([manifest]);
 
-    public static string ApplyPodNetwork(string manifest) => $"Apply the package's {manifest} with kubectl";
+    public static Message ApplyPodNetwork(string manifest) => Texts.Get([manifest]);
 
-    public const string CheckPodNetwork = "Check whether all resources of the manifest exist";
+    public static Message CheckPodNetwork => Texts.Get();
+    public static Message CheckJoinOfMaster => Texts.Get();
+    public static Message CheckJoinOfWorker => Texts.Get();
+    public static Message CreateJoinToken => Texts.Get();
+    public static Message ReadClusterInfo => Texts.Get();
+    public static Message SignClusterInfo => Texts.Get();
+    public static Message TokenIdAndSignature => Texts.Get();
+    public static Message ReadCaCertificate => Texts.Get();
+    public static Message ReadKeysForMaster => Texts.Get();
+    public static Message SaveEtcdSnapshot => Texts.Get();
+    public static Message RemoveIncompleteEtcdMember => Texts.Get();
+    public static Message CheckEtcdRestore => Texts.Get();
+    public static Message RestoreEtcdQuorum => Texts.Get();
+    public static Message RemoveNodeOfIncompleteJoin => Texts.Get();
+    public static Message UndoIncompleteJoin => Texts.Get();
 
-    public const string CheckJoinOfMaster = "Check whether this host has joined as a master";
-    public const string CheckJoinOfWorker = "Check whether this host has joined as a worker";
-    public const string CreateJoinToken = "Create a join token that is valid for 15 minutes";
-    public const string ReadClusterInfo = "Read the ConfigMap cluster-info, by which a joining node recognizes the cluster";
-    public const string SignClusterInfo = "Sign the ConfigMap with the token, so that the join does not wait for the controller manager";
-    public const string TokenIdAndSignature = "the token's ID and the signature";
-    public const string ReadCaCertificate = "Read the cluster's CA certificate";
-    public const string ReadKeysForMaster = "Read the CA and service account keys, to copy them to the joining master";
-    public const string SaveEtcdSnapshot = "Save a snapshot of etcd";
-    public const string RemoveIncompleteEtcdMember =
-        "Save a snapshot of etcd, then remove the incomplete member (only if there is one and the quorum allows it)";
-    public const string CheckEtcdRestore = "Check for an incomplete restore of etcd";
-    public const string RestoreEtcdQuorum =
-        "Restore etcd from this master's data with this master as the only member, and keep a copy of the old data "
-        + "(only if a member that was added but never started cost etcd its quorum)";
-    public const string RemoveNodeOfIncompleteJoin = "Remove the Node of an incomplete join (only if there is one)";
-    public const string UndoIncompleteJoin = "Undo an incomplete join on the host (only if there is one)";
+    public static Message ResolveToHealthyMaster(string apiServerName) => Texts.Get([apiServerName]);
 
-    public static string ResolveToHealthyMaster(string apiServerName) =>
-        $"Resolve {apiServerName} to a healthy master while this one joins";
+    public static Message AddressOfHealthyMaster => Texts.Get();
+    public static Message WriteKeysAndCertificates => Texts.Get();
+    public static Message WriteKeys => Texts.Get();
+    public static Message WriteKubeletFiles => Texts.Get();
+    public static Message RunJoinOfMaster => Texts.Get();
+    public static Message RunJoinOfWorker => Texts.Get();
+    public static Message TokenAndCaHash => Texts.Get();
 
-    public const string AddressOfHealthyMaster = "the healthy master's address";
-    public const string WriteKeysAndCertificates =
-        "Write the CA and service account keys, with certificates and kubeconfigs that the panel signed, "
-        + "to an empty /etc/kubernetes/pki, and kubelet's to its own folder; kubeadm and kubelet keep them";
-    public const string WriteKeys =
-        "Write the CA and service account keys to an empty /etc/kubernetes/pki, and kubelet's serving certificate, which the panel signed, "
-        + "to its own folder, readable only by root";
-    public const string WriteKubeletFiles =
-        "Write kubelet's certificates, which the panel signed, so that kubelet need not wait or restart for them";
-    public const string RunJoinOfMaster = "Run kubeadm join as a master";
-    public const string RunJoinOfWorker = "Run kubeadm join as a worker, through the VIP";
-    public const string TokenAndCaHash = "a join token and the CA's hash";
+    public static Message ResolveToOwnApiServer(string apiServerName) => Texts.Get([apiServerName]);
 
-    public static string ResolveToOwnApiServer(string apiServerName) =>
-        $"Resolve {apiServerName} to this master's own API server, also in pods that copied the old hosts file, and close the connections "
-        + "to other API servers";
+    public static Message ResolveToOwnAddress(string apiServerName) => Texts.Get([apiServerName]);
 
-    public static string ResolveToOwnAddress(string apiServerName) =>
-        $"Resolve {apiServerName} to this master's own address again, also if the join is stopped";
+    public static Message RestartClients => Texts.Get();
+    public static Message HostHasJoined => Texts.Get();
+    public static Message IncompleteJoinFound => Texts.Get();
 
-    public const string RestartClients = "Restart kubelet and this node's kube-proxy (only if they still use another master's API server)";
+    public static Message IncompleteEtcdRestoreFound(ClusterMember master) => Texts.Get([master.HostName]);
 
-    public const string HostHasJoined = "The host has joined.";
-    public const string IncompleteJoinFound = "Found an incomplete join. Undoing it and joining again.";
+    public static Message EtcdQuorumLost(ClusterMember master, ClusterMember neverStarted) =>
+        Texts.Get([master.HostName, neverStarted.HostName]);
 
-    public static string IncompleteEtcdRestoreFound(ClusterMember master) =>
-        $"Found an incomplete restore of etcd on {master.HostName}. Completing it.";
+    public static Message EtcdMemberNotRemovable => Texts.Get();
+    public static Message IncompleteJoinRemains => Texts.Get();
+    public static Message FilesOfJoinRemain => Texts.Get();
 
-    public static string EtcdQuorumLost(ClusterMember master, ClusterMember neverStarted) =>
-        $"etcd on {master.HostName} has lost its quorum: the member of {neverStarted.HostName} was added but never started. "
-        + $"Restoring etcd from the data of {master.HostName}, which becomes its only member.";
+    public static Message JoiningThrough(ClusterMember master) => Texts.Get([master.HostName]);
 
-    public const string EtcdMemberNotRemovable = "The incomplete etcd member cannot be removed";
-    public const string IncompleteJoinRemains = "The incomplete join could not be undone";
-    public const string FilesOfJoinRemain = "files are left in /etc/kubernetes or /var/lib/etcd/member. Remove them on the host and retry";
+    public static Message EtcdHealthBeforeJoin => Texts.Get();
+    public static Message ConfigurationRejected => Texts.Get();
 
-    public static string JoiningThrough(ClusterMember master) => $"Joining through {master.HostName}.";
+    public static Message RejectedNotUndone(Message error) => Texts.Get([error]);
 
-    public const string EtcdHealthBeforeJoin = "every etcd member to be healthy, before one is added";
+    public static Message CheckKubeletRejection => Texts.Get();
+    public static Message KubeletRejectsConfiguration => Texts.Get();
 
-    public const string ConfigurationRejected =
-        "A program rejects its configuration. Undoing what kubeadm did on this host. Correct the setting or file that the error names.";
+    public static Message JoinRepeated(Message error) => Texts.Get([error]);
 
-    public static string RejectedNotUndone(string error) => $"Not everything was undone. A retry undoes the rest first. {error}";
+    public static Message KubeletStoppedAfterJoin => Texts.Get();
 
-    public const string CheckKubeletRejection = "Check whether kubelet rejects its configuration";
-    public const string KubeletRejectsConfiguration = "kubelet rejects its configuration";
+    public static Message KubeProxyRestartedAgain(string why) => Texts.Get([why]);
 
-    public static string JoinRepeated(string error) => $"{error} Checking the host and trying again: a master may have been unreachable.";
+    public static Message CheckNode => Texts.Get();
+    public static Message RestartKubeletToRegister => Texts.Get();
+    public static Message CheckSocket => Texts.Get();
+    public static Message AnnotateSocket => Texts.Get();
+    public static Message CheckMarked => Texts.Get();
 
-    public const string KubeletStoppedAfterJoin = "kubeadm join succeeded, but kubelet does not run";
+    public static Message MarkAsMaster(ClusterMember master) => Texts.Get([master.NodeName]);
 
-    public static string KubeProxyRestartedAgain(string why) => $"Restarting kube-proxy again: {why}";
+    public static Message CheckLabels => Texts.Get();
 
-    public const string CheckNode = "Check whether the node exists";
-    public const string RestartKubeletToRegister = "Restart kubelet, which registers its Node (only if the Node is missing)";
+    public static Message SetLabels(ClusterMember node, IEnumerable<NodeLabel> labels) => Texts.Get([node.NodeName, labels]);
 
-    public const string CheckSocket = "Find Nodes without kubeadm's annotation for the container runtime";
-    public const string AnnotateSocket = "Add this annotation, which kubeadm needs for upgrades";
-    public const string CheckMarked = "Check whether the Node is marked as a master";
+    public static Message NodeRegistered(string node) => Texts.Get([node]);
 
-    public static string MarkAsMaster(ClusterMember master) => $"Mark {master.NodeName} as a master: labels and taint";
+    public static Message NodeRegistration => Texts.Get();
+    public static Message KubeletCannotRegister => Texts.Get();
+    public static Message NodeMissing => Texts.Get();
+    public static Message ReadNodeState => Texts.Get();
+    public static Message CheckOwnPodNetwork => Texts.Get();
+    public static Message CheckLeasesOfLeaders => Texts.Get();
+    public static Message ReleaseExpiredLeases => Texts.Get();
+    public static Message LeasesOfLeaders => Texts.Get();
+    public static Message LeaderHasExited => Texts.Get();
+    public static Message CheckOwnEtcd => Texts.Get();
+    public static Message RestartKubeletForEtcd => Texts.Get();
+    public static Message ReadHostRecord => Texts.Get();
+    public static Message ReadPodLog => Texts.Get();
+    public static Message AllowPodLogs => Texts.Get();
+    public static Message LogOfPod => Texts.Get();
+    public static Message KubeletPortBlocked => Texts.Get();
+    public static Message PodLogsForbidden => Texts.Get();
+    public static Message QueryDns => Texts.Get();
+    public static Message DnsQuery => Texts.Get();
+    public static Message OwnEtcd => Texts.Get();
+    public static Message EtcdNotStarting => Texts.Get();
+    public static Message EtcdPodRejected => Texts.Get();
 
-    public const string CheckLabels = "Check the node's labels and taints";
+    public static Message NodeReadiness(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static string SetLabels(ClusterMember node, IEnumerable<NodeLabel> labels) =>
-        $"Change labels and taints of node {node.NodeName}: {string.Join(", ", labels)}";
+    public static Message PodNetworkStarting => Texts.Get();
+    public static Message NodeState => Texts.Get();
+    public static Message ReadyCondition => Texts.Get();
+    public static Message LeaseTime => Texts.Get();
 
-    public static string NodeRegistered(string node) => $"{node} is registered.";
+    public static Message NodeNotReady(string condition) => Texts.Get([condition]);
 
-    public const string NodeRegistration = "the Node to be registered";
-    public const string KubeletCannotRegister = "kubelet does not start, or the API server rejects its certificate: see its journal";
-    public const string NodeMissing = "it does not exist";
+    public static Message LeaseNotRenewed(string lastRenewal) => Texts.Get([lastRenewal]);
 
-    public const string ReadNodeState = "Read the node's Ready condition and when its Lease was renewed";
-    public const string CheckOwnPodNetwork = "Check whether your pod network is installed";
-    public const string CheckLeasesOfLeaders = "Check whether the controller manager and the scheduler still renew their Leases";
-    public const string ReleaseExpiredLeases =
-        "Release their Leases if they expired while etcd had no quorum, so that new leaders start at once";
-    public const string LeasesOfLeaders = "the Leases of the controller manager and the scheduler to be renewed or to expire";
-    public const string LeaderHasExited = "the leader exited while etcd had no quorum";
+    public static Message DnsResponse(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string CheckOwnEtcd = "Check whether this master's etcd responds";
-    public const string RestartKubeletForEtcd =
-        "Restart kubelet (only if it rejected etcd's static pod because it had not read the disk size yet)";
-    public const string ReadHostRecord =
-        "Read the record of the host's original state, with the files changed since, to store it encrypted in the panel";
+    public static Message DnsStartingOrBlocked => Texts.Get();
 
-    public const string ReadPodLog = "Read the log of a pod through this master's API server";
-    public const string AllowPodLogs = "Allow API servers to read logs and run commands in pods (only if kubeadm has not done it)";
-    public const string LogOfPod = "this master's API server to read the log of a pod";
-    public const string KubeletPortBlocked = "a firewall blocks port 10250, or kubelet is restarting";
-    public const string PodLogsForbidden =
-        "kubelet forbids the API server to read logs: the ClusterRoleBinding kubeadm:apiserver-kubelet-client is missing. Creating it.";
+    public static Message DnsAnswerWrong(string name, IReadOnlyList<string> addresses, string expected) =>
+        Texts.Get([name, addresses, expected]);
 
-    public const string QueryDns = "Query cluster DNS from the host (only if its SSH server forbids forwarding)";
-    public const string DnsQuery = "the query";
+    public static Message PodNetworkMissing(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string OwnEtcd = "this master's etcd";
-    public const string EtcdNotStarting = "its container does not start: see kubelet's journal";
-    public const string EtcdPodRejected =
-        "kubelet rejected etcd's static pod because it had not read the disk size yet. Restarting kubelet.";
+    public static Message HostRecordLost => Texts.Get();
+    public static Message ReadNodeNames => Texts.Get();
+    public static Message NodesDifferFromPlan => Texts.Get();
 
-    public static string NodeReadiness(ClusterMember node) => $"{node.NodeName} to be Ready with a fresh Lease";
+    public static Message PlannedAndFoundNodes(IReadOnlyList<string> planned, IReadOnlyList<string> found) => Texts.Get([planned, found]);
 
-    public const string PodNetworkStarting = "the pod network's pod is still starting on it, or its image is missing";
-    public const string NodeState = "The node's state";
-    public const string ReadyCondition = "the Ready condition";
-    public const string LeaseTime = "the Lease's time";
+    public static Message EtcdHealthOfAllMasters => Texts.Get();
+    public static Message EtcdMemberStartingOrOverloaded => Texts.Get();
 
-    public static string NodeNotReady(string condition) => $"its Ready condition is {condition}";
+    public static Message ClusterHealthy(int nodes, int etcdMembers) => Texts.Get([nodes, etcdMembers]);
 
-    public static string LeaseNotRenewed(string lastRenewal) => $"its Lease was last renewed at {lastRenewal}, before this step";
+    public static Message OwnPodNetworkNeeded(string podCidr) => Texts.Get([podCidr]);
 
-    public static string DnsResponse(ClusterMember node) => $"cluster DNS to respond to {node.NodeName}";
+    public static Message CheckOwnerOfNode(ClusterMember twin) => Texts.Get([twin.NodeName, twin.HostName]);
 
-    public const string DnsStartingOrBlocked = "CoreDNS is still starting, or pod traffic between nodes is dropped";
+    public static Message NodeBelongsToTwin(ClusterMember twin) => Texts.Get([twin.NodeName, twin.HostName, twin.Address]);
 
-    public static string DnsAnswerWrong(string name, IReadOnlyList<string> addresses, string expected) =>
-        $"{name} is [{string.Join(", ", addresses)}], not {expected}";
+    public static Message CordonNode(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static string PodNetworkMissing(ClusterMember node) =>
-        $"The cluster has no pod network yet. {node.NodeName} becomes Ready after you install one.";
+    public static Message DeletePods(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string HostRecordLost = "The host lost the record of its original state. Restoring it from the panel's copy.";
+    public static Message EvictPods(ClusterMember node, int minutes) => Texts.Get([node.NodeName, minutes]);
 
-    public const string ReadNodeNames = "Read the names of all nodes";
-    public const string NodesDifferFromPlan = "The cluster's nodes differ from the plan";
+    public static Message ReadBlockingBudgets => Texts.Get();
+    public static Message NodeGoneBeforeDrain => Texts.Get();
 
-    public static string PlannedAndFoundNodes(IReadOnlyList<string> planned, IReadOnlyList<string> found) =>
-        $"planned: {string.Join(", ", planned)}; found: {string.Join(", ", found)}";
+    public static Message PodEviction(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string EtcdHealthOfAllMasters = "all masters to be healthy etcd members";
-    public const string EtcdMemberStartingOrOverloaded = "a member is starting, or its host is overloaded";
+    public static Message EvictionBlockedOrSlow => Texts.Get();
+    public static Message BudgetList => Texts.Get();
+    public static Message BudgetWord => Texts.Get();
 
-    public static string ClusterHealthy(int nodes, int etcdMembers) =>
-        string.Create(CultureInfo.InvariantCulture, $"{nodes} nodes, {etcdMembers} etcd members, all healthy.");
+    public static Message BudgetBlocksEviction(string budget, string healthy, string required) => Texts.Get([budget, healthy, required]);
 
-    public static string OwnPodNetworkNeeded(string podCidr) =>
-        $"Now install your pod network with kubectl apply -f FILE. Its Pod CIDR must be {podCidr}. Nodes are NotReady until it runs.";
+    public static Message DeleteNode(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static string CheckOwnerOfNode(ClusterMember twin) =>
-        $"Check which host the Node {twin.NodeName} belongs to: {twin.HostName} has the same node name and stays";
+    public static Message RemoveFromClusterStatus(ClusterMember master) => Texts.Get([master.NodeName]);
 
-    public static string NodeBelongsToTwin(ClusterMember twin) =>
-        $"Skipped: the Node {twin.NodeName} belongs to {twin.HostName} at {twin.Address}, which stays in the cluster.";
+    public static Message CheckNodeDeleted => Texts.Get();
+    public static Message NodeDeletion => Texts.Get();
+    public static Message KubeletRegisteredAgain => Texts.Get();
 
-    public static string CordonNode(ClusterMember node) => $"Cordon {node.NodeName}: no new pods";
+    public static Message NodeStillExists(string node) => Texts.Get([node]);
 
-    public static string DeletePods(ClusterMember node) => $"Delete the pods of {node.NodeName}, ignoring PodDisruptionBudgets";
+    private static Message Years(int years) => years == 1 ? Texts.Variant("One") : Texts.Get([years]);
 
-    public static string EvictPods(ClusterMember node, int minutes) =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"Evict the pods of {node.NodeName}, respecting PodDisruptionBudgets, for at most {minutes} minutes"
-        );
-
-    public const string ReadBlockingBudgets = "Read which PodDisruptionBudgets block evictions";
-    public const string NodeGoneBeforeDrain = "The node no longer exists.";
-
-    public static string PodEviction(ClusterMember node) => $"the pods of {node.NodeName} to be evicted";
-
-    public const string EvictionBlockedOrSlow = "a PodDisruptionBudget blocks the eviction, or a pod terminates slowly";
-    public const string BudgetList = "The list of PodDisruptionBudgets";
-    public const string BudgetWord = "a PodDisruptionBudget";
-
-    public static string BudgetBlocksEviction(string budget, string healthy, string required) =>
-        $"PodDisruptionBudget {budget} blocks the eviction: {healthy} of its pods are healthy, {required} are required.";
-
-    public static string DeleteNode(ClusterMember node) => $"Delete the Node {node.NodeName}";
-
-    public static string RemoveFromClusterStatus(ClusterMember master) => $"Remove {master.NodeName} from kubeadm's ClusterStatus";
-
-    public const string CheckNodeDeleted = "Check whether the Node is deleted";
-    public const string NodeDeletion = "the Node to be deleted";
-    public const string KubeletRegisteredAgain = "its kubelet still runs and registered it again";
-
-    public static string NodeStillExists(string node) => $"{node} still exists";
-
-    private static string Years(int years) => years == 1 ? "a year" : string.Create(CultureInfo.InvariantCulture, $"{years} years");
+    public static Message ConfigureKubectlTitle => Texts.Get();
+    public static Message JoinControlPlaneTitle => Texts.Get();
+    public static Message JoinWorkerTitle => Texts.Get();
+    public static Message RegisterNodeTitle => Texts.Get();
+    public static Message RunKubeadmInitTitle => Texts.Get();
+    public static Message UseOwnApiServerTitle => Texts.Get();
+    public static Message VerifyClusterTitle => Texts.Get();
+    public static Message VerifyNodeTitle => Texts.Get();
 }

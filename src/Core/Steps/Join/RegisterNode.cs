@@ -23,7 +23,7 @@ public sealed class RegisterNode : IStep
     public string Key => "register-node";
 
     /// <inheritdoc/>
-    public string Title => "Register nodes";
+    public Message Title => NodeStepMessages.RegisterNodeTitle;
 
     /// <summary>Prints the Node's name, or nothing if the host has none.</summary>
     internal static PlannedCommand Node(ClusterMember target) =>

@@ -32,7 +32,7 @@ internal static class RejectedConfiguration
             catch (HostException e)
             {
                 // The user needs the first cause, and the next attempt begins by undoing the rest.
-                await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Message), cancellationToken);
+                await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Reason), cancellationToken);
             }
 
             throw;

@@ -21,7 +21,7 @@ public sealed class RunKubeadmInit : IStep
     public string Key => "kubeadm-init";
 
     /// <inheritdoc/>
-    public string Title => "Run kubeadm init";
+    public Message Title => NodeStepMessages.RunKubeadmInitTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.MakesNode;
@@ -100,7 +100,7 @@ public sealed class RunKubeadmInit : IStep
                 context.Target.HostName,
                 NodeStepMessages.ControlPlaneIncomplete,
                 1,
-                [NodeStepMessages.StateAfterKubeadm(state)]
+                NodeStepMessages.StateAfterKubeadm(state)
             );
         }
 

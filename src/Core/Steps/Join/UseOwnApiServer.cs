@@ -15,7 +15,7 @@ public sealed class UseOwnApiServer : IStep
     public string Key => "own-api-server";
 
     /// <inheritdoc/>
-    public string Title => "Connect masters to their own API server";
+    public Message Title => NodeStepMessages.UseOwnApiServerTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

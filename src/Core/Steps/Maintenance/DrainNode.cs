@@ -21,7 +21,7 @@ public sealed class DrainNode : IStep<DrainOptions>
     public string Key => "drain-node";
 
     /// <inheritdoc/>
-    public string Title => "Drain nodes";
+    public Message Title => MaintenanceStepMessages.DrainNodeTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.Drains;
@@ -113,14 +113,14 @@ public sealed class DrainNode : IStep<DrainOptions>
                 }
                 catch (CommandFailedException e) when (e.ExitCode == 1)
                 {
-                    return string.Join(" ", [await BudgetsAsync(context, master, token), .. e.LastLines.TakeLast(2)]).Trim();
+                    return Message.Join(" ", [await BudgetsAsync(context, master, token), .. e.LastLines.TakeLast(2)]).English.Trim();
                 }
             },
             cancellationToken
         );
     }
 
-    private static async Task<string> BudgetsAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task<Message> BudgetsAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         // A plan of an earlier version has no arguments. It has this command unless the drain is forced.
         if (context.Arguments<DrainOptions>()?.Force ?? !context.HasCommand("budgets"))
@@ -136,12 +136,12 @@ public sealed class DrainNode : IStep<DrainOptions>
         catch (HostAnswerException e)
         {
             // The list only explains the wait, so the drain continues without it.
-            return e.Message;
+            return e.Reason;
         }
     }
 
-    private static string Explain(string budgets) =>
-        string.Join(
+    private static Message Explain(string budgets) =>
+        Message.Join(
             " ",
             budgets
                 .Split('\n')

@@ -24,7 +24,7 @@ public sealed class EnterMaintenance : IStep<MaintenanceLimits>
     public string Key => "enter-maintenance";
 
     /// <inheritdoc/>
-    public string Title => "Check cluster and cordon nodes";
+    public Message Title => MaintenanceStepMessages.EnterMaintenanceTitle;
 
     /// <inheritdoc/>
     public MaintenanceLimits DefaultArguments(PlanInput input) => new();
@@ -105,7 +105,7 @@ public sealed class EnterMaintenance : IStep<MaintenanceLimits>
     }
 
     // Other hosts of the wave start at the same time. The change therefore checks the same again, behind the master's lock.
-    private static async Task<string?> WhyNotAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyNotAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         // No wait for them would end, and the user knows about them.
         var skipped = Encoding.ASCII.GetBytes(

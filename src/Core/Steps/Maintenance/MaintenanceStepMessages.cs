@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Steps;
@@ -6,42 +5,45 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>The sentences of the steps that maintain nodes and their hosts.</summary>
 internal static class MaintenanceStepMessages
 {
-    public const string CheckOtherNodes = "Check whether other nodes are unavailable";
+    private static readonly MessageCatalog Texts = new(nameof(MaintenanceStepMessages));
 
-    public static string CordonNode(ClusterMember node) =>
-        $"Cordon {node.NodeName}, unless too many other nodes are unavailable, and note that it was schedulable";
+    public static Message CheckOtherNodes => Texts.Get();
 
-    public const string OtherNodesAvailable = "other nodes to be available before this one is maintained";
-    public const string OtherNodesUnavailable = "nodes are not Ready or cordoned. Repair, uncordon or skip them";
+    public static Message CordonNode(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string SkippedNodes = "the names of nodes that users have skipped";
+    public static Message OtherNodesAvailable => Texts.Get();
+    public static Message OtherNodesUnavailable => Texts.Get();
+    public static Message SkippedNodes => Texts.Get();
+    public static Message OtherMastersHealthy => Texts.Get();
 
-    public const string OtherMastersHealthy = "a majority of the etcd members to be healthy without this one";
+    public static Message RunCommand(int minutes) => Texts.Get([minutes]);
 
-    public static string RunCommand(int minutes) =>
-        string.Create(CultureInfo.InvariantCulture, $"Run your command, for at most {minutes} min");
+    public static Message CheckRestart => Texts.Get();
+    public static Message DeploymentId => Texts.Get();
+    public static Message RestartHost => Texts.Get();
+    public static Message RestartMaster => Texts.Get();
+    public static Message RestartState => Texts.Get();
+    public static Message RestartReason => Texts.Get();
+    public static Message RestartNotNeeded => Texts.Get();
 
-    public const string CheckRestart = "Check whether the host needs a restart, and whether this deployment has restarted it";
-    public const string DeploymentId = "the deployment's ID, so that the host restarts once";
-    public const string RestartHost = "Restart the host";
-    public const string RestartMaster = "Move etcd's leadership to another master, then restart the host";
-    public const string RestartState = "The state of its restart";
-    public const string RestartReason = "the reason for a restart";
-    public const string RestartNotNeeded = "The host needs no restart.";
+    public static Message Restarting(string state) => Texts.Get([state]);
 
-    public static string Restarting(string state) => $"Restarting the host. Before: {state}.";
+    public static Message HostRestarted => Texts.Get();
+    public static Message HostBack => Texts.Get();
+    public static Message HostStartsSlowly => Texts.Get();
+    public static Message HostShutsDown => Texts.Get();
+    public static Message CheckCordon => Texts.Get();
 
-    public const string HostRestarted = "The host has restarted.";
-    public const string HostBack = "the host to restart";
-    public const string HostStartsSlowly = "its firmware checks take long, or it does not start: see its console";
-    public const string HostShutsDown = "it still shuts down";
+    public static Message UncordonNode(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string CheckCordon = "Check whether the node is still cordoned by the maintenance";
-
-    public static string UncordonNode(ClusterMember node) => $"Uncordon {node.NodeName} (only if the maintenance has cordoned it)";
-
-    public const string NodeSchedulable = "the node to be schedulable";
-    public const string ApiServerBusy = "the API server is overloaded";
-    public const string NodeStaysCordoned = "The node was cordoned before the maintenance, and stays cordoned.";
-    public const string StillCordoned = "it is still cordoned";
+    public static Message NodeSchedulable => Texts.Get();
+    public static Message ApiServerBusy => Texts.Get();
+    public static Message NodeStaysCordoned => Texts.Get();
+    public static Message StillCordoned => Texts.Get();
+    public static Message DrainNodeTitle => Texts.Get();
+    public static Message EnterMaintenanceTitle => Texts.Get();
+    public static Message RestartHostTitle => Texts.Get();
+    public static Message RunCommandTitle => Texts.Get();
+    public static Message SetNodeLabelsTitle => Texts.Get();
+    public static Message UncordonNodeTitle => Texts.Get();
 }

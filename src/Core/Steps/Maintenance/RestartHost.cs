@@ -31,7 +31,7 @@ public sealed class RestartHost : IStep<RestartOptions>
     public string Key => "restart-host";
 
     /// <inheritdoc/>
-    public string Title => "Restart hosts";
+    public Message Title => MaintenanceStepMessages.RestartHostTitle;
 
     /// <inheritdoc/>
     public RestartOptions DefaultArguments(PlanInput input) => new(OnlyIfNeeded: true);
@@ -87,7 +87,7 @@ public sealed class RestartHost : IStep<RestartOptions>
                 }
                 catch (HostException e) when (e.Kind is FailureKind.Network or FailureKind.Busy)
                 {
-                    return e.Message;
+                    return e.Reason;
                 }
             },
             cancellationToken

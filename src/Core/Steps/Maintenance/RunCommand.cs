@@ -19,7 +19,7 @@ public sealed class RunCommand : IStep<CommandOptions>
     public string Key => "run-command";
 
     /// <inheritdoc/>
-    public string Title => "Run command on hosts";
+    public Message Title => MaintenanceStepMessages.RunCommandTitle;
 
     /// <inheritdoc/>
     public CommandOptions DefaultArguments(PlanInput input) => new("true");

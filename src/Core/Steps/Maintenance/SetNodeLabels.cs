@@ -19,7 +19,7 @@ public sealed class SetNodeLabels : IStep<string>
     public string Key => "node-labels";
 
     /// <inheritdoc/>
-    public string Title => "Set labels and taints";
+    public Message Title => MaintenanceStepMessages.SetNodeLabelsTitle;
 
     /// <inheritdoc/>
     public string DefaultArguments(PlanInput input) => "";

@@ -15,7 +15,7 @@ public sealed class UncordonNode : IStep
     public string Key => "uncordon-node";
 
     /// <inheritdoc/>
-    public string Title => "Uncordon nodes";
+    public Message Title => MaintenanceStepMessages.UncordonNodeTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.Uncordons;

@@ -11,7 +11,7 @@ public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
     public string Key => "upgrade-check-cluster";
 
     /// <inheritdoc/>
-    public string Title => "Check cluster before the upgrade";
+    public Message Title => UpgradeStepMessages.CheckClusterForUpgradeTitle;
 
     /// <inheritdoc/>
     public ClusterCheck DefaultArguments(PlanInput input) => new(EtcdUpdate.In(input.Package.Manifest) is not null);

@@ -11,7 +11,7 @@ public sealed class CheckHostForUpgrade : IStep
     public string Key => "upgrade-check-host";
 
     /// <inheritdoc/>
-    public string Title => "Check hosts before the upgrade";
+    public Message Title => UpgradeStepMessages.CheckHostForUpgradeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => HostGates.Commands(input);

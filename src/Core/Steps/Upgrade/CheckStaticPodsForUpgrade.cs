@@ -11,7 +11,7 @@ public sealed class CheckStaticPodsForUpgrade : IStep
     public string Key => "upgrade-check-static-pods";
 
     /// <inheritdoc/>
-    public string Title => "Check static pods for edits";
+    public Message Title => UpgradeStepMessages.CheckStaticPodsForUpgradeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => [StaticPodGate.Command(input.Spec, target)];

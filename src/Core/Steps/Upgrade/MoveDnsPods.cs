@@ -20,7 +20,7 @@ public sealed class MoveDnsPods : IStep
     public string Key => "move-dns-pods";
 
     /// <inheritdoc/>
-    public string Title => "Move DNS pods";
+    public Message Title => UpgradeStepMessages.MoveDnsPodsTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

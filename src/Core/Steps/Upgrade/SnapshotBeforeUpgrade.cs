@@ -11,7 +11,7 @@ public sealed class SnapshotBeforeUpgrade : IStep
     public string Key => "upgrade-snapshot";
 
     /// <inheritdoc/>
-    public string Title => "Snapshot etcd before the upgrade";
+    public Message Title => UpgradeStepMessages.SnapshotBeforeUpgradeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

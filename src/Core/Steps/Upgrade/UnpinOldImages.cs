@@ -24,7 +24,7 @@ public sealed class UnpinOldImages : IStep
     public string Key => "unpin-images";
 
     /// <inheritdoc/>
-    public string Title => "Unpin previous images";
+    public Message Title => UpgradeStepMessages.UnpinOldImagesTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -23,7 +23,7 @@ internal static class UpgradeFindings
                 context.Target.HostName,
                 UpgradeStepMessages.GateClosed,
                 1,
-                [string.Join(' ', closed.Select(UpgradesMessages.Finding))],
+                Message.Join(" ", closed.Select(UpgradesMessages.Finding)),
                 // The disk had space when the upgrade was planned. The panel waits for it, as in all other stages.
                 closed.All(f => f.Gate == Gates.Disk)
                     ? FailureKind.Busy

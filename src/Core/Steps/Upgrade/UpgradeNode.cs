@@ -29,7 +29,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     public string Key => "upgrade-node";
 
     /// <inheritdoc/>
-    public string Title => "Upgrade nodes";
+    public Message Title => UpgradeStepMessages.UpgradeNodeTitle;
 
     /// <inheritdoc/>
     public StageEffect Effect => StageEffect.Uncordons;
@@ -202,7 +202,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     }
 
     // Null if the node is Ready in the new version.
-    private static async Task<string?> WhyOldAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyOldAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         var result = await context.TryReadAsync(VersionKey, cancellationToken, master);
         if (!result.Succeeded)

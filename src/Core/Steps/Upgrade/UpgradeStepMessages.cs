@@ -6,121 +6,100 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>The sentences of the steps that upgrade a cluster.</summary>
 internal static class UpgradeStepMessages
 {
-    public const string SaveSnapshot = "Save and verify a snapshot of etcd on this master";
+    private static readonly MessageCatalog Texts = new(nameof(UpgradeStepMessages));
 
-    public const string CheckConfiguration = "Check whether kubeadm's and kubelet's ConfigMaps have the settings that this version needs";
+    public static Message SaveSnapshot => Texts.Get();
+    public static Message CheckConfiguration => Texts.Get();
+    public static Message WriteConfiguration => Texts.Get();
 
-    public const string WriteConfiguration =
-        "Write the package's image repository, the validity of certificates and renamed settings to these ConfigMaps";
+    public static Message CheckEtcdPatch(Version needed) => Texts.Get([needed]);
 
-    public static string CheckEtcdPatch(Version needed) => $"Check whether this master's etcd is {needed} or later";
+    public static Message UpdateEtcd(string image) => Texts.Get([image]);
 
-    public static string UpdateEtcd(string image) =>
-        $"Move etcd's leadership away, then restart etcd with {image}; if it does not become healthy, put back its previous manifest";
+    public static Message RestoreEtcdManifest => Texts.Get();
+    public static Message MembersToBeHealthy => Texts.Get();
+    public static Message ListPins => Texts.Get();
+    public static Message ListUsedImages => Texts.Get();
+    public static Message UnpinImages => Texts.Get();
+    public static Message ImageNames => Texts.Get();
+    public static Message ImageList => Texts.Get();
 
-    public const string RestoreEtcdManifest =
-        "Put back etcd's previous manifest if the new one does not work (only if the upgrade is stopped)";
+    public static Message CheckControlPlane(KubernetesVersion version) => Texts.Get([version]);
 
-    public const string MembersToBeHealthy = "all etcd members to be healthy";
+    public static Message CheckRemovedMasters => Texts.Get();
+    public static Message RemovedMastersToBeGone => Texts.Get();
+    public static Message PodsOfRemovedMastersStay => Texts.Get();
 
-    public const string ListPins = "List the images that the panel has pinned";
+    public static Message UpgradeFirst(KubernetesVersion version) => Texts.Get([version]);
 
-    public const string ListUsedImages = "List the images of the cluster's workloads";
+    public static Message UpgradeOther => Texts.Get();
+    public static Message RestoreControlPlane => Texts.Get();
 
-    public const string UnpinImages = "Unpin the images that neither the new package nor a workload has, so that kubelet can delete them";
+    public static Message UpgradeRepeated(Message why, Message pods) => Texts.Get([why, pods]);
 
-    public const string ImageNames = "the names of these images";
+    public static Message PodsUnknown => Texts.Get();
+    public static Message RefreshPodStatus => Texts.Get();
+    public static Message CheckNodeVersion => Texts.Get();
 
-    public const string ImageList = "The list of images";
+    public static Message ListDnsPods(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static string CheckControlPlane(KubernetesVersion version) => $"Check whether kubeadm has upgraded this master to {version}";
+    public static Message NoDnsPods => Texts.Get();
 
-    public const string CheckRemovedMasters = "Check whether the cluster still lists the API server of a removed master";
+    public static Message CordonForUpgrade(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public const string RemovedMastersToBeGone = "Kubernetes to delete the pods of removed masters";
+    public static Message UpgradeKubeletConfiguration => Texts.Get();
+    public static Message RestartKubelet => Texts.Get();
 
-    public const string PodsOfRemovedMastersStay = "no controller manager runs, or the pod has a finalizer";
+    public static Message UncordonAfterUpgrade(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static string UpgradeFirst(KubernetesVersion version) =>
-        $"Move etcd's leadership away, then run kubeadm upgrade apply {version}, which keeps the certificates; "
-        + "if a new static pod does not start, put back its previous manifest";
+    public static Message NodeAlreadyUpgraded(KubernetesVersion version) => Texts.Get([version]);
 
-    public const string UpgradeOther =
-        "Move etcd's leadership away, then run kubeadm upgrade node, which keeps the certificates; "
-        + "if a new static pod does not start, put back its previous manifest";
+    public static Message NodeToRun(ClusterMember node, KubernetesVersion version) => Texts.Get([node.NodeName, version]);
 
-    public const string RestoreControlPlane =
-        "Put back the previous manifests of static pods that do not work (only if the upgrade is stopped)";
+    public static Message KubeletRestartsSlowly => Texts.Get();
 
-    public static string UpgradeRepeated(string why, string pods) =>
-        $"{why} Running kubeadm again, because it also gives up when kubelet reports a new static pod late. Now: {pods}.";
+    public static Message NodeHasVersion(string version, string ready) => Texts.Get([version, ready]);
 
-    public const string PodsUnknown = "the API server does not respond yet";
+    public static Message NodeVersion => Texts.Get();
+    public static Message NodeVersionWord => Texts.Get();
+    public static Message DrainFailed => Texts.Get();
+    public static Message ReadMasterCertificates => Texts.Get();
 
-    public const string RefreshPodStatus =
-        "Annotate this master's static pods for a moment, so that kubelet reports their status (only if one is not ready)";
+    public static Message CertificatesKept(int years) => Texts.Get([years]);
 
-    public const string CheckNodeVersion = "Check whether kubelet runs in the new version";
+    public static Message CertificatesShort(IEnumerable<string> names) => Texts.Get([names]);
 
-    public static string ListDnsPods(ClusterMember node) => $"List the pods of the cluster's DNS on {node.NodeName}";
+    public static Message RunInPod => Texts.Get();
+    public static Message ExecToWork => Texts.Get();
+    public static Message ReadEtcdVersions => Texts.Get();
 
-    public const string NoDnsPods = "No pod of the cluster's DNS runs here.";
+    public static Message UpgradeToBeComplete(KubernetesVersion version) => Texts.Get([version]);
 
-    public static string CordonForUpgrade(ClusterMember node) =>
-        $"Cordon {node.NodeName}, then move the pods of the cluster's DNS away from it, one after the other";
+    public static Message PodsStartSlowly => Texts.Get();
+    public static Message CheckAddOns => Texts.Get();
 
-    public const string UpgradeKubeletConfiguration = "Run kubeadm upgrade node, which writes kubelet's new configuration";
+    public static Message AddOnsOld(string image, KubernetesVersion version) => Texts.Get([image, version]);
 
-    public const string RestartKubelet =
-        "Set the pause image, remove flags that this kubelet no longer has, restart it, and delete the packages of other versions from "
-        + "the host";
+    public static Message NodesDiffer(IEnumerable<string> nodes) => Texts.Get([nodes]);
 
-    public static string UncordonAfterUpgrade(ClusterMember node) => $"Uncordon {node.NodeName}, unless it was cordoned before";
+    public static Message EtcdVersionsDiffer(IEnumerable<string> members) => Texts.Get([members]);
 
-    public static string NodeAlreadyUpgraded(KubernetesVersion version) => $"Already up to date: the node runs {version}.";
+    public static Message ExecFails(ClusterMember master, string why) => Texts.Get([master.HostName, why]);
 
-    public static string NodeToRun(ClusterMember node, KubernetesVersion version) => $"{node.NodeName} to be Ready with kubelet {version}";
+    public static Message UpgradeComplete(KubernetesVersion version, int nodes) => Texts.Get([nodes, version]);
 
-    public const string KubeletRestartsSlowly = "kubelet does not start, see its journal";
+    public static Message GatesOpen(int count) => count == 1 ? Texts.Variant("One") : Texts.Get([count]);
 
-    public static string NodeHasVersion(string version, string ready) => $"kubelet is {version}, and Ready is {ready}";
-
-    public const string NodeVersion = "The node's version";
-    public const string NodeVersionWord = "a version";
-
-    public const string DrainFailed = "The node is not drained, so it keeps its version and is uncordoned again.";
-
-    public const string ReadMasterCertificates = "Read the validity of this master's certificates";
-
-    public static string CertificatesKept(int years) => $"Already up to date: the certificates are valid for {years} years, as chosen.";
-
-    public static string CertificatesShort(IEnumerable<string> names) =>
-        $"Valid for less time than the cluster's other certificates: {string.Join(", ", names)}. Renewing them.";
-
-    public const string RunInPod = "Run a command in a pod on this master through its API server, as kubectl exec does";
-
-    public const string ExecToWork = "kubectl exec to work through this master";
-
-    public const string ReadEtcdVersions = "Read the version of every etcd member";
-
-    public static string UpgradeToBeComplete(KubernetesVersion version) => $"all nodes and static pods to run {version}";
-
-    public const string PodsStartSlowly = "a static pod or a kubelet is still starting";
-
-    public const string CheckAddOns = "Check whether kube-proxy has the new version";
-
-    public static string AddOnsOld(string image, KubernetesVersion version) =>
-        $"kubeadm has not upgraded the add-ons: kube-proxy still has {image}. Choose Upgrade and {version} again.";
-
-    public static string NodesDiffer(IEnumerable<string> nodes) => $"not ready in the new version: {string.Join(", ", nodes)}";
-
-    public static string EtcdVersionsDiffer(IEnumerable<string> members) => $"the versions of etcd differ: {string.Join(", ", members)}";
-
-    public static string ExecFails(ClusterMember master, string why) => $"kubectl exec through {master.HostName} fails: {why}";
-
-    public static string UpgradeComplete(KubernetesVersion version, int nodes) => $"All {nodes} nodes and the control plane run {version}.";
-
-    public static string GatesOpen(int count) => count == 1 ? "The gate passed." : $"All {count} gates passed.";
-
-    public const string GateClosed = "The upgrade cannot start";
+    public static Message GateClosed => Texts.Get();
+    public static Message CheckClusterForUpgradeTitle => Texts.Get();
+    public static Message CheckHostForUpgradeTitle => Texts.Get();
+    public static Message CheckStaticPodsForUpgradeTitle => Texts.Get();
+    public static Message ConfigureUpgradeTitle => Texts.Get();
+    public static Message UpdateEtcdTitle => Texts.Get();
+    public static Message UpgradeControlPlaneTitle => Texts.Get();
+    public static Message MoveDnsPodsTitle => Texts.Get();
+    public static Message SnapshotBeforeUpgradeTitle => Texts.Get();
+    public static Message UnpinOldImagesTitle => Texts.Get();
+    public static Message UpgradeNodeTitle => Texts.Get();
+    public static Message VerifyUpgradeTitle => Texts.Get();
 }

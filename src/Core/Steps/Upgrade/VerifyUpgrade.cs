@@ -27,7 +27,7 @@ public sealed class VerifyUpgrade : IStep
     public string Key => "verify-upgrade";
 
     /// <inheritdoc/>
-    public string Title => "Verify upgrade";
+    public Message Title => UpgradeStepMessages.VerifyUpgradeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -81,7 +81,7 @@ public sealed class VerifyUpgrade : IStep
                 context.Target.HostName,
                 UpgradeStepMessages.CheckAddOns,
                 1,
-                [UpgradeStepMessages.AddOnsOld(image, version)]
+                UpgradeStepMessages.AddOnsOld(image, version)
             );
         }
 
@@ -101,7 +101,7 @@ public sealed class VerifyUpgrade : IStep
         }
     }
 
-    private static async Task<string?> WhyNodesDifferAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyNodesDifferAsync(StepContext context, CancellationToken cancellationToken)
     {
         var result = await context.TryReadAsync(NodesKey, cancellationToken);
         if (!result.Succeeded)
@@ -127,7 +127,7 @@ public sealed class VerifyUpgrade : IStep
             : result.LastLine;
     }
 
-    private static async Task<string?> WhyEtcdDiffersAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyEtcdDiffersAsync(StepContext context, CancellationToken cancellationToken)
     {
         var result = await context.TryReadAsync(EtcdKey, cancellationToken);
         if (!result.Succeeded)

@@ -13,7 +13,7 @@ public sealed class VerifyCluster : IStep
     public string Key => "verify-cluster";
 
     /// <inheritdoc/>
-    public string Title => "Verify cluster";
+    public Message Title => NodeStepMessages.VerifyClusterTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -46,7 +46,7 @@ public sealed class VerifyCluster : IStep
                 context.Target.HostName,
                 NodeStepMessages.NodesDifferFromPlan,
                 1,
-                [NodeStepMessages.PlannedAndFoundNodes(planned, nodes)]
+                NodeStepMessages.PlannedAndFoundNodes(planned, nodes)
             );
         }
 

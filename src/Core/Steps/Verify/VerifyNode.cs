@@ -28,7 +28,7 @@ public sealed class VerifyNode : IStep
     public string Key => "verify-node";
 
     /// <inheritdoc/>
-    public string Title => "Verify nodes";
+    public Message Title => NodeStepMessages.VerifyNodeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -250,7 +250,7 @@ public sealed class VerifyNode : IStep
                 }
                 catch (Exception e) when (e is IOException or HostUnreachableException)
                 {
-                    return e.Message;
+                    return e.Reason;
                 }
             },
             cancellationToken
@@ -269,7 +269,7 @@ public sealed class VerifyNode : IStep
             var result = await context.TryReadAsync(DnsKey, cancellationToken, input: ClusterDns.Question(name));
             return result.Succeeded
                 ? ClusterDns.Read(result.RawOutput)
-                : throw new IOException(result.Error.Length > 0 ? result.LastLine : NetworkingMessages.ClusterDnsDown);
+                : throw new IOException(result.Error.Length > 0 ? result.LastLine : NetworkingMessages.ClusterDnsDown.English);
         }
     }
 

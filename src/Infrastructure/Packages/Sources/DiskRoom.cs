@@ -17,15 +17,11 @@ internal sealed class DiskRoom(string folder, Func<long>? free = null)
         var available = free?.Invoke() ?? new DriveInfo(Existing(folder)).AvailableFreeSpace;
         if (available - promised - needed < Reserve)
         {
-            throw Full(
-                $"{MiB(available - promised)} MiB are free at {folder} on the panel's server, "
-                    + $"but {MiB(needed + Reserve)} MiB are needed"
-            );
+            throw Full(PackageFileMessages.DiskTooSmall(MiB(available - promised), folder, MiB(needed + Reserve)));
         }
     }
 
-    public static ConflictException Full(string what) =>
-        new($"{what}. Free disk space, or set another directory in Panel:PackageDirectory.");
+    public static ConflictException Full(Message what) => new(PackageFileMessages.FreeDisk(what));
 
     private static long MiB(long bytes) => Math.Max(0, bytes) / (1024 * 1024);
 

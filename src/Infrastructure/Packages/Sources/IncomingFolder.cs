@@ -55,7 +55,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
         }
         catch (CryptographicException e)
         {
-            throw new SourceException("The address was stored by a panel with other keys. Enter it again.", passes: false, e);
+            throw new SourceException(PackageFileMessages.AddressUndecryptable, passes: false, e);
         }
     }
 
@@ -67,9 +67,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
             var found = all.FirstOrDefault(p => IsSame(p, package));
             if (found is null && all.Count >= MaxTransfers)
             {
-                throw new ConflictException(
-                    $"{MaxTransfers} packages are already in transfer. Finish some, or delete those you no longer need."
-                );
+                throw new ConflictException(PackageFileMessages.TooManyTransfers(MaxTransfers));
             }
 
             var started = package with
@@ -85,11 +83,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
             }
             catch (Exception e) when (e is UnauthorizedAccessException or IOException)
             {
-                throw new ConflictException(
-                    $"The panel cannot write to {_folder}. "
-                        + "Change the permissions of this directory, or set another one in Panel:PackageDirectory.",
-                    e
-                );
+                throw new ConflictException(PackageFileMessages.FolderNotWritable(_folder), e);
             }
 
             Write(
@@ -121,7 +115,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
         {
             if (offset > file.Length)
             {
-                throw new ConflictException($"{file.Length} bytes of {package.FileName} were received, not {offset}. Send the rest.");
+                throw new ConflictException(PackageFileMessages.OffsetWrong(file.Length, package.FileName, offset));
             }
 
             // Bytes that are sent again replace the previous ones.
@@ -138,7 +132,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
 
     public void Complete(IncomingPackage package) => File.Delete(StateFile(package.Id));
 
-    public void Stop(IncomingPackage package, string problem, bool keepContent)
+    public void Stop(IncomingPackage package, Message problem, bool keepContent)
     {
         if (!keepContent)
         {
@@ -148,7 +142,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
         Change(package.Id, s =>
             s with
             {
-                Package = s.Package with { Problem = problem, IsStopped = true },
+                Package = s.Package with { Problem = problem.English, IsStopped = true },
                 Tag = keepContent ? s.Tag : null,
             }
         );
@@ -183,7 +177,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
             .DefaultIfEmpty(DateTimeOffset.MaxValue)
             .Max();
 
-    private static KeyNotFoundException Gone() => new("This transfer no longer exists. Start a new one.");
+    private static NotFoundException Gone() => new(PackageFileMessages.TransferRemoved);
 
     // Another checksum means another file, whatever its name is.
     private static bool IsSame(IncomingPackage existing, IncomingPackage requested) =>
@@ -208,10 +202,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
         }
         catch (IOException e)
         {
-            throw new ConflictException(
-                $"Another client is sending {package.FileName}, or the panel is reading it. Try again in some seconds.",
-                e
-            );
+            throw new ConflictException(PackageFileMessages.TransferBusy(package.FileName), e);
         }
     }
 

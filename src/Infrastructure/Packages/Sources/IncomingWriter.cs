@@ -26,10 +26,7 @@ internal sealed class IncomingWriter(FileStream file, IncomingPackage package, D
         {
             if (file.Position + count > max)
             {
-                throw new InvalidInputException(
-                    "size",
-                    $"More than {max} bytes of {package.FileName} were sent. Send the correct size and start again."
-                );
+                throw new InvalidInputException("size", PackageFileMessages.TooManyBytes(max, package.FileName));
             }
 
             WriteToDisk(f => f.Write(buffer.AsSpan(0, count)));
@@ -54,7 +51,7 @@ internal sealed class IncomingWriter(FileStream file, IncomingPackage package, D
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"no data received for {IdleTimeout.TotalSeconds} seconds", e);
+            throw new IOException(PackageFileMessages.NoData(IdleTimeout.TotalSeconds).English, e);
         }
     }
 
@@ -66,7 +63,7 @@ internal sealed class IncomingWriter(FileStream file, IncomingPackage package, D
         }
         catch (IOException e)
         {
-            throw DiskRoom.Full($"The panel cannot write {package.FileName} to its disk: {e.Message.TrimEnd('.')}");
+            throw DiskRoom.Full(PackageFileMessages.WriteFailed(package.FileName, e.Message.TrimEnd('.')));
         }
     }
 }

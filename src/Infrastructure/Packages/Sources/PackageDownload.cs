@@ -57,7 +57,7 @@ internal sealed class PackageDownload(
                 var now = folder.Find(id);
                 if (now is null or { IsStopped: true })
                 {
-                    await ReportAsync(state.Package, e.Message);
+                    await ReportAsync(state.Package, e.Reason);
                     return;
                 }
 
@@ -68,24 +68,20 @@ internal sealed class PackageDownload(
 
                 // Before the first byte, the URL is most likely wrong, so the error is reported at once.
                 var reason = e is IOException or HttpRequestException
-                    ? $"The connection to {new Uri(now.Address!).Host} was lost: {e.Message.TrimEnd('.')}."
-                    : e.Message;
+                    ? PackageFileMessages.ConnectionLost(new Uri(now.Address!).Host, e.Message.TrimEnd('.'))
+                    : e.Reason;
                 if (
                     now.Received == 0
                     || e is SourceException { Passes: false } or InvalidInputException
                     || time.GetElapsedTime(since) > GiveUpAfter
                 )
                 {
-                    folder.Stop(
-                        now,
-                        now.Received == 0 ? reason : $"{reason} The received part is kept: retry to resume.",
-                        keepContent: true
-                    );
+                    folder.Stop(now, now.Received == 0 ? reason : PackageFileMessages.PartKept(reason), keepContent: true);
                     await ReportAsync(now, reason);
                     return;
                 }
 
-                folder.Change(id, s => s with { Package = s.Package with { Problem = $"{reason} Retrying." } });
+                folder.Change(id, s => s with { Package = s.Package with { Problem = PackageFileMessages.Retrying(reason).English } });
             }
 
             await Task.Delay(pause, time, cancellationToken);
@@ -105,11 +101,11 @@ internal sealed class PackageDownload(
             if (response.StatusCode is HttpStatusCode.PartialContent or HttpStatusCode.RequestedRangeNotSatisfiable && package.Received > 0)
             {
                 folder.Change(package.Id, s => s with { Tag = null });
-                throw new SourceException($"{address.Host} now has a different file at this URL.", passes: true);
+                throw new SourceException(PackageFileMessages.FileChanged(address.Host), passes: true);
             }
 
             throw new SourceException(
-                $"{address.Host} responded with {(int)response.StatusCode} ({response.ReasonPhrase}) for {package.Address}.",
+                PackageFileMessages.DownloadRefused(address.Host, (int)response.StatusCode, response.ReasonPhrase, package.Address),
                 passes: response.StatusCode
                     is HttpStatusCode.TooManyRequests
                         or HttpStatusCode.RequestTimeout
@@ -122,7 +118,7 @@ internal sealed class PackageDownload(
         if (size > IncomingPackageService.LargestPackage)
         {
             throw new SourceException(
-                $"{address.Host} reports a size of {size} bytes; packages have at most {IncomingPackageService.LargestPackage}.",
+                PackageFileMessages.DownloadTooLarge(address.Host, size, IncomingPackageService.LargestPackage),
                 passes: false
             );
         }
@@ -134,7 +130,7 @@ internal sealed class PackageDownload(
         var after = await folder.AppendAsync(package.Id, from, content, cancellationToken);
         if (size is { } total && after.Received < total)
         {
-            throw new IOException($"{after.Received} of {total} bytes received");
+            throw new IOException(PackageFileMessages.PartReceived(after.Received, total).English);
         }
 
         folder.Change(package.Id, s => s with { Package = s.Package with { Size = after.Received } });
@@ -167,7 +163,7 @@ internal sealed class PackageDownload(
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"it sent no checksum within {ChecksumLimit.TotalSeconds:0} seconds", e);
+            throw new IOException(PackageFileMessages.NoChecksum(ChecksumLimit.TotalSeconds).English, e);
         }
 
         if (
@@ -176,7 +172,7 @@ internal sealed class PackageDownload(
             && actual != md5
         )
         {
-            var reason = $"{package.FileName} arrived with the MD5 {actual}; its URL has {md5}. The file was deleted. Download it again.";
+            var reason = PackageFileMessages.Md5Wrong(package.FileName, actual, md5);
             folder.Stop(package, reason, keepContent: false);
             throw new InvalidInputException("address", reason);
         }
@@ -195,9 +191,9 @@ internal sealed class PackageDownload(
         return Convert.ToHexStringLower(await MD5.HashDataAsync(file, cancellationToken));
     }
 
-    private async Task ReportAsync(IncomingPackage package, string reason)
+    private async Task ReportAsync(IncomingPackage package, Message reason)
     {
-        Log.NotFetched(logger, package.Address, reason);
+        Log.NotFetched(logger, package.Address, reason.English);
         await audit.AddAsync(
             package.By.Failed("package.fetch", $"package {package.FileName} from {package.Address}", reason),
             CancellationToken.None

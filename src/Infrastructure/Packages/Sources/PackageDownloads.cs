@@ -54,7 +54,7 @@ internal sealed class PackageDownloads(IncomingFolder folder, PackageDownload do
             Log.DownloadFailed(logger, id, e);
             if (folder.Find(id) is { } package)
             {
-                folder.Stop(package, "Something went wrong in the panel. Its log has the details. Retry to resume.", keepContent: true);
+                folder.Stop(package, PackageFileMessages.InternalError, keepContent: true);
             }
         }
     }

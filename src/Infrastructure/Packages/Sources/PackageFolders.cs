@@ -27,19 +27,11 @@ internal sealed class PackageFolders(IOptions<PanelOptions> options) : IPackageF
                 .ToList();
             return found.Count > 0
                 ? found
-                : throw new InvalidInputException(
-                    "path",
-                    $"The directory {path} contains no kube*.tar.gz. If the package has another name, enter its full path."
-                        + HiddenDirectories.Hint(path)
-                );
+                : throw new InvalidInputException("path", PackageFileMessages.DirectoryEmpty(path, HiddenDirectories.Hint(path)));
         }
         catch (Exception e) when (e is UnauthorizedAccessException or IOException)
         {
-            throw new InvalidInputException(
-                "path",
-                $"The panel's user cannot read the directory {path}. Change its permissions, or enter another one."
-                    + HiddenDirectories.Hint(path)
-            );
+            throw new InvalidInputException("path", PackageFileMessages.DirectoryForbidden(path, HiddenDirectories.Hint(path)));
         }
     }
 

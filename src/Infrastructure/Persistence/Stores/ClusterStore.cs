@@ -40,11 +40,7 @@ internal sealed class ClusterStore(IDbContextFactory<AppDbContext> factory, Secr
         }
         catch (FormatException e)
         {
-            throw new ConflictException(
-                $"The cluster's stored admin kubeconfig {e.Message}. "
-                    + "Renew the certificate admin.conf on the cluster's Certificates page: the new one is stored.",
-                e
-            );
+            throw new ConflictException(StoreMessages.KubeconfigInvalid(e.Reason), e);
         }
     }
 

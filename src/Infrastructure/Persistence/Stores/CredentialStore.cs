@@ -63,7 +63,7 @@ internal sealed class CredentialStore(IDbContextFactory<AppDbContext> factory, S
                 .OrderBy(h => h.Name)
                 .Select(h => h.Name)
                 .ToListAsync(cancellationToken);
-            throw new ConflictException($"This credential is used by {Names.Some(names)}: assign another one to those hosts first.", e);
+            throw new ConflictException(StoreMessages.CredentialInUse(Names.Some(names)), e);
         }
     }
 
@@ -75,7 +75,7 @@ internal sealed class CredentialStore(IDbContextFactory<AppDbContext> factory, S
             .Where(c => c.Id == id)
             .Join(db.CredentialSecrets, c => c.Id, s => s.CredentialId, (c, s) => new { Credential = c, s.Protected })
             .SingleOrDefaultAsync(cancellationToken)
-            ?? throw new KeyNotFoundException("The credential no longer exists. Assign another one to the host.");
+            ?? throw new NotFoundException(StoreMessages.CredentialRemoved);
         var json = protector.Unprotect(SecretKind.Credential, id, found.Protected);
         return (
             found.Credential,
@@ -94,14 +94,11 @@ internal sealed class CredentialStore(IDbContextFactory<AppDbContext> factory, S
         }
         catch (DbUpdateConcurrencyException e)
         {
-            throw new ConflictException(
-                $"Credential {credential.Name} was changed or removed by another user in the meantime. Reload it.",
-                e
-            );
+            throw new ConflictException(StoreMessages.CredentialChanged(credential.Name), e);
         }
         catch (DbUpdateException e) when (e.IsTaken())
         {
-            throw new ConflictException($"A credential named {credential.Name} already exists.", e);
+            throw new ConflictException(StoreMessages.CredentialNameTaken(credential.Name), e);
         }
     }
 }

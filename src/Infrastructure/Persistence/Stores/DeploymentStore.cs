@@ -36,10 +36,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
         }
         catch (DbUpdateException e) when (e.IsReferenced())
         {
-            throw new ConflictException(
-                "The package or a host of this plan was removed in the meantime: review the new plan and start again.",
-                e
-            );
+            throw new ConflictException(StoreMessages.PlanInputRemoved, e);
         }
     }
 
@@ -52,9 +49,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
                 var cluster = await db.Clusters.SingleOrDefaultAsync(c => c.Id == seen.Id, cancellationToken);
                 if (cluster is null || cluster.Version != seen.Version)
                 {
-                    throw new ConflictException(
-                        $"Cluster {seen.Name} has changed since this plan was shown. Review the new plan and start again."
-                    );
+                    throw new ConflictException(StoreMessages.ClusterChanged(seen.Name));
                 }
 
                 db.ClusterHosts.AddRange(
@@ -71,17 +66,11 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
                 }
                 catch (DbUpdateException e) when (e.IsTaken())
                 {
-                    throw new ConflictException(
-                        "A host of the plan now belongs to another cluster. Review the new plan and start again.",
-                        e
-                    );
+                    throw new ConflictException(StoreMessages.HostTaken, e);
                 }
                 catch (DbUpdateException e) when (e.IsReferenced())
                 {
-                    throw new ConflictException(
-                        "The package or a host of this plan was removed in the meantime: review the new plan and start again.",
-                        e
-                    );
+                    throw new ConflictException(StoreMessages.PlanInputRemoved, e);
                 }
             },
             cancellationToken
@@ -109,7 +98,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         var json = await db.Plans.Where(p => p.DeploymentId == id).Select(p => p.Json).SingleOrDefaultAsync(cancellationToken);
-        return json is null ? throw new KeyNotFoundException($"There is no deployment {id}.") : Plan.FromJson(json, AllSteps.Catalog);
+        return json is null ? throw new NotFoundException(StoreMessages.DeploymentUnknown(id)) : Plan.FromJson(json, AllSteps.Catalog);
     }
 
     public async Task<IReadOnlyList<Attempt>> ListAttemptsAsync(Guid id, CancellationToken cancellationToken)
@@ -131,8 +120,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
         CancellationToken cancellationToken
     )
     {
-        var clusterId = (await FindAsync(id, cancellationToken))?.ClusterId
-            ?? throw new ConflictException("This deployment no longer exists.");
+        var clusterId = (await FindAsync(id, cancellationToken))?.ClusterId ?? throw new ConflictException(StoreMessages.DeploymentRemoved);
         await factory.InTransactionAsync(
             async db =>
             {
@@ -168,7 +156,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
             .ToListAsync(cancellationToken);
         foreach (var deployment in outdated)
         {
-            await EndWaitAsync(deployment.Id, Outdated(deployment), cancellationToken);
+            await EndWaitAsync(deployment.Id, Outdated(deployment).English, cancellationToken);
         }
     }
 
@@ -228,8 +216,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
             .ToListAsync(cancellationToken);
     }
 
-    private static string Outdated(Deployment waiting) =>
-        $"Another deployment has changed cluster {waiting.ClusterName} since this one was planned. Plan it again.";
+    private static Message Outdated(Deployment waiting) => StoreMessages.WaitingPlanOutdated(waiting.ClusterName);
 
     private async Task EndWaitAsync(AppDbContext db, Deployment waiting, string? stopped, CancellationToken cancellationToken)
     {
@@ -242,7 +229,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
 
         if (stopped is null && await others.WhereSpecChanges(db).AnyAsync(d => d.CreatedAt > waiting.CreatedAt, cancellationToken))
         {
-            stopped = Outdated(waiting);
+            stopped = Outdated(waiting).English;
         }
 
         var stillWaiting = others.Where(d => d.Id == waiting.Id && d.Status == DeploymentStatus.Waiting);
@@ -292,13 +279,13 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
     private static async Task RequeueAsync(AppDbContext db, Guid id, CancellationToken cancellationToken)
     {
         var deployment = await db.Deployments.SingleOrDefaultAsync(d => d.Id == id, cancellationToken)
-            ?? throw new ConflictException("This deployment no longer exists.");
+            ?? throw new ConflictException(StoreMessages.DeploymentRemoved);
         if (!deployment.CanRetry)
         {
             throw new ConflictException(
                 deployment.HasEnded
-                    ? $"This deployment of cluster {deployment.ClusterName} has succeeded. There is nothing to resume."
-                    : $"This deployment of cluster {deployment.ClusterName} is not stopped. It is running or queued."
+                    ? StoreMessages.DeploymentSucceeded(deployment.ClusterName)
+                    : StoreMessages.DeploymentNotStopped(deployment.ClusterName)
             );
         }
 
@@ -307,9 +294,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
             await db.Deployments.AnyAsync(d => d.ClusterId == deployment.ClusterId && d.CreatedAt > deployment.CreatedAt, cancellationToken)
         )
         {
-            throw new ConflictException(
-                $"A later deployment has changed cluster {deployment.ClusterName}, so this one can no longer be resumed."
-            );
+            throw new ConflictException(StoreMessages.DeploymentSuperseded(deployment.ClusterName));
         }
 
         deployment.Status = DeploymentStatus.Queued;
@@ -321,23 +306,20 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
         }
         catch (DbUpdateException e) when (e.IsTaken())
         {
-            throw new ConflictException(
-                $"Another deployment of cluster {deployment.ClusterName} is not finished. Wait for it, or stop it.",
-                e
-            );
+            throw new ConflictException(StoreMessages.OtherDeploymentUnfinished(deployment.ClusterName), e);
         }
     }
 
-    private static async Task<string> DescribeConflictAsync(AppDbContext db, Cluster cluster, CancellationToken cancellationToken)
+    private static async Task<Message> DescribeConflictAsync(AppDbContext db, Cluster cluster, CancellationToken cancellationToken)
     {
         if (await db.Clusters.AnyAsync(c => c.Id == cluster.Id, cancellationToken))
         {
-            return $"Cluster {cluster.Name} is already being created: this plan was started before.";
+            return StoreMessages.PlanAlreadyStarted(cluster.Name);
         }
 
         if (await db.Clusters.AnyAsync(c => c.Name == cluster.Name && c.Status != ClusterStatus.Removed, cancellationToken))
         {
-            return $"A cluster named {cluster.Name} already exists.";
+            return StoreMessages.ClusterNameTaken(cluster.Name);
         }
 
         var hostIds = cluster.Spec.Members.Select(m => m.HostId).ToList();
@@ -347,13 +329,13 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
             .FirstOrDefaultAsync(cancellationToken);
         if (taken is null)
         {
-            return "A host of this plan was in another cluster until a moment ago. Try again.";
+            return StoreMessages.HostWasTaken;
         }
 
         // That cluster may have been reset and have the name of the new one.
         var host = cluster.Spec.Members.First(m => m.HostId == taken.HostId).HostName;
         return taken.Cluster.Spec.IsNotCleaned(taken.HostId)
-            ? $"Host {host} left cluster {taken.Cluster.Name} without being cleaned. Clean it first, on that cluster's page."
-            : $"Host {host} already belongs to cluster {taken.Cluster.Name}.";
+            ? StoreMessages.HostNotCleaned(host, taken.Cluster.Name)
+            : StoreMessages.HostInOtherCluster(host, taken.Cluster.Name);
     }
 }

@@ -61,7 +61,7 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
                 .ToListAsync(cancellationToken);
             if (behind.Count > 0)
             {
-                throw new ConflictException($"This host is the bastion of {Names.Some(behind)}: change their connection first.", e);
+                throw new ConflictException(StoreMessages.HostIsBastion(Names.Some(behind)), e);
             }
 
             var cluster = await db
@@ -70,9 +70,8 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
                 .FirstOrDefaultAsync(cancellationToken);
             throw new ConflictException(
                 cluster?.Spec.IsNotCleaned(id) == true
-                    ? $"This host left cluster {cluster.Name} without being cleaned. "
-                        + "Clean it on the cluster's page, or remove it from the list there."
-                    : $"This host is a node of cluster {cluster?.Name}: remove it from the cluster first.",
+                    ? StoreMessages.HostAwaitsCleaning(cluster.Name)
+                    : StoreMessages.HostIsNode(cluster?.Name),
                 e
             );
         }
@@ -86,7 +85,7 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
         }
         catch (DbUpdateConcurrencyException e)
         {
-            throw new ConflictException($"Host {hosts.First().Name} was changed or removed by another user in the meantime. Reload it.", e);
+            throw new ConflictException(StoreMessages.HostChanged(hosts.First().Name), e);
         }
         catch (DbUpdateException e) when (e.IsTaken())
         {
@@ -94,24 +93,24 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
         }
         catch (DbUpdateException e) when (e.IsReferenced())
         {
-            throw new ConflictException("The credential or the bastion was removed in the meantime. Choose another one.", e);
+            throw new ConflictException(StoreMessages.CredentialOrBastionRemoved, e);
         }
     }
 
-    private async Task<string> DescribeConflictAsync(IReadOnlyCollection<Host> hosts, CancellationToken cancellationToken)
+    private async Task<Message> DescribeConflictAsync(IReadOnlyCollection<Host> hosts, CancellationToken cancellationToken)
     {
         var others = (await ListAsync(cancellationToken)).Concat(hosts).DistinctBy(h => h.Id).ToList();
         var (names, endpoints) = (others.ToLookup(o => o.Name), others.ToLookup(o => o.Endpoint));
         return hosts
             .Where(h => names[h.Name].Any(o => o.Id != h.Id))
-            .Select(h => $"A host named {h.Name} already exists.")
+            .Select(h => StoreMessages.HostNameTaken(h.Name))
             .Concat(
                 hosts.SelectMany(
                     h => endpoints[h.Endpoint].Where(o => o.Id != h.Id),
-                    (h, o) => $"The address {h.Endpoint} already belongs to host {o.Name}."
+                    (h, o) => StoreMessages.HostAddressTaken(h.Endpoint, o.Name)
                 )
             )
             .FirstOrDefault()
-            ?? "A host with this name or address existed until a moment ago. Try again.";
+            ?? StoreMessages.HostExisted;
     }
 }

@@ -1,3 +1,5 @@
+using ClusterPanel.Core;
+
 namespace ClusterPanel.Infrastructure.Persistence;
 
 /// <summary>Names in lists and messages.</summary>
@@ -9,6 +11,6 @@ internal static class Names
     public static StringComparer Order => StringComparer.OrdinalIgnoreCase;
 
     /// <summary>"h1, h2, h3 and 2 more".</summary>
-    public static string Some(IReadOnlyList<string> names) =>
-        string.Join(", ", names.Take(MostShown)) + (names.Count > MostShown ? $" and {names.Count - MostShown} more" : "");
+    public static Message Some(IReadOnlyList<string> names) =>
+        string.Join(", ", names.Take(MostShown)) + (names.Count > MostShown ? StoreMessages.AndMore(names.Count - MostShown) : "");
 }

@@ -55,7 +55,7 @@ internal sealed class PackageStore(IDbContextFactory<AppDbContext> factory, Time
                 || (existing.Manifest.CniTexts is not null && (await CheckFileAsync(existing, cancellationToken)).Obstacle is null)
             )
             {
-                throw new ConflictException($"A package with the same content is registered already: {existing?.Path ?? package.Path}.", e);
+                throw new ConflictException(StoreMessages.PackageRegistered(existing?.Path ?? package.Path), e);
             }
 
             return await MoveAsync(db, existing, package, entry, cancellationToken);
@@ -73,7 +73,7 @@ internal sealed class PackageStore(IDbContextFactory<AppDbContext> factory, Time
         }
         catch (DbUpdateConcurrencyException e)
         {
-            throw new KeyNotFoundException("This package no longer exists.", e);
+            throw new NotFoundException(StoreMessages.PackageRemoved, e);
         }
     }
 
@@ -97,9 +97,8 @@ internal sealed class PackageStore(IDbContextFactory<AppDbContext> factory, Time
                 : null;
             throw new ConflictException(
                 change is null
-                    ? $"Cluster {cluster?.Name} is being created from this package. Complete or remove it first."
-                    : $"\"{change.Kind.Text(change.ClusterName)}\" needs this package and has not succeeded yet. "
-                        + "Resume it first, or start another change of the cluster.",
+                    ? StoreMessages.PackageNeededByCreation(cluster?.Name)
+                    : StoreMessages.PackageNeededByChange(change.Kind.Text(change.ClusterName)),
                 e
             );
         }
@@ -124,9 +123,7 @@ internal sealed class PackageStore(IDbContextFactory<AppDbContext> factory, Time
         ).ToListAsync(cancellationToken);
         if (candidates.Find(c => Plan.FromJson(c.Json, AllSteps.Catalog).Needs(id, c.Spec))?.Deployment is { } planned)
         {
-            throw new ConflictException(
-                $"\"{planned.Kind.Text(planned.ClusterName)}\" needs this package and has not succeeded yet. Stop it first."
-            );
+            throw new ConflictException(StoreMessages.PackageNeededByPlan(planned.Kind.Text(planned.ClusterName)));
         }
     }
 

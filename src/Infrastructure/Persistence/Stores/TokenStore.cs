@@ -39,15 +39,14 @@ internal sealed class TokenStore(IDbContextFactory<AppDbContext> factory, TimePr
         }
         catch (DbUpdateException e) when (e.IsTaken())
         {
-            throw new ConflictException($"You already have a token named {token.Name}.", e);
+            throw new ConflictException(StoreMessages.TokenNameTaken(token.Name), e);
         }
     }
 
     public async Task SetManagesAccountsAsync(Guid id, bool allowed, AuditEntry entry, CancellationToken cancellationToken)
     {
-        const string Revoked = "This token was revoked in the meantime.";
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        var token = await db.ApiTokens.FindAsync([id], cancellationToken) ?? throw new ConflictException(Revoked);
+        var token = await db.ApiTokens.FindAsync([id], cancellationToken) ?? throw new ConflictException(StoreMessages.TokenRevoked);
         token.ManagesAccounts = allowed;
         db.Note(entry, time);
         try
@@ -56,7 +55,7 @@ internal sealed class TokenStore(IDbContextFactory<AppDbContext> factory, TimePr
         }
         catch (DbUpdateConcurrencyException e)
         {
-            throw new ConflictException(Revoked, e);
+            throw new ConflictException(StoreMessages.TokenRevoked, e);
         }
     }
 

@@ -1,4 +1,5 @@
 using System.Text;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Infrastructure.Ssh;
@@ -19,7 +20,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
             }
         }
 
-        await RunAsync(new HostCommand("Check root access", ":", link.Settings.DialTimeout), null, cancellationToken);
+        await RunAsync(new HostCommand(SshMessages.CheckRootAccess, ":", link.Settings.DialTimeout), null, cancellationToken);
     }
 
     /// <summary>Runs a command. If given, <paramref name="writeInput"/> replaces <see cref="HostCommand.Input"/>.</summary>
@@ -58,10 +59,8 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
                     throw new HostUnreachableException(
                         link.Login.HostName,
                         e.IsLimit
-                            ? $"{link.Login.HostName} accepted the login of {link.Login.User}, but its SSH server allows no command. "
-                                + "Set MaxSessions in its sshd_config to 1 or more."
-                            : $"{link.Login.HostName} accepted a new connection but did not run a command: "
-                                + $"\"{command.Summary}\" was not started.",
+                            ? SshMessages.NoSessionAllowed(link.Login.HostName, link.Login.User)
+                            : SshMessages.CommandNotStarted(link.Login.HostName, command.Summary),
                         e,
                         responded: true
                     );
@@ -82,8 +81,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
         {
             throw new HostTimeoutException(
                 link.Login.HostName,
-                $"\"{command.Summary}\" was not started on {link.Login.HostName} within {Span(command.Timeout)}: "
-                    + "too many other commands run there.",
+                SshMessages.CommandNotStartedInTime(command.Summary, link.Login.HostName, Span(command.Timeout)),
                 e
             );
         }
@@ -145,7 +143,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
                 login.HostName,
                 access == RootAccess.Unknown && startedAt is null
                     ? NoFirstCommand(gate.IsOpen)
-                    : $"\"{command.Summary}\" did not finish on {login.HostName} within {Span(command.Timeout)}; it may still run there.",
+                    : SshMessages.CommandTimedOut(command.Summary, login.HostName, Span(command.Timeout)),
                 e
             );
         }
@@ -246,21 +244,18 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
         }
     }
 
-    private string NoFirstCommand(bool hasShell)
+    private Message NoFirstCommand(bool hasShell)
     {
-        var within = $"within {Span(link.Settings.DialTimeout)}";
-        return $"{link.Login.HostName} accepted the login of {link.Login.User}, but "
-            + (
-                hasShell
-                    ? $"did not run a first command {within}."
-                    : $"its login shell ran no command {within}. "
-                        + "No secret was sent. A startup file there (.bashrc, .zshenv, config.fish) may start another program "
-                        + "or wait for something, or the host is very busy."
-            );
+        var within = SshMessages.Within(Span(link.Settings.DialTimeout));
+        return SshMessages.LoginHangs(
+            link.Login.HostName,
+            link.Login.User,
+            hasShell ? SshMessages.NoFirstCommand(within) : SshMessages.ShellHangs(within)
+        );
     }
 
-    private static string Span(TimeSpan time) =>
-        time.TotalMinutes >= 2 ? $"{time.TotalMinutes:0} minutes"
-        : time.TotalSeconds >= 2 ? $"{time.TotalSeconds:0} seconds"
-        : $"{time.TotalMilliseconds:0} ms";
+    private static Message Span(TimeSpan time) =>
+        time.TotalMinutes >= 2 ? SshMessages.Minutes(time.TotalMinutes)
+        : time.TotalSeconds >= 2 ? SshMessages.Seconds(time.TotalSeconds)
+        : SshMessages.Milliseconds(time.TotalMilliseconds);
 }

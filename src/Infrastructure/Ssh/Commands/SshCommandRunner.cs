@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using Renci.SshNet;
 
@@ -25,7 +26,7 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
     /// <exception cref="HostUnreachableException">The connection was lost.</exception>
     /// <exception cref="HostAnswerException">The output is too long.</exception>
     public async Task<ChannelEnd> ExecuteAsync(
-        string summary,
+        Message summary,
         string commandLine,
         Action<Stream> writeInput,
         BytesReceiver onOutput,
@@ -104,7 +105,7 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
         }
     }
 
-    private void Read(string summary, Stream stream, BytesReceiver receiver)
+    private void Read(Message summary, Stream stream, BytesReceiver receiver)
     {
         var buffer = new byte[32 * 1024];
         var total = 0;
@@ -118,8 +119,8 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
                 throw new ReceiverException(
                     new HostAnswerException(
                         connection.Login.HostName,
-                        $"The output of \"{summary}\"",
-                        $"it has more than {MaxOutput >> 20} MiB."
+                        SshMessages.OutputOf(summary),
+                        SshMessages.OutputTooLarge(MaxOutput >> 20)
                     )
                 );
             }

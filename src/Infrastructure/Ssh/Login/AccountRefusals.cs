@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Infrastructure.Ssh;
@@ -9,10 +10,10 @@ namespace ClusterPanel.Infrastructure.Ssh;
 internal static class AccountRefusals
 {
     /// <summary>The cause and what to do, as the end of a sentence. Null if the output names no such cause.</summary>
-    public static string? Find(SshLogin login, string output)
+    public static Message? Find(SshLogin login, string output)
     {
         bool Contains(string words) => output.Contains(words, StringComparison.OrdinalIgnoreCase);
-        var alsoHere = login.Kind == CredentialKind.Password ? ", then in the credential" : "";
+        var alsoHere = login.Kind == CredentialKind.Password ? SshMessages.AlsoInCredential : "";
         return output switch
         {
             _ when Contains("password has expired")
@@ -20,13 +21,11 @@ internal static class AccountRefusals
                     || Contains("password change required")
                     || Contains("required to change your password")
                     || Contains("password is expired")
-                    || Contains("expired password") => $"the password has expired there; change it on the host{alsoHere}",
+                    || Contains("expired password") => SshMessages.PasswordExpired(alsoHere),
             _ when Contains("is your account locked") || Contains("account is locked") || Contains("account locked") =>
-                "the account is locked there; unlock it on the host (faillock --reset, passwd -u)",
-            _ when Contains("account has expired") || Contains("account expired") =>
-                "the account has expired there; extend it on the host (chage -E)",
-            _ when Contains("account is currently not available") =>
-                "the account is disabled there: its login shell is nologin; set another one on the host (chsh)",
+                SshMessages.AccountLocked,
+            _ when Contains("account has expired") || Contains("account expired") => SshMessages.AccountExpired,
+            _ when Contains("account is currently not available") => SshMessages.AccountDisabled,
             _ => null,
         };
     }

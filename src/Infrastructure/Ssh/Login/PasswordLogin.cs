@@ -9,15 +9,6 @@ namespace ClusterPanel.Infrastructure.Ssh;
 /// </summary>
 internal sealed class PasswordLogin
 {
-    /// <summary>The exception's message if the host requires a new password.</summary>
-    public const string Expired = "The password has expired.";
-
-    /// <summary>The exception's message if the host requires a password besides the private key, and none is stored.</summary>
-    public const string Missing = "The password is missing.";
-
-    /// <summary>The exception's message if the host requires a password besides the private key, and rejects the stored one.</summary>
-    public const string Wrong = "The password is wrong.";
-
     private readonly string? _password;
     private readonly KeyLogin? _key;
     private readonly Action<Session> _onSession;
@@ -34,7 +25,8 @@ internal sealed class PasswordLogin
     {
         var login = new PasswordLogin(password, key, onSession);
         var plain = new PasswordAuthenticationMethod(user, password ?? "");
-        plain.PasswordExpired += (_, _) => throw new SshAuthenticationException(Expired);
+        plain.PasswordExpired += (_, _) =>
+            throw new LoginRefusedException(SshMessages.PasswordExpired(key is null ? SshMessages.AlsoInCredential : ""));
         var keyboard = new KeyboardInteractiveAuthenticationMethod(user);
         keyboard.AuthenticationPrompt += (_, e) =>
         {
@@ -49,7 +41,7 @@ internal sealed class PasswordLogin
     private string Respond(AuthenticationPrompt prompt) =>
         OneTimeCodeException.IsPrompt(prompt.Request) ? throw new OneTimeCodeException(prompt.Request)
         : prompt.IsEchoed ? ""
-        : _password ?? throw new SshAuthenticationException(Missing);
+        : _password ?? throw new LoginRefusedException(SshMessages.SecondMethodMissing);
 
     private AuthenticationResult Try(AuthenticationMethod method, Session session)
     {
@@ -62,13 +54,13 @@ internal sealed class PasswordLogin
 
         if (_password is null && method is PasswordAuthenticationMethod)
         {
-            throw new SshAuthenticationException(Missing);
+            throw new LoginRefusedException(SshMessages.SecondMethodMissing);
         }
 
         _onSession(session);
         var result = method.Authenticate(session);
         _isRejected = result == AuthenticationResult.Failure;
-        return _isRejected && _key is not null ? throw new SshAuthenticationException(Wrong) : result;
+        return _isRejected && _key is not null ? throw new LoginRefusedException(SshMessages.SecondMethodRefused) : result;
     }
 
     private sealed class Once(AuthenticationMethod inner, PasswordLogin login) : AuthenticationMethod(inner.Username)

@@ -29,34 +29,23 @@ internal sealed class PrivateKeys : IPrivateKeys
         }
         catch (SshPassPhraseNullOrEmptyException)
         {
-            return new("passphrase", "This private key is encrypted: enter its passphrase.");
+            return new("passphrase", SshMessages.PassphraseMissing);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
             var isUnsupported = e is NotSupportedException || e.Message.Contains("not supported", StringComparison.Ordinal);
             if (isUnsupported && e.Message.Contains("cipher", StringComparison.OrdinalIgnoreCase))
             {
-                return new(
-                    "privateKey",
-                    "The encryption of this private key is not supported. Set its passphrase again with ssh-keygen -p -f FILE, "
-                        + "and paste the new file."
-                );
+                return new("privateKey", SshMessages.KeyEncryptionUnsupported);
             }
 
             // The library's errors for a wrong passphrase and a damaged file differ with each format and cipher.
             if (NeedsPassphrase(privateKey))
             {
-                return new(
-                    "passphrase",
-                    string.IsNullOrEmpty(passphrase)
-                        ? "This private key is encrypted: enter its passphrase."
-                        : "Wrong passphrase for this private key."
-                );
+                return new("passphrase", string.IsNullOrEmpty(passphrase) ? SshMessages.PassphraseMissing : SshMessages.PassphraseWrong);
             }
 
-            return isUnsupported
-                ? new("privateKey", "This kind of private key is not supported. Use an Ed25519, ECDSA or RSA key.")
-                : new("privateKey", "This private key is damaged. Copy the whole file again.");
+            return isUnsupported ? new("privateKey", SshMessages.KeyKindUnsupported) : new("privateKey", SshMessages.KeyDamaged);
         }
     }
 

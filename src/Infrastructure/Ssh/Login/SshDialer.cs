@@ -49,7 +49,7 @@ internal sealed class SshDialer(SshSettings settings, TimeProvider time, ILogger
                 Redactor.OfShapes,
                 cancellationToken
             );
-            throw new HostUnreachableException(endpoint, $"{endpoint} presented no host key.");
+            throw new HostUnreachableException(endpoint, SshMessages.NoHostKey(endpoint));
         }
         catch (KeySeenException e)
         {
@@ -76,11 +76,7 @@ internal sealed class SshDialer(SshSettings settings, TimeProvider time, ILogger
         }
         catch (Exception e) when (login.Kind == CredentialKind.PrivateKey && e is not OutOfMemoryException)
         {
-            throw new HostAuthenticationException(
-                login.HostName,
-                $"The private key of credential \"{login.CredentialName}\" cannot be decrypted. Enter key and passphrase again.",
-                e
-            );
+            throw new HostAuthenticationException(login.HostName, SshMessages.KeyUndecryptable(login.CredentialName), e);
         }
 
         return Prepare(login.Address, login.Port, login.User, login.TrustedKey, methods, seen =>

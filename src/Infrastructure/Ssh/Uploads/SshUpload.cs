@@ -1,4 +1,5 @@
 using System.Globalization;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using Microsoft.Extensions.Logging;
 
@@ -37,18 +38,14 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
         var file = new FileInfo(localPath);
         if (!file.Exists)
         {
-            throw new HostUploadException(
-                hostName,
-                $"{localPath} is no longer on the panel's disk. Register the package again.",
-                FailureKind.Configuration
-            );
+            throw new HostUploadException(hostName, SshMessages.PackageFileMissing(localPath), FailureKind.Configuration);
         }
 
         var scripts = new UploadScripts(remotePath, sha256);
-        var name = $"Upload of {file.Name}";
+        var name = SshMessages.Upload(file.Name);
         for (var attempt = 1; ; attempt++)
         {
-            var state = await RunAsync($"{name}: check what the host has", fence.Guard(scripts.Check), cancellationToken);
+            var state = await RunAsync(SshMessages.CheckUpload(name), fence.Guard(scripts.Check), cancellationToken);
             if (Value(state, "present") is not null)
             {
                 progress?.Report(new(file.Length, file.Length));
@@ -65,26 +62,17 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
             if (offset < file.Length || file.Length == 0)
             {
                 Log.Upload(logger, hostName, remotePath, offset, file.Length);
-                await SendAsync(name, scripts, file, offset, progress, cancellationToken);
+                await SendAsync(name.English, scripts, file, offset, progress, cancellationToken);
             }
 
-            if (
-                Value(await RunAsync($"{name}: verify and move into place", fence.Guard(scripts.Finish), cancellationToken), "done")
-                is not null
-            )
+            if (Value(await RunAsync(SshMessages.FinishUpload(name), fence.Guard(scripts.Finish), cancellationToken), "done") is not null)
             {
                 return true;
             }
 
             if (attempt == 2)
             {
-                throw new HostUploadException(
-                    hostName,
-                    $"{file.Name} arrived on {hostName} with another SHA-256 than registered, twice. "
-                        + "Either the file on the panel's disk was changed (register it again), "
-                        + $"or {hostName} has a fault in disk or memory.",
-                    FailureKind.Permanent
-                );
+                throw new HostUploadException(hostName, SshMessages.UploadDamaged(file.Name, hostName), FailureKind.Permanent);
             }
         }
     }
@@ -129,10 +117,7 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
         {
             throw new HostTimeoutException(
                 hostName,
-                string.Create(
-                    CultureInfo.InvariantCulture,
-                    $"{hostName} has received less than {pace.LeastBytes / 1024} KiB of {file.Name} in {stall.TotalSeconds:0} seconds. "
-                ) + "Check its network and its disk. The part sent so far is kept.",
+                SshMessages.UploadStalled(hostName, pace.LeastBytes / 1024, file.Name, stall.TotalSeconds),
                 e
             );
         }
@@ -144,15 +129,10 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
 
         throw result.ExitCode switch
         {
-            UploadScripts.Moved or 143 => new HostUploadException(
-                hostName,
-                $"Another process sends {file.Name} to the same path on {hostName}. Check whether the host is in the inventory twice.",
-                FailureKind.Busy
-            ),
+            UploadScripts.Moved or 143 => new HostUploadException(hostName, SshMessages.UploadBusy(file.Name, hostName), FailureKind.Busy),
             _ when result.Error.Contains("No space left", StringComparison.Ordinal) => new HostUploadException(
                 hostName,
-                $"The disk of {hostName} is full: {file.Name} needs {Mebibytes(file.Length)} MiB. "
-                    + "Free disk space. The part sent so far is kept.",
+                SshMessages.DiskFull(hostName, file.Name, Mebibytes(file.Length)),
                 FailureKind.Busy
             ),
             _ => new CommandFailedException(hostName, command.Summary, result.ExitCode, result.LastLines(5)),
@@ -205,14 +185,18 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
         {
             throw new HostUploadException(
                 hostName,
-                $"{hostName} has {freeKiB / 1024} MiB free at {remotePath[..(remotePath.LastIndexOf('/') + 1)]}; "
-                    + $"the upload needs {Mebibytes(needed) + ReserveMiB} MiB. Free disk space there.",
+                SshMessages.DiskTooSmall(
+                    hostName,
+                    freeKiB / 1024,
+                    remotePath[..(remotePath.LastIndexOf('/') + 1)],
+                    Mebibytes(needed) + ReserveMiB
+                ),
                 FailureKind.Busy
             );
         }
     }
 
-    private async Task<CommandResult> RunAsync(string summary, string script, CancellationToken cancellationToken)
+    private async Task<CommandResult> RunAsync(Message summary, string script, CancellationToken cancellationToken)
     {
         var result = await root.RunAsync(new HostCommand(summary, script, HashTimeout), null, cancellationToken);
         return result.Succeeded ? result : throw new CommandFailedException(hostName, summary, result.ExitCode, result.LastLines(5));

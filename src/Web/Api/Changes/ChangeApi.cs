@@ -52,7 +52,10 @@ internal abstract class ChangeApi
             ClustersApi.PlanHash(hash);
             joining.PackageId = (await changes.PackageAsync(change.ClusterId, stop)).Id;
             var path = $"/clusters/{change.ClusterId}/nodes/preflight";
-            change = change with { AcceptedWarnings = await ClustersApi.AcceptAsync(accepted, joining, path, preflight, stop) };
+            change = change with
+            {
+                AcceptedWarnings = [.. (await ClustersApi.AcceptAsync(accepted, joining, path, preflight, stop)).Select(m => m.English)],
+            };
         }
 
         return await DoAsync(change, hash, dryRun, changes, stop);

@@ -27,7 +27,7 @@ internal abstract class ChangeApi<TBody>(string route, string summary) : ChangeA
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
         if (dryRun != true && body is INamedChangeBody named && named.Name != cluster.Name)
         {
-            throw new InvalidInputException("name", $"Send the name of the cluster, {cluster.Name}, to confirm.");
+            throw new InvalidInputException("name", ApiMessages.ConfirmationMissing(cluster.Name));
         }
 
         return await DoAsync(Change(cluster, body), body.PlanHash, dryRun, changes, stop);

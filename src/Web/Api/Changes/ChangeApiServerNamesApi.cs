@@ -13,8 +13,5 @@ internal sealed class ChangeApiServerNamesApi()
     : ChangeApi<ServerNames>("/api-server-names", "Change the additional names (SANs) in the API servers' certificates")
 {
     protected override ClusterChange Change(Cluster cluster, ServerNames body) =>
-        new ChangeApiServerNames(
-            cluster.Id,
-            body.ExtraSans ?? throw new InvalidInputException("extraSans", "Send all additional names, or an empty list.")
-        );
+        new ChangeApiServerNames(cluster.Id, body.ExtraSans ?? throw new InvalidInputException("extraSans", ApiMessages.NamesMissing));
 }

@@ -12,5 +12,5 @@ internal sealed record Quota(string? PlanHash, int? EtcdQuotaGiB) : IChangeBody;
 internal sealed class ChangeEtcdQuotaApi() : ChangeApi<Quota>("/etcd/quota", "Change the quota of etcd's database, one master at a time")
 {
     protected override ClusterChange Change(Cluster cluster, Quota body) =>
-        new ChangeEtcdQuota(cluster.Id, body.EtcdQuotaGiB ?? throw new InvalidInputException("etcdQuotaGiB", "Send the quota in GiB."));
+        new ChangeEtcdQuota(cluster.Id, body.EtcdQuotaGiB ?? throw new InvalidInputException("etcdQuotaGiB", ApiMessages.QuotaMissing));
 }

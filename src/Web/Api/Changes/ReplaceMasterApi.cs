@@ -49,7 +49,7 @@ internal sealed class ReplaceMasterApi : ChangeApi
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
         var with = HostNames.Find(
-            [body.With ?? throw new InvalidInputException("with", "Send the new host.")],
+            [body.With ?? throw new InvalidInputException("with", ApiMessages.NewHostMissing)],
             await hosts.ListAsync(stop),
             "with"
         );

@@ -87,7 +87,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
     )
     {
         await ClustersApi.RequireAsync(id, clusters, stop);
-        var package = await packages.FindAsync(packageId, stop) ?? throw new KeyNotFoundException("This package does not exist.");
+        var package = await packages.FindAsync(packageId, stop) ?? throw new NotFoundException(ApiMessages.PackageNotFound);
         return [.. (await upgrades.GatesAsync(id, package.Id, allowCgroupV1 == true, stop)).Select(UpgradeGateAnswer.Of)];
     }
 
@@ -129,7 +129,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
         [
             .. names.Select(name =>
                 ordered.Find(p => p.Id.ToString() == name || p.FileName == name || p.Manifest.Version.ToString() == name)?.Id
-                ?? throw new InvalidInputException("packages", $"\"{InputText.Shown(name)}\" is not a registered package.")
+                ?? throw new InvalidInputException("packages", ApiMessages.PackageUnknown(InputText.Shown(name)))
             ),
         ];
     }

@@ -26,8 +26,8 @@ internal sealed record StateAnswer(
             view.State?.Nodes.Select(NodeState.Of).ToList(),
             view.Error,
             view.State?.ReadAt,
-            view.Concerns(spec, now, limits),
-            [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, d.What, d.CanBeRepaired))],
+            [.. view.Concerns(spec, now, limits).Select(m => m.English)],
+            [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, [.. d.What.Select(m => m.English)], d.CanBeRepaired))],
             [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why))]
         );
 }

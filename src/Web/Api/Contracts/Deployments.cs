@@ -76,7 +76,7 @@ internal sealed record CellAnswer(
                         attempt?.Status.ToContract(),
                         attempt?.Number ?? 0,
                         attempt?.Activity,
-                        attempt?.Failure?.Message,
+                        attempt?.Failure?.Message.English,
                         attempt?.Failure is { } failure ? StepFailure.Of(failure) : null
                     );
                 })
@@ -90,6 +90,9 @@ internal sealed record CellAnswer(
 /// <param name="Message">What failed and why, as a sentence.</param>
 internal sealed record StepFailure(FailureKind Kind, string Message)
 {
+    /// <summary>Names the cause, and stays when the wording changes. Null if an earlier version stored the failure.</summary>
+    public string? Code { get; init; }
+
     /// <summary>What the failed command does, or null if no command failed.</summary>
     public string? Command { get; init; }
 
@@ -103,9 +106,10 @@ internal sealed record StepFailure(FailureKind Kind, string Message)
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
 
     public static StepFailure Of(Core.Engine.StepFailure failure) =>
-        new(failure.Kind.ToContract(), failure.Message)
+        new(failure.Kind.ToContract(), failure.Message.English)
         {
-            Command = failure.Command,
+            Code = failure.Code,
+            Command = failure.Command?.English,
             ExitCode = failure.ExitCode,
             LastLines = failure.LastLines,
             Evidence = [.. failure.Evidence.Select(e => new Evidence(e.Title, e.Text))],

@@ -35,20 +35,22 @@ internal sealed record EtcdAnswer(
         var why = EtcdRecovery.WhyNot(cluster.Spec, health);
         return new EtcdAnswer(
             health.HasQuorum,
-            health.EtcdError,
+            health.EtcdError?.English,
             [.. health.Etcd.Select(EtcdMemberState.Of)],
             health.ReadAt,
-            health.HasQuorum ? null : why ?? HowToRecover(cluster.Id, health.Survivor!.HostName),
+            health.HasQuorum ? null : (why ?? HowToRecover(cluster.Id, health.Survivor!.HostName)).English,
             health.HasQuorum ? [] : [.. health.NotReportedYet.Select(m => m.HostName)]
         )
         {
             RecoverableFrom = why is null ? health.Survivor?.HostName : null,
-            Concerns = [.. EtcdConcern.Of(cluster.Spec, health).Select(c => new ConcernAnswer(c.Alarm, c.Text, c.Replace?.HostName))],
+            Concerns =
+            [
+                .. EtcdConcern.Of(cluster.Spec, health).Select(c => new ConcernAnswer(c.Alarm, c.Text.English, c.Replace?.HostName)),
+            ],
         };
     }
 
-    private static string HowToRecover(Guid cluster, string survivor) =>
-        $"If the other masters are lost with their data, recover etcd from {survivor}: POST /api/v1/clusters/{cluster}/etcd/recover.";
+    private static string HowToRecover(Guid cluster, string survivor) => ApiMessages.RecoverEtcd(survivor, cluster).English;
 }
 
 /// <summary>An etcd member, as it reports itself.</summary>

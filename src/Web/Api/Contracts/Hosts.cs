@@ -65,5 +65,5 @@ internal sealed record HostAnswer(
 internal sealed record KnownHostAnswer(Guid Id, string Name, string? TrustedFingerprint, string? Problem)
 {
     public static KnownHostAnswer Of(Core.Hosts.KnownHostResult result) =>
-        new(result.Host.Id, result.Host.Name, result.Host.TrustedKey?.Fingerprint, result.Problem);
+        new(result.Host.Id, result.Host.Name, result.Host.TrustedKey?.Fingerprint, result.Problem?.English);
 }

@@ -49,7 +49,7 @@ internal record PackageAnswer(
             [.. package.Manifest.AddOns.Select(a => a.Name)],
             package.Manifest.Runtime.ToContract(),
             package.FileState.ToContract(),
-            package.Obstacle,
+            package.Obstacle?.English,
             package.HostAddress
         );
 }

@@ -22,19 +22,26 @@ internal sealed record PlanAnswer(
         new(
             preview.Hash,
             clusterId,
-            preview.Plan.Title,
-            [.. preview.Warnings, .. preview.ClaimedAddresses],
+            preview.Plan.Title.English,
+            [.. preview.Warnings.Select(m => m.English), .. preview.ClaimedAddresses.Select(m => m.English)],
             preview.KubeadmDiff,
             [
                 .. preview.Plan.Stages.Select(s => new StageAnswer(
                     s.Key,
-                    s.Title,
+                    s.Title.English,
                     s.Width,
                     [
                         .. s.Hosts.Select(h => new PlanHostAnswer(
                             h.Member.HostName,
                             h.Member.Address,
-                            [.. h.Commands.Select(c => new CommandAnswer(c.Kind.ToContract(), c.Sentence, c.Script, c.OnControlPlane))]
+                            [
+                                .. h.Commands.Select(c => new CommandAnswer(
+                                    c.Kind.ToContract(),
+                                    c.Sentence.English,
+                                    c.Script,
+                                    c.OnControlPlane
+                                )),
+                            ]
                         )),
                     ]
                 )),

@@ -12,7 +12,7 @@ internal sealed record PreflightReport(IReadOnlyList<string> Checks, IReadOnlyLi
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
     public static PreflightReport Of(Core.Preflight.PreflightReport report) =>
-        new(report.Checks, [.. report.Rows.Select(PreflightRow.Of)])
+        new([.. report.Checks.Select(m => m.English)], [.. report.Rows.Select(PreflightRow.Of)])
         {
             Passed = report.Passed,
             // Without the measured values: a clock or a disk never has the same one twice.
@@ -42,14 +42,14 @@ internal sealed record PreflightRow(Guid HostId, string HostName, IReadOnlyList<
             [
                 .. row.Results.Select(r => new CheckResult(
                     r.Verdict.ToContract(),
-                    r.Measured,
+                    r.Measured.English,
                     [.. r.Commands.Select(c => new FixAnswer(c.Script, c.Title))],
                     r.IsChecked,
-                    r.Fix,
-                    r.Limit
+                    r.Fix?.English,
+                    r.Limit?.English
                 )),
             ],
-            row.Fixes
+            [.. row.Fixes.Select(m => m.English)]
         );
 }
 

@@ -8,7 +8,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 internal sealed record UpgradeTargetAnswer(Guid PackageId, string Version, IReadOnlyList<Guid> Hops, string? Obstacle)
 {
     public static UpgradeTargetAnswer Of(Core.Changes.UpgradeTarget target) =>
-        new(target.PackageId, target.Version.ToString(), target.Hops, target.Obstacle);
+        new(target.PackageId, target.Version.ToString(), target.Hops, target.Obstacle?.English);
 }
 
 /// <summary>Something that is checked before an upgrade.</summary>
@@ -34,5 +34,15 @@ internal sealed record UpgradeGateAnswer(
 )
 {
     public static UpgradeGateAnswer Of(Core.Changes.UpgradeGate gate) =>
-        new(gate.Key, gate.Title, gate.Verdict.ToContract(), gate.IsChecked, gate.Measured, gate.Limit, gate.Why, gate.Fix, gate.Items);
+        new(
+            gate.Key,
+            gate.Title.English,
+            gate.Verdict.ToContract(),
+            gate.IsChecked,
+            gate.Measured.English,
+            gate.Limit?.English,
+            gate.Why.English,
+            gate.Fix?.English,
+            gate.Items
+        );
 }

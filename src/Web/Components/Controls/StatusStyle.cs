@@ -60,7 +60,8 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
         };
 
     /// <summary>If nothing was checked, the measured value says why.</summary>
-    public static StatusStyle Of(CheckResult result) => result.IsChecked ? Of(result.Verdict) : NotChecked with { Text = result.Measured };
+    public static StatusStyle Of(CheckResult result) =>
+        result.IsChecked ? Of(result.Verdict) : NotChecked with { Text = result.Measured.ToString() };
 
     public static StatusStyle Of(UpgradeGate gate) => gate.IsChecked ? Of(gate.Verdict) : NotChecked;
 

@@ -20,7 +20,7 @@ public sealed class ApplyAddOnsPlannerTests
         Assert.Equal(["send-package 5", "import-images 5", "add-on-1 1", "add-on-2 1"], Required(plan));
         Assert.Equal(package.Id, plan.Spec.PackageId);
         Assert.Equal(["a", "b", "old"], plan.Spec.AddOns!.Select(a => a.Name));
-        Assert.Matches("lacks images of old, .*: x.io/old:1", plan.Warning);
+        Assert.Matches("lacks images of old, .*: x.io/old:1", plan.Warning?.English);
     }
 
     [Fact]
@@ -50,8 +50,11 @@ public sealed class ApplyAddOnsPlannerTests
     {
         _bench.Cluster.Spec = _bench.Cluster.Spec with { AddOns = [new("a", ["x.io/a:1"])] };
 
-        Assert.Matches("x.io/a:1", (await _bench.PlanAsync(new UpgradeCluster(Samples.ClusterId, [Register("v1.20.3").Id]))).Warning);
-        Assert.Matches("x.io/a:1", (await _bench.PlanAsync(new AddNodes(Samples.ClusterId, [], [Samples.HostId(6)]))).Warning);
+        Assert.Matches(
+            "x.io/a:1",
+            (await _bench.PlanAsync(new UpgradeCluster(Samples.ClusterId, [Register("v1.20.3").Id]))).Warning?.English
+        );
+        Assert.Matches("x.io/a:1", (await _bench.PlanAsync(new AddNodes(Samples.ClusterId, [], [Samples.HostId(6)]))).Warning?.English);
     }
 
     [Fact]

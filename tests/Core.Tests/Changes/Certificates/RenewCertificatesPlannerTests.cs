@@ -105,6 +105,6 @@ public sealed class RenewCertificatesPlannerTests
 
         var error = Assert.Single((await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PreviewAsync(change))).Errors);
         Assert.Equal("extraSans", error.Field);
-        Assert.Contains("worker h4", error.Message, StringComparison.Ordinal);
+        Assert.Contains("worker h4", error.Message.English, StringComparison.Ordinal);
     }
 }

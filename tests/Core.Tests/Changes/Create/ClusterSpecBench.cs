@@ -31,7 +31,7 @@ internal sealed class ClusterSpecBench
         var e = Assert.Throws<InvalidInputException>(() => ClusterSpecBuilder.Build(Request, Hosts, package, ["taken"]));
 
         Assert.Equal(fields.Order(), e.Errors.Select(x => x.Field).Distinct().Order());
-        Assert.All(e.Errors, x => Assert.EndsWith(".", x.Message.TrimEnd(')')));
+        Assert.All(e.Errors, x => Assert.EndsWith(".", x.Message.English.TrimEnd(')')));
     }
 
     /// <summary>Changes the facts of a host.</summary>

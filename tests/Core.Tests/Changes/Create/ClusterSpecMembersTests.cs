@@ -37,7 +37,7 @@ public sealed class ClusterSpecMembersTests
             new PreflightSubject(host, host.Facts!, NodeRole.Worker, Samples.Package(), _bench.Request, _bench.Hosts[..4])
         );
 
-        Assert.All(e.Errors, x => Assert.True(x.IsInPreflight, x.Message));
+        Assert.All(e.Errors, x => Assert.True(x.IsInPreflight, x.Message.English));
         Assert.Equal(Verdict.Failed, result.Verdict);
     }
 
@@ -97,8 +97,8 @@ public sealed class ClusterSpecMembersTests
         var error = Assert.Single(Assert.Throws<InvalidInputException>(() => _bench.Build()).Errors);
 
         Assert.Equal("workers", error.Field);
-        Assert.StartsWith("h4 cannot be a node. The panel hides the hostname, ", error.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("sesame", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("h4 cannot be a node. The panel hides the hostname, ", error.Message.English, StringComparison.Ordinal);
+        Assert.DoesNotContain("sesame", error.Message.English, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -145,7 +145,7 @@ public sealed class ClusterSpecMembersTests
             ClusterSpecBuilder.Extend(spec, [], [Samples.HostId(5)], _bench.Hosts, Samples.Package())
         );
 
-        Assert.Contains("Set a unique hostname", Assert.Single(e.Errors).Message, StringComparison.Ordinal);
+        Assert.Contains("Set a unique hostname", Assert.Single(e.Errors).Message.English, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -218,7 +218,7 @@ public sealed class ClusterSpecMembersTests
         var error = Assert.Single(Assert.Throws<InvalidInputException>(() => _bench.Build()).Errors);
         _bench.Request.Addresses = new() { [Samples.HostId(1)] = "192.168.56.1", [Samples.HostId(4)] = "192.168.56.4" };
 
-        Assert.StartsWith("h1 and h4 have the same address 10.0.2.15", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("h1 and h4 have the same address 10.0.2.15", error.Message.English, StringComparison.Ordinal);
         Assert.Equal(["192.168.56.1", "192.168.56.4"], new[] { 0, 3 }.Select(i => _bench.Build().Members[i].Address));
     }
 

@@ -23,7 +23,7 @@ public sealed class ClusterSpecPackageTests
         var extend = Assert.Throws<InvalidInputException>(() => ClusterSpecBuilder.Extend(Samples.Spec(), [], [], _bench.Hosts, package));
 
         Assert.All([build, extend], e =>
-            Assert.Contains(wayOut, Assert.Single(e.Errors, f => f.Field == "package").Message, StringComparison.Ordinal)
+            Assert.Contains(wayOut, Assert.Single(e.Errors, f => f.Field == "package").Message.English, StringComparison.Ordinal)
         );
     }
 

@@ -118,7 +118,7 @@ public sealed class ChangeNodeLabelsPlannerTests
 
         var error = Assert.Single(e.Errors);
         Assert.Equal("labels", error.Field);
-        Assert.StartsWith("Labels and taints of h7: \"gpu\" is neither", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("Labels and taints of h7: \"gpu\" is neither", error.Message.English, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -88,7 +88,7 @@ public sealed class MaintainNodesPlannerTests
         var plan = await _bench.PlanAsync(Of(Restart, 1, 1));
 
         Assert.Equal(["enter-maintenance-1", "restart-host-1", "verify-node-1", "uncordon-node-1"], plan.Stages.Select(s => s.Key));
-        Assert.Contains("pods stop", plan.Warning, StringComparison.Ordinal);
+        Assert.Contains("pods stop", plan.Warning?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -204,7 +204,11 @@ public sealed class MaintainNodesPlannerTests
 
     [Fact]
     public async Task PreviewAsync_RestartWithoutDrain_WarnsAboutThePods() =>
-        Assert.Contains("pods stop", (await _bench.PlanAsync(Of(Restart with { Drain = null }, 1, 4))).Warning, StringComparison.Ordinal);
+        Assert.Contains(
+            "pods stop",
+            (await _bench.PlanAsync(Of(Restart with { Drain = null }, 1, 4))).Warning?.English,
+            StringComparison.Ordinal
+        );
 
     [Theory]
     [InlineData(8, 1, 5, 30, "true", "hosts")]

@@ -44,7 +44,7 @@ public sealed class AddNodesPlannerTests
             new ReplaceMaster(Samples.ClusterId, Samples.HostId(2), Samples.HostId(6), false, new DrainOptions())
         );
 
-        Assert.EndsWith("Missing: calico/node:v3.8.2.", Assert.Single(worker.Warnings), StringComparison.Ordinal);
+        Assert.EndsWith("Missing: calico/node:v3.8.2.", Assert.Single(worker.Warnings).English, StringComparison.Ordinal);
         Assert.Equal(worker.Warnings, master.Warnings);
     }
 
@@ -69,7 +69,7 @@ public sealed class AddNodesPlannerTests
         var package = await _bench.PackageAsync(Samples.ClusterId);
         var plan = await _bench.PlanAsync(new AddNodes(Samples.ClusterId, [], [Samples.HostId(7)]));
 
-        Assert.Contains("v1.21.4", Assert.Single(e.Errors, f => f.Field == "package").Message, StringComparison.Ordinal);
+        Assert.Contains("v1.21.4", Assert.Single(e.Errors, f => f.Field == "package").Message.English, StringComparison.Ordinal);
         Assert.Equal(e.Message, same.Message);
         Assert.Equal(package.Id, plan.Spec.PackageId);
         Assert.Equal("v1.21.4", plan.Spec.Version.ToString());
@@ -117,7 +117,7 @@ public sealed class AddNodesPlannerTests
             new ReplaceMaster(Samples.ClusterId, Samples.HostId(2), Samples.HostId(6), false, new DrainOptions())
         );
 
-        Assert.Contains("install them in /opt/cni/bin", Assert.Single(worker.Warnings), StringComparison.Ordinal);
+        Assert.Contains("install them in /opt/cni/bin", Assert.Single(worker.Warnings).English, StringComparison.Ordinal);
         Assert.Equal(worker.Warnings, master.Warnings);
     }
 

@@ -63,7 +63,7 @@ public sealed class UpgradeClusterPlannerTests
     {
         Run(version, next);
 
-        Assert.Equal(advice, (await _bench.PlanAsync(Change(next))).Warning?.Split(", ")[^1]);
+        Assert.Equal(advice, (await _bench.PlanAsync(Change(next))).Warning?.English.Split(", ")[^1]);
     }
 
     [Theory]

@@ -107,20 +107,22 @@ public sealed class UpgradeServiceTests
     public async Task GatesAsync_HostsWithCgroupV1_PassIfTheUpgradeAllowsThem(bool allowCgroupV1, Verdict verdict)
     {
         _bench.Sessions.Respond = (host, command, _) =>
-            Task.FromResult(FakeSessions.Ok(Answer(host.Name, command.Summary).Replace("cgroup2fs", "tmpfs", StringComparison.Ordinal)));
+            Task.FromResult(
+                FakeSessions.Ok(Answer(host.Name, command.Summary).Replace("cgroup2fs", "tmpfs", StringComparison.Ordinal))
+            );
 
         var gates = await GatesAsync("v1.35.0", allowCgroupV1);
 
         Assert.Equal(verdict, gates.Single(g => g.Key == "cgroup").Verdict);
     }
 
-    private static string Answer(string host, string summary) =>
-        summary switch
+    private static string Answer(string host, Message summary) =>
+        summary.Key switch
         {
-            UpgradesMessages.ReadNodes => Nodes,
-            UpgradesMessages.ReadEtcd => Etcdctl.Running(("h1", "3.4.13"), ("h2", "3.4.13"), ("h3", "3.4.13")),
-            UpgradesMessages.ReadConfiguration => "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n",
-            UpgradesMessages.ReadKubeletFlags => "runtime ours\n",
+            "Upgrades.ReadNodes" => Nodes,
+            "Upgrades.ReadEtcd" => Etcdctl.Running(("h1", "3.4.13"), ("h2", "3.4.13"), ("h3", "3.4.13")),
+            "Upgrades.ReadConfiguration" => "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n",
+            "Upgrades.ReadKubeletFlags" => "runtime ours\n",
             _ when summary == HostFactsScript.Command.Summary => HostGatesTests.Facts.Replace("h4", host, StringComparison.Ordinal),
             _ => "",
         };

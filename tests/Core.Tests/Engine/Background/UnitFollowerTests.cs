@@ -171,7 +171,7 @@ public sealed class UnitFollowerTests
     [InlineData("sh: not found\n")]
     public void Take_InvalidOutput_IsAnErrorAndChangesNothing(string answer)
     {
-        Assert.Throws<FormatException>(() => _follower.Take(Encoding.UTF8.GetBytes(answer)));
+        Assert.ThrowsAny<FormatException>(() => _follower.Take(Encoding.UTF8.GetBytes(answer)));
         Assert.Equal(new StreamOffsets("unit", 0, 0), _follower.Offsets);
     }
 

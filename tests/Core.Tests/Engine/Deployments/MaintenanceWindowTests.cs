@@ -51,7 +51,7 @@ public sealed class MaintenanceWindowTests
         var errors = Of("22:00", "04:00", timeZone, DayOfWeek.Friday).Check();
 
         Assert.Equal(problem is null ? [] : ["window"], errors.Select(e => e.Field));
-        Assert.All(errors, e => Assert.Contains(problem!, e.Message, StringComparison.Ordinal));
+        Assert.All(errors, e => Assert.Contains(problem!, e.Message.English, StringComparison.Ordinal));
     }
 
     [Fact]

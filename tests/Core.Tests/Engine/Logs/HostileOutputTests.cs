@@ -84,9 +84,9 @@ public sealed class HostileOutputTests
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
                 FakeSessions.Ok(
-                    command.Summary.StartsWith("Check for commands", StringComparison.Ordinal) ? $"{Planned.Name}\n"
-                    : command.Summary.StartsWith("Follow ", StringComparison.Ordinal) ? "ended 0 0 0\n"
-                    : command.Summary.StartsWith("Read the end of ", StringComparison.Ordinal) ? ends
+                    command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal) ? $"{Planned.Name}\n"
+                    : command.Summary.English.StartsWith("Follow ", StringComparison.Ordinal) ? "ended 0 0 0\n"
+                    : command.Summary.English.StartsWith("Read the end of ", StringComparison.Ordinal) ? ends
                     : ""
                 )
             );
@@ -104,7 +104,7 @@ public sealed class HostileOutputTests
         _bench.Store.OnAttempt = a => activities.Add(a.Activity);
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
-                command.Summary switch
+                command.Summary.English switch
                 {
                     "Change for first" => FakeSessions.Result(9, $"{Secret}\n", $"failed with {Secret}\n"),
                     "Collect evidence" => FakeSessions.Ok($"clusterpanel-evidence journal of {Secret}\nkubelet says {Secret}\n"),
@@ -118,7 +118,7 @@ public sealed class HostileOutputTests
                 var asked = 0;
                 await context.UntilAsync(
                     new Wait("it", TimeSpan.FromMinutes(1), "none"),
-                    _ => Task.FromResult(asked++ < 4 ? $"not yet: {Secret}" : null),
+                    _ => Task.FromResult<Message?>(asked++ < 4 ? $"not yet: {Secret}" : null),
                     stop
                 );
                 await context.ChangeAsync("change", stop);
@@ -129,7 +129,7 @@ public sealed class HostileOutputTests
         string?[] stored =
         [
             _bench.Store.Reason,
-            failure.Message,
+            failure.Message.English,
             .. failure.LastLines,
             .. failure.Evidence.Select(e => e.Title + e.Text),
             .. activities,
@@ -182,7 +182,7 @@ public sealed class HostileOutputTests
                 var asked = 0;
                 await context.UntilAsync(
                     new Wait("it", TimeSpan.FromMinutes(1), "none"),
-                    _ => Task.FromResult(asked++ < 4 ? new string('x', 100_000) : null),
+                    _ => Task.FromResult<Message?>(asked++ < 4 ? new string('x', 100_000) : null),
                     stop
                 );
             })
@@ -200,14 +200,14 @@ public sealed class HostileOutputTests
             .Stage("first", 50, 1, (context, stop) =>
                 context.UntilAsync(
                     new Wait("it", TimeSpan.FromMinutes(1), "none"),
-                    _ => Task.FromResult<string?>(new string('x', 100_000)),
+                    _ => Task.FromResult<Message?>(new string('x', 100_000)),
                     stop
                 )
             )
             .Run();
 
         var failure = _bench.Store.AttemptOf("first", 1).Failure!;
-        string[] stored = [_bench.Store.Reason!, failure.Message, .. failure.LastLines];
+        string[] stored = [_bench.Store.Reason!, failure.Message.English, .. failure.LastLines];
         Assert.Equal(3, stored.Length);
         Assert.All(stored, text => Assert.InRange(text.Length, LogLimits.LongestLine, LogLimits.LongestLine + 100));
     }
@@ -217,7 +217,7 @@ public sealed class HostileOutputTests
     {
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
-                command.Summary switch
+                command.Summary.English switch
                 {
                     "Change for first" => FakeSessions.Result(9, "", "broken\n"),
                     "Check for full disks" => FakeSessions.Ok(string.Concat(Enumerable.Repeat("/\n", 1_000_000))),
@@ -257,7 +257,7 @@ public sealed class HostileOutputTests
             var master = Assert.Single(b.Masters);
             Assert.Equal(("[redacted]", "[redacted]", "[redacted]"), (b.Mode, master.Address, master.Answer));
         });
-        Assert.All(health.Drift.SelectMany(d => d.What), w => Assert.DoesNotContain(Password, w, StringComparison.Ordinal));
+        Assert.All(health.Drift.SelectMany(d => d.What), w => Assert.DoesNotContain(Password, w.English, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -338,15 +338,18 @@ public sealed class HostileOutputTests
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
                 FakeSessions.Ok(
-                    command.Summary.StartsWith("Check for commands", StringComparison.Ordinal)
+                    command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal)
                         ? string.Concat(Enumerable.Range(0, 100).Select(i => $"{Planned.Name}{i}\n")) + $"{Planned.Name}\n{Planned.Name}\n"
-                    : command.Summary.StartsWith("Follow ", StringComparison.Ordinal) ? state
+                    : command.Summary.English.StartsWith("Follow ", StringComparison.Ordinal) ? state
                     : ""
                 )
             );
 
     private IEnumerable<string> SummariesWith(string beginning) =>
-        _bench.Sessions.Ran.Select(r => r.Command.Summary).Where(s => s.StartsWith(beginning, StringComparison.Ordinal));
+        _bench
+            .Sessions.Ran.Select(r => r.Command.Summary)
+            .Where(s => s.English.StartsWith(beginning, StringComparison.Ordinal))
+            .Select(m => m.English);
 
     private void AnswerChange(CommandResult answer) =>
         _bench.Sessions.Respond = (_, command, _) => Task.FromResult(command.Summary == "Change for first" ? answer : FakeSessions.Ok(""));

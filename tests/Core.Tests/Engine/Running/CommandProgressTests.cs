@@ -14,7 +14,7 @@ public sealed class CommandProgressTests
         var answers = new Queue<string>(["running 14 0 -\n1 of 3\r2 of 3\r", "running 7 0 -\n3 of 3\r", "ended 1 0 0\n\n"]);
         _bench.Sessions.Respond = async (_, command, stop) =>
         {
-            if (!command.Summary.StartsWith("Follow", StringComparison.Ordinal))
+            if (!command.Summary.English.StartsWith("Follow", StringComparison.Ordinal))
             {
                 return FakeSessions.Ok("");
             }

@@ -12,7 +12,7 @@ public sealed class DeploymentRunnerFailureTests
     {
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
-                command.Summary switch
+                command.Summary.English switch
                 {
                     "Change for first" => FakeSessions.Result(9, "one\ntwo\n", "disk full\n"),
                     "Collect evidence" => FakeSessions.Ok(
@@ -59,7 +59,7 @@ public sealed class DeploymentRunnerFailureTests
     public void RunAsync_EvidenceCannotBeCollected_TheFailureIsKept()
     {
         _bench.Sessions.Respond = (host, command, _) =>
-            command.Summary switch
+            command.Summary.English switch
             {
                 "Change for first" => Task.FromResult(FakeSessions.Result(9, "", "disk full\n")),
                 "Collect evidence" => throw new HostUnreachableException(host.Name, "h1 is gone."),
@@ -147,8 +147,8 @@ public sealed class DeploymentRunnerFailureTests
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
                 FakeSessions.Ok(
-                    command.Summary.StartsWith("Follow", StringComparison.Ordinal) ? answers.Dequeue()
-                    : command.Summary.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n"
+                    command.Summary.English.StartsWith("Follow", StringComparison.Ordinal) ? answers.Dequeue()
+                    : command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n"
                     : ""
                 )
             );
@@ -199,7 +199,7 @@ public sealed class DeploymentRunnerFailureTests
     {
         _bench.Sessions.Respond = (_, command, _) =>
         {
-            if (!command.Summary.StartsWith("Follow", StringComparison.Ordinal))
+            if (!command.Summary.English.StartsWith("Follow", StringComparison.Ordinal))
             {
                 return Task.FromResult(FakeSessions.Ok(""));
             }
@@ -221,12 +221,12 @@ public sealed class DeploymentRunnerFailureTests
         var followed = 0;
         _bench.Sessions.Respond = async (host, command, stop) =>
         {
-            if (command.Summary.StartsWith("Check for commands", StringComparison.Ordinal))
+            if (command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal))
             {
                 return FakeSessions.Ok(unit.Name + "\n");
             }
 
-            if (!command.Summary.StartsWith("Follow", StringComparison.Ordinal))
+            if (!command.Summary.English.StartsWith("Follow", StringComparison.Ordinal))
             {
                 return FakeSessions.Ok("");
             }

@@ -26,7 +26,9 @@ public sealed class DeploymentRunnerRequestTests
                 return FakeSessions.Ok(answers.Dequeue());
             }
 
-            return FakeSessions.Ok(command.Summary.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n" : "");
+            return FakeSessions.Ok(
+                command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n" : ""
+            );
         };
 
         _bench
@@ -45,7 +47,7 @@ public sealed class DeploymentRunnerRequestTests
     public void RunAsync_StopRequestedAndHostUnreachable_SaysWhatMayStillRun()
     {
         _bench.Sessions.Respond = (_, command, _) =>
-            command.Summary.StartsWith("Check for commands", StringComparison.Ordinal)
+            command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal)
                 ? throw new HostUnreachableException("h1", "h1 does not respond.")
                 : Task.FromResult(FakeSessions.Ok(""));
 
@@ -69,7 +71,7 @@ public sealed class DeploymentRunnerRequestTests
         var unit = BackgroundUnit.For(Samples.DeploymentId, "first", "h1", 1, "long");
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
-                command.Summary.StartsWith("Check for commands", StringComparison.Ordinal)
+                command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal)
                     ? FakeSessions.Ok(unit.Name + "\n")
                     : FakeSessions.Result(Fence.Outdated, "", "a newer lease holder changed this host\n")
             );

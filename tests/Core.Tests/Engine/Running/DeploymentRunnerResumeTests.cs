@@ -116,7 +116,7 @@ public sealed class DeploymentRunnerResumeTests
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
                 FakeSessions.Ok(
-                    command.Summary.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n"
+                    command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n"
                     : command.Summary == $"Follow {unit.Name}" ? answers.Dequeue()
                     : ""
                 )

@@ -118,8 +118,8 @@ public sealed class DeploymentRunnerRetryTests
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
                 FakeSessions.Ok(
-                    command.Summary.StartsWith("Follow", StringComparison.Ordinal) ? answers.Dequeue()
-                    : command.Summary.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n"
+                    command.Summary.English.StartsWith("Follow", StringComparison.Ordinal) ? answers.Dequeue()
+                    : command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal) ? unit.Name + "\n"
                     : command.Summary == "Check for full disks" ? "/etc\n/var/lib/clusterpanel\n"
                     : ""
                 )

@@ -103,7 +103,7 @@ public sealed class DeploymentRunnerStopTests
     {
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
-                FakeSessions.Result(command.Summary.StartsWith("Remove", StringComparison.Ordinal) ? Fence.Outdated : 0, "", "")
+                FakeSessions.Result(command.Summary.English.StartsWith("Remove", StringComparison.Ordinal) ? Fence.Outdated : 0, "", "")
             );
         _bench.Store.OnRenew = _ => Task.FromResult(false);
 

@@ -195,7 +195,7 @@ public sealed class DeploymentRunnerTests
             .Stage("first", 50, 1, (context, stop) =>
                 context.UntilAsync(
                     new Wait("the moon", TimeSpan.FromMinutes(1), "clouds"),
-                    _ => Task.FromResult(++tries < 6 ? "it is behind a cloud" : null),
+                    _ => Task.FromResult<Message?>(++tries < 6 ? "it is behind a cloud" : null),
                     stop
                 )
             )

@@ -21,7 +21,7 @@ public sealed class WaitNoticesTests
                 _ => null,
             };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.UntilAsync(wait, _ => Task.FromResult(Reason()), stop)).Run();
+        _bench.Stage("first", 50, 1, (context, stop) => context.UntilAsync(wait, _ => Task.FromResult<Message?>(Reason()), stop)).Run();
 
         Assert.Equal(
             [
@@ -42,7 +42,7 @@ public sealed class WaitNoticesTests
         var answers = new Queue<string>([$"running {output.Length} 0 -\n{output}", "ended 0 0 0\n"]);
         _bench.Sessions.Respond = async (_, command, stop) =>
         {
-            if (!command.Summary.StartsWith("Follow", StringComparison.Ordinal))
+            if (!command.Summary.English.StartsWith("Follow", StringComparison.Ordinal))
             {
                 return FakeSessions.Ok("");
             }

@@ -98,7 +98,7 @@ public sealed class EtcdMemberListTests
     [InlineData("{\"members\":[]}", "https://10.0.0.11:2379 is healthy")]
     [InlineData("{\"members\":[{\"ID\":\"text\",\"peerURLs\":[]}]}", "[]")]
     public void Parse_InvalidJson_IsAFormatError(string members, string health) =>
-        Assert.Throws<FormatException>(() => EtcdMemberList.Parse(members, health));
+        Assert.ThrowsAny<FormatException>(() => EtcdMemberList.Parse(members, health));
 
     // As etcdctl 3.5.30 prints it with a full database: it checks for alarms after every endpoint has completed a read that needs a quorum.
     private const string AllAlarmed =

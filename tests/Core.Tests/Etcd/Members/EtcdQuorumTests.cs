@@ -129,9 +129,9 @@ public sealed class EtcdQuorumTests
 
         Assert.Null(EtcdQuorum.WhyLost(members));
         Assert.Null(EtcdQuorum.WhyNotRemove(members, members[2]));
-        Assert.Contains(alarm, EtcdQuorum.WhyNotAdd(members), StringComparison.Ordinal);
+        Assert.Contains(alarm, EtcdQuorum.WhyNotAdd(members)?.English, StringComparison.Ordinal);
         var leaving = EtcdQuorum.WhyReadOnly(members, members[0]);
         Assert.Equal(why is null, leaving is null);
-        Assert.Contains(why ?? "", leaving ?? "", StringComparison.Ordinal);
+        Assert.Contains(why ?? "", (leaving ?? "").English, StringComparison.Ordinal);
     }
 }

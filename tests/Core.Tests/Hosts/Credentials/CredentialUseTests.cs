@@ -183,7 +183,7 @@ public sealed class CredentialUseTests
         var e = await Assert.ThrowsAsync<InvalidInputException>(() =>
             Service(Role.Operator).AddAsync([new("h9", "10.0.0.9", BastionId: bastion)], Samples.CredentialId, null, Stop)
         );
-        Assert.Contains("was not used through this bastion before", Assert.Single(e.Errors).Message, StringComparison.Ordinal);
+        Assert.Contains("was not used through this bastion before", Assert.Single(e.Errors).Message.English, StringComparison.Ordinal);
 
         var secrets = new CredentialSecrets { Password = FakeCredentialStore.Password };
         await Service(Role.Operator).AddAsync([new("h9", "10.0.0.9", BastionId: bastion)], Samples.CredentialId, secrets, Stop);

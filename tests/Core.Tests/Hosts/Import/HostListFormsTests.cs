@@ -111,7 +111,7 @@ public sealed class HostListFormsTests
     {
         var e = Assert.Throws<InvalidInputException>(() => HostList.Parse("ok 10.9.9.9\n" + Refused[form].Line));
 
-        Assert.StartsWith("Line 2: " + Refused[form].Problem, Assert.Single(e.Errors).Message, StringComparison.Ordinal);
+        Assert.StartsWith("Line 2: " + Refused[form].Problem, Assert.Single(e.Errors).Message.English, StringComparison.Ordinal);
     }
 
     [Fact]

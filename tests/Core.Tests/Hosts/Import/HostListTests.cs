@@ -72,8 +72,8 @@ public sealed class HostListTests
 
         var error = Assert.Single(e.Errors);
         Assert.Equal("list", error.Field);
-        Assert.StartsWith("Line 2: ", error.Message);
-        Assert.EndsWith(".", error.Message);
+        Assert.StartsWith("Line 2: ", error.Message.English);
+        Assert.EndsWith(".", error.Message.English);
     }
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class HostListTests
     {
         var e = Assert.Throws<InvalidInputException>(() => HostList.Parse("h1\nh2 10.0.0.2\nh3 nope!"));
 
-        Assert.Equal(["Line 1", "Line 3"], e.Errors.Select(x => x.Message.Split(':')[0]));
+        Assert.Equal(["Line 1", "Line 3"], e.Errors.Select(x => x.Message.English.Split(':')[0]));
     }
 
     [Theory]

@@ -228,7 +228,11 @@ public sealed class HostServiceTests
         var result = Assert.Single(await _service.ApproveKnownAsync($"10.0.0.11 {KnownKey}", [_host.Id], Stop));
 
         Assert.Null(_host.TrustedKey);
-        Assert.Contains("presents ssh-ed25519 SHA256:other, but known_hosts has another key", result.Problem, StringComparison.Ordinal);
+        Assert.Contains(
+            "presents ssh-ed25519 SHA256:other, but known_hosts has another key",
+            result.Problem?.English,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
@@ -249,7 +253,7 @@ public sealed class HostServiceTests
         var result = Assert.Single(await _service.ApproveKnownAsync($"10.0.0.11 {KnownKey}\n@revoked * {KnownKey}", null, Stop));
 
         Assert.Null(_host.TrustedKey);
-        Assert.Contains("marks as revoked", result.Problem, StringComparison.Ordinal);
+        Assert.Contains("marks as revoked", result.Problem?.English, StringComparison.Ordinal);
     }
 
     [Fact]

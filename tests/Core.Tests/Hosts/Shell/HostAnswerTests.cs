@@ -61,19 +61,22 @@ public sealed class HostAnswerTests
     public void Number_OutOfItsRange_NamesTheField(string text) =>
         Assert.Equal(
             "cpus is not a number from 0 to 10.",
-            Assert.Throws<FormatException>(() => HostAnswer.Number("cpus", text, 0, 10)).Message
+            Assert.ThrowsAny<FormatException>(() => HostAnswer.Number("cpus", text, 0, 10)).Message
         );
 
     [Fact]
     public void Text_LongOrInvisible_NamesTheField()
     {
-        Assert.Equal("os has more than 3 characters.", Assert.Throws<FormatException>(() => HostAnswer.Text("os", "four", 3)).Message);
-        Assert.Equal("os has control characters.", Assert.Throws<FormatException>(() => HostAnswer.Text("os", "a\u001b[2J", 99)).Message);
+        Assert.Equal("os has more than 3 characters.", Assert.ThrowsAny<FormatException>(() => HostAnswer.Text("os", "four", 3)).Message);
+        Assert.Equal(
+            "os has control characters.",
+            Assert.ThrowsAny<FormatException>(() => HostAnswer.Text("os", "a\u001b[2J", 99)).Message
+        );
     }
 
     [Fact]
     public void List_WithoutEnd_IsNotReadToItsEnd() =>
-        Assert.Equal("swap has more than 2 items.", Assert.Throws<FormatException>(() => HostAnswer.List("swap", Endless(), 2)).Message);
+        Assert.Equal("swap has more than 2 items.", Assert.ThrowsAny<FormatException>(() => HostAnswer.List("swap", Endless(), 2)).Message);
 
     // etcd 3.6 writes null where 3.5 writes [] or nothing.
     [Theory]
@@ -84,7 +87,7 @@ public sealed class HostAnswerTests
         {
             Assert.Empty(root["members"].Items(10));
             Assert.Equal(("", 0UL, false), (root["x"]["y"].Text(), root["x"].Number(), root["x"].Flag()));
-            Assert.Equal("x is missing.", Assert.Throws<FormatException>(() => root["x"].Required()).Message);
+            Assert.Equal("x is missing.", Assert.ThrowsAny<FormatException>(() => root["x"].Required()).Message);
             return 0;
         });
 
@@ -101,12 +104,14 @@ public sealed class HostAnswerTests
     public void Json_UnexpectedType_IsAFormatError(string json, string expected) =>
         Assert.Contains(
             expected,
-            Assert.Throws<FormatException>(() => HostJson.Read(json, root => (root["a"].Text(root["a"].Number() > 0 ? 0 : 9), 0))).Message
+            Assert
+                .ThrowsAny<FormatException>(() => HostJson.Read(json, root => (root["a"].Text(root["a"].Number() > 0 ? 0 : 9), 0)))
+                .Message
         );
 
     [Fact]
     public void Json_HalfACharacter_IsAFormatError() =>
-        Assert.Throws<FormatException>(() => HostJson.Read("""{"a":"\ud800"}""", root => root["a"].Text()));
+        Assert.ThrowsAny<FormatException>(() => HostJson.Read("""{"a":"\ud800"}""", root => root["a"].Text()));
 
     private static IEnumerable<string> Endless()
     {

@@ -27,7 +27,7 @@ public sealed class DistributionPackagesTests
         var result = Judge(new ToolsCheck(), Samples.Facts(1) with { Commands = ["curl"] }, NodeRole.Worker);
 
         Assert.Empty(result.Commands);
-        Assert.Contains("has conntrack (--include)", result.Fix);
+        Assert.Contains("has conntrack (--include)", result.Fix?.English);
     }
 
     [Theory]

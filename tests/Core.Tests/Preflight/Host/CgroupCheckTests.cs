@@ -38,9 +38,9 @@ public sealed class CgroupCheckTests
     {
         var facts = Samples.Facts(1) with { CgroupVersion = 1, Kernel = kernel, Commands = [command] };
 
-        Assert.Contains(way, Judge(facts, "v1.37.0").Fix, StringComparison.Ordinal);
-        Assert.Contains(way, Judge(facts, "v1.37.0", allowed: true).Fix, StringComparison.Ordinal);
-        Assert.Contains(way, Judge(facts, "v1.99.0").Fix, StringComparison.Ordinal);
+        Assert.Contains(way, Judge(facts, "v1.37.0").Fix?.English, StringComparison.Ordinal);
+        Assert.Contains(way, Judge(facts, "v1.37.0", allowed: true).Fix?.English, StringComparison.Ordinal);
+        Assert.Contains(way, Judge(facts, "v1.99.0").Fix?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -52,7 +52,7 @@ public sealed class CgroupCheckTests
         hosts[1].Facts = hosts[1].Facts! with { CgroupVersion = 1 };
         hosts[4].Facts = hosts[4].Facts! with { CgroupVersion = 1 };
 
-        Assert.StartsWith("h2, h5: cgroup v1.", CgroupCheck.Mixed(Samples.Spec().Members, hosts), StringComparison.Ordinal);
+        Assert.StartsWith("h2, h5: cgroup v1.", CgroupCheck.Mixed(Samples.Spec().Members, hosts)?.English, StringComparison.Ordinal);
         Assert.Null(CgroupCheck.Mixed(Samples.Spec().Members.Where(m => m.HostName is "h2" or "h5"), hosts));
     }
 

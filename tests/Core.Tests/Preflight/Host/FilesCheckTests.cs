@@ -21,9 +21,9 @@ public sealed class FilesCheckTests
         );
 
         Assert.Equal((Verdict.Failed, "/usr, /etc/hosts, /etc/fstab, /opt"), (result.Verdict, result.Measured));
-        Assert.Contains("cannot write to /usr: mounted read-only", result.Fix, StringComparison.Ordinal);
-        Assert.Contains("chattr -i /etc/hosts /etc/fstab on the host", result.Fix, StringComparison.Ordinal);
-        Assert.Contains("link /opt does not exist", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("cannot write to /usr: mounted read-only", result.Fix?.English, StringComparison.Ordinal);
+        Assert.Contains("chattr -i /etc/hosts /etc/fstab on the host", result.Fix?.English, StringComparison.Ordinal);
+        Assert.Contains("link /opt does not exist", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class FilesCheckTests
         var result = new FilesCheck().Judge(subject);
 
         Assert.Equal((Verdict.Failed, "/etc/kubernetes/audit.yaml"), (result.Verdict, result.Measured));
-        Assert.Contains("Create it on every master", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("Create it on every master", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Fact]

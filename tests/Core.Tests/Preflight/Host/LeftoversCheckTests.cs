@@ -20,7 +20,10 @@ public sealed class LeftoversCheckTests
             Verdict.Failed
         );
         Verdicts(new LeftoversCheck(), Samples.Facts(1) with { Owner = "aaaa bbbb" }, Verdict.Failed, Verdict.Failed);
-        Assert.Contains("aaaa bbbb", Judge(new LeftoversCheck(), Samples.Facts(1) with { Owner = "aaaa bbbb" }, NodeRole.Worker).Fix);
+        Assert.Contains(
+            "aaaa bbbb",
+            Judge(new LeftoversCheck(), Samples.Facts(1) with { Owner = "aaaa bbbb" }, NodeRole.Worker).Fix?.English
+        );
     }
 
     [Fact]
@@ -36,7 +39,7 @@ public sealed class LeftoversCheckTests
         );
 
         Assert.Equal(Verdict.Failed, result.Verdict);
-        Assert.Contains("A panel is installed on this host", result.Fix, StringComparison.Ordinal);
-        Assert.DoesNotContain("remove these", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("A panel is installed on this host", result.Fix?.English, StringComparison.Ordinal);
+        Assert.DoesNotContain("remove these", result.Fix?.English, StringComparison.Ordinal);
     }
 }

@@ -17,7 +17,7 @@ public sealed class MachineIdCheckTests
     {
         var result = CheckBench.Judge(new MachineIdCheck(), Samples.Facts(1) with { MachineId = "machine-2" }, NodeRole.Worker);
 
-        Assert.StartsWith("h1 and h2 have the same /etc/machine-id", result.Fix, StringComparison.Ordinal);
-        Assert.Contains("rm -f /etc/machine-id", result.Fix, StringComparison.Ordinal);
+        Assert.StartsWith("h1 and h2 have the same /etc/machine-id", result.Fix?.English, StringComparison.Ordinal);
+        Assert.Contains("rm -f /etc/machine-id", result.Fix?.English, StringComparison.Ordinal);
     }
 }

@@ -33,7 +33,7 @@ public sealed class OperatingSystemCheckTests
         Assert.Equal(expected, result.Verdict);
         Assert.Equal(
             expected == Verdict.Failed,
-            result.Fix?.StartsWith($"kubeadm {version} refuses Linux before 4.19.", StringComparison.Ordinal) == true
+            result.Fix?.English.StartsWith($"kubeadm {version} refuses Linux before 4.19.", StringComparison.Ordinal) == true
         );
     }
 }

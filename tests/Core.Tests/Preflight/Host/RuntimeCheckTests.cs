@@ -47,7 +47,7 @@ public sealed class RuntimeCheckTests
         );
 
         Assert.Equal((expected, measured), (result.Verdict, result.Measured));
-        Assert.Equal(expected == Verdict.Failed, result.Fix?.Contains("SystemdCgroup = true", StringComparison.Ordinal) == true);
+        Assert.Equal(expected == Verdict.Failed, result.Fix?.English.Contains("SystemdCgroup = true", StringComparison.Ordinal) == true);
         Assert.Equal(choices, string.Join(' ', result.Commands.Select(c => c.Title!.Split(' ')[0])));
     }
 
@@ -90,7 +90,7 @@ public sealed class RuntimeCheckTests
         );
 
         Assert.Equal((Verdict.Warning, "Docker 20.10.24"), (result.Verdict, result.Measured));
-        Assert.Contains("deletes images that no container uses, also your own", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("deletes images that no container uses, also your own", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -26,7 +26,7 @@ public sealed class ToolsCheckTests
         );
 
         Assert.Equal((Verdict.Failed, command), (result.Verdict, result.Measured));
-        Assert.Contains($"apt-get install {package} ", result.Fix);
+        Assert.Contains($"apt-get install {package} ", result.Fix?.English);
     }
 
     [Theory]
@@ -107,7 +107,7 @@ public sealed class ToolsCheckTests
     [Fact]
     public void Tools_EveryRequiredOne_IsChecked()
     {
-        var needed = Judge(new ToolsCheck(), Samples.Facts(1) with { Commands = [] }, NodeRole.Worker).Measured.Split(", ");
+        var needed = Judge(new ToolsCheck(), Samples.Facts(1) with { Commands = [] }, NodeRole.Worker).Measured.English.Split(", ");
 
         Assert.All(needed.Concat(KubernetesReleases.All.SelectMany(r => r.HostCommands)), c =>
             Assert.Contains(c, HostFactsScript.SearchedCommands)

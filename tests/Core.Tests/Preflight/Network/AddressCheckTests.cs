@@ -26,7 +26,7 @@ public sealed class AddressCheckTests
         _request.Addresses = new() { [_hosts[0].Id] = "192.168.56.1", [_hosts[1].Id] = "192.168.56.2" };
 
         Assert.Equal((Verdict.Failed, "10.0.2.15"), (shared.Verdict, shared.Measured));
-        Assert.StartsWith("h1 and h2 have the same address", shared.Fix, StringComparison.Ordinal);
+        Assert.StartsWith("h1 and h2 have the same address", shared.Fix?.English, StringComparison.Ordinal);
         Assert.Equal(new CheckResult(Verdict.Ok, "192.168.56.1"), Judge());
     }
 

@@ -16,7 +16,7 @@ public sealed class ConnectionsCheckTests
         var result = Judge(new ClusterRequest());
 
         Assert.Equal((Verdict.Failed, "h2 (10.0.0.12: 2379, 2380)"), (result.Verdict, result.Measured));
-        Assert.Contains("h3 (10.0.0.13: 10250)", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("h3 (10.0.0.13: 10250)", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -47,7 +47,7 @@ public sealed class ConnectionsCheckTests
         var result = Judge(new ClusterRequest());
 
         Assert.Equal(Verdict.Warning, result.Verdict);
-        Assert.Contains("the deployment opens them", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("the deployment opens them", result.Fix?.English, StringComparison.Ordinal);
     }
 
     // It may be the lost master that is being replaced.

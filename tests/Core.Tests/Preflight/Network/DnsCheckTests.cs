@@ -27,7 +27,7 @@ public sealed class DnsCheckTests
     {
         var result = Judge(Network("") with { ResolverFile = "/run/systemd/resolve/resolv.conf" });
 
-        Assert.Contains("/etc/systemd/resolved.conf", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("/etc/systemd/resolved.conf", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class DnsCheckTests
         var result = Judge(new NetworkReading { ResolverFile = "/etc/resolv.conf" });
 
         Assert.Equal(Verdict.Failed, result.Verdict);
-        Assert.Contains("/etc/resolv.conf", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("/etc/resolv.conf", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Theory]

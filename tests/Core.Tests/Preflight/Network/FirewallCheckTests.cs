@@ -15,8 +15,8 @@ public sealed class FirewallCheckTests
         var result = Judge(new FirewallCheck(), Samples.Facts(1) with { Guards = ["firewalld", "SELinux"] }, role);
 
         Assert.Equal((Verdict.Warning, "firewalld"), (result.Verdict, result.Measured));
-        Assert.Contains(opened, result.Fix);
-        Assert.Contains("pods (100.64.0.0/10)", result.Fix);
+        Assert.Contains(opened, result.Fix?.English);
+        Assert.Contains("pods (100.64.0.0/10)", result.Fix?.English);
     }
 
     [Theory]
@@ -38,6 +38,6 @@ public sealed class FirewallCheckTests
             )
         );
 
-        Assert.Equal(says, result.Fix!.Contains("Open its ports yourself", StringComparison.Ordinal));
+        Assert.Equal(says, result.Fix!.English.Contains("Open its ports yourself", StringComparison.Ordinal));
     }
 }

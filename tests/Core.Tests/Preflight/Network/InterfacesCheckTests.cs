@@ -12,7 +12,7 @@ public sealed class InterfacesCheckTests
         var result = Judge("eth0 10.0.0.11/24", "kube-ipvs0 10.96.0.1/32", "kube-ipvs0 10.96.0.10/32", "tunl0 10.244.3.0/32");
 
         Assert.Equal((Verdict.Failed, "kube-ipvs0, tunl0"), (result.Verdict, result.Measured));
-        Assert.Contains("ip link delete kube-ipvs0; ip address flush dev tunl0", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("ip link delete kube-ipvs0; ip address flush dev tunl0", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -46,7 +46,7 @@ public sealed class KubeProxyCheckTests
         var warnings = KubeProxyCheck.Warnings(Samples.Spec(version) with { KubeProxyMode = mode }).ToList();
 
         Assert.Equal(expected.Length > 0 ? 1 : 0, warnings.Count);
-        Assert.All(warnings, w => Assert.StartsWith(expected, w, StringComparison.Ordinal));
+        Assert.All(warnings, w => Assert.StartsWith(expected, w.English, StringComparison.Ordinal));
     }
 
     [Theory]

@@ -12,7 +12,7 @@ public sealed class NamesCheckTests
         var result = Judge(new NetworkReading { OtherNames = ["10.9.9.9 apiserver.cluster.local", "10.9.9.9 h1"] });
 
         Assert.Equal((Verdict.Warning, "10.9.9.9 apiserver.cluster.local"), (result.Verdict, result.Measured));
-        Assert.Contains("10.9.9.9 apiserver.cluster.local; 10.9.9.9 h1.", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("10.9.9.9 apiserver.cluster.local; 10.9.9.9 h1.", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Theory]

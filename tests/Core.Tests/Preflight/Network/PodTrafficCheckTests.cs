@@ -20,7 +20,7 @@ public sealed class PodTrafficCheckTests
         var result = Judge("eth0", new NetworkReading { DroppingTables = ["inet filter"] });
 
         Assert.Equal((Verdict.Warning, "inet filter"), (result.Verdict, result.Measured));
-        Assert.Contains("from and to pods (100.64.0.0/10)", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("from and to pods (100.64.0.0/10)", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -19,9 +19,9 @@ public sealed class RangesCheckTests
         );
 
         Assert.Equal((Verdict.Warning, "nameserver 100.100.2.136"), (result.Verdict, result.Measured));
-        Assert.Contains("nameserver 100.100.2.136 conflicts with the Pod CIDR", result.Fix, StringComparison.Ordinal);
-        Assert.Contains("route 10.96.0.0/24 conflicts with the Service CIDR", result.Fix, StringComparison.Ordinal);
-        Assert.Contains("route 10.103.97.2 conflicts with the virtual IP", result.Fix, StringComparison.Ordinal);
+        Assert.Contains("nameserver 100.100.2.136 conflicts with the Pod CIDR", result.Fix?.English, StringComparison.Ordinal);
+        Assert.Contains("route 10.96.0.0/24 conflicts with the Service CIDR", result.Fix?.English, StringComparison.Ordinal);
+        Assert.Contains("route 10.103.97.2 conflicts with the virtual IP", result.Fix?.English, StringComparison.Ordinal);
     }
 
     [Fact]

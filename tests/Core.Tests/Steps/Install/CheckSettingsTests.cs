@@ -128,7 +128,7 @@ public sealed class CheckSettingsTests
             errors
         );
 
-        Assert.Contains(value.Split('=')[0], Assert.Single(errors).Message, StringComparison.Ordinal);
+        Assert.Contains(value.Split('=')[0], Assert.Single(errors).Message.English, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -148,7 +148,7 @@ public sealed class IncomingFolderTests : IDisposable
         var whole = await _bench.Folder.AppendAsync(begun.Id, 0, new MemoryStream(SourceBench.Package), Stop);
         var intake = new PackageIntake(_bench.Store, new LateReader(() => _bench.Folder.Delete(begun.Id)), _bench.Folder);
 
-        await Assert.ThrowsAsync<KeyNotFoundException>(() => intake.AcceptAsync(whole, null, Stop));
+        await Assert.ThrowsAnyAsync<KeyNotFoundException>(() => intake.AcceptAsync(whole, null, Stop));
 
         Assert.Empty(_bench.Store.Packages);
     }
@@ -215,7 +215,7 @@ public sealed class IncomingFolderTests : IDisposable
         var e = Assert.Throws<InvalidInputException>(() => _bench.Folders.FindAt(_bench.PackageDirectory));
 
         Assert.Equal("path", Assert.Single(e.Errors).Field);
-        Assert.EndsWith(HiddenDirectories.Hint(_bench.PackageDirectory), e.Message, StringComparison.Ordinal);
+        Assert.EndsWith(HiddenDirectories.Hint(_bench.PackageDirectory).English, e.Message, StringComparison.Ordinal);
     }
 
     [Fact]

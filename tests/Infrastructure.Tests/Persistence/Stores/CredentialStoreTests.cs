@@ -36,7 +36,7 @@ public abstract class CredentialStoreTests(IDatabases databases) : DatabaseTests
 
     [Fact]
     public async Task Open_Unknown_IsNotFound() =>
-        await Assert.ThrowsAsync<KeyNotFoundException>(() => Panel.Credentials.OpenAsync(Guid.NewGuid(), Stop));
+        await Assert.ThrowsAnyAsync<KeyNotFoundException>(() => Panel.Credentials.OpenAsync(Guid.NewGuid(), Stop));
 
     [Fact]
     public async Task Open_SecretsCopiedFromAnotherCredential_AreRefused()

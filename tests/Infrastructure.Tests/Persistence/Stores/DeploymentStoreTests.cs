@@ -78,7 +78,7 @@ public abstract class DeploymentStoreTests(IDatabases databases) : DatabaseTests
 
     [Fact]
     public async Task ReadPlan_Unknown_IsNotFound() =>
-        await Assert.ThrowsAsync<KeyNotFoundException>(() => Panel.Deployments.ReadPlanAsync(Guid.NewGuid(), Stop));
+        await Assert.ThrowsAnyAsync<KeyNotFoundException>(() => Panel.Deployments.ReadPlanAsync(Guid.NewGuid(), Stop));
 
     [Fact]
     public async Task List_OfOneClusterOrAll_IsNewestFirst()

@@ -196,7 +196,7 @@ public abstract class PackageStoreTests(IDatabases databases) : DatabaseTests(da
 
     [Fact]
     public async Task UpdateAsync_PackageWasDeleted_SaysSo() =>
-        await Assert.ThrowsAsync<KeyNotFoundException>(() => Panel.Packages.UpdateAsync(Sample.Package(), TestPanel.Seeded, Stop));
+        await Assert.ThrowsAnyAsync<KeyNotFoundException>(() => Panel.Packages.UpdateAsync(Sample.Package(), TestPanel.Seeded, Stop));
 
     private static Plan Sending(ClusterSpec spec) =>
         new(

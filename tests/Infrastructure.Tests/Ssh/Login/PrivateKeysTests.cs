@@ -57,7 +57,7 @@ public sealed class PrivateKeysTests : IDisposable
             "Proc-Type: 4,ENCRYPTED\nDEK-Info: CAMELLIA-128-CBC,0123456789ABCDEF\n\n"
         );
 
-        Assert.StartsWith("The encryption of this", new PrivateKeys().Check(key, "a")?.Message, StringComparison.Ordinal);
+        Assert.StartsWith("The encryption of this", new PrivateKeys().Check(key, "a")?.Message.English, StringComparison.Ordinal);
     }
 
     [Fact]

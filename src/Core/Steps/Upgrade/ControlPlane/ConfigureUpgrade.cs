@@ -17,7 +17,7 @@ public sealed class ConfigureUpgrade : IStep
     public string Key => "configure-upgrade";
 
     /// <inheritdoc/>
-    public string Title => "Update kubeadm's configuration";
+    public Message Title => UpgradeStepMessages.ConfigureUpgradeTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

@@ -24,7 +24,7 @@ public sealed class UpdateEtcd : IStep
     public string Key => "update-etcd";
 
     /// <inheritdoc/>
-    public string Title => "Update etcd before the upgrade";
+    public Message Title => UpgradeStepMessages.UpdateEtcdTitle;
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

@@ -37,7 +37,7 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
     public string Key => "upgrade-control-plane";
 
     /// <inheritdoc/>
-    public string Title => "Upgrade control plane";
+    public Message Title => UpgradeStepMessages.UpgradeControlPlaneTitle;
 
     /// <inheritdoc/>
     public ControlPlaneUpgrade DefaultArguments(PlanInput input) => new(true, input.Spec.ControlPlane.First().Address);
@@ -127,7 +127,7 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
         catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && e.ExitCode != WentBack && context.IsOf(UpgradeKey, e))
         {
             await context.SayAsync(
-                UpgradeStepMessages.UpgradeRepeated(e.Message, await DescribeAsync(context, cancellationToken)),
+                UpgradeStepMessages.UpgradeRepeated(e.Reason, await DescribeAsync(context, cancellationToken)),
                 cancellationToken
             );
             await context.ForgetBackgroundAsync(UpgradeKey, cancellationToken);
@@ -140,7 +140,7 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
         }
     }
 
-    private static async Task<string> DescribeAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<Message> DescribeAsync(StepContext context, CancellationToken cancellationToken)
     {
         var result = await context.TryReadAsync(PodsKey, cancellationToken);
         try
@@ -152,7 +152,7 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
         catch (HostAnswerException e)
         {
             // The list only explains the failure.
-            return e.Message;
+            return e.Reason;
         }
     }
 }

@@ -64,7 +64,7 @@ public sealed partial class DeploymentPage : IDisposable
             ? [new("Clusters", "/clusters")]
             : [new("Clusters", "/clusters"), new(_snapshot.Deployment.ClusterName, $"/clusters/{_snapshot.Deployment.ClusterId}")];
 
-    private string Title => _snapshot!.Deployment.Kind.Text(_snapshot.Deployment.ClusterName);
+    private string Title => _snapshot!.Deployment.Kind.Text(_snapshot.Deployment.ClusterName).ToString();
 
     public void Dispose() => StopWatching();
 

@@ -81,7 +81,7 @@ public sealed partial class HomePage
                 && view.Concerns(cluster.Spec, Time.GetUtcNow(), Limits) is { Count: > 0 } what
             )
             {
-                concerns.Add((cluster, what));
+                concerns.Add((cluster, [.. what.Select(m => m.ToString())]));
             }
         }
 

@@ -121,7 +121,7 @@ public sealed partial class ApproveKeysDialog : IDisposable
             foreach (var (host, problem) in results)
             {
                 var row = waiting[host.Id];
-                (row.Host, row.Problem) = (host, problem);
+                (row.Host, row.Problem) = (host, problem?.ToString());
                 row.Stage = problem is null ? KeyStage.ReadingFacts : row.Stage;
             }
         }

@@ -134,7 +134,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
         await ToPlanAsync(page);
         var plan = (await PreviewAsync()).Plan;
 
-        Assert.Equal(plan.Stages.Select(s => s.Title), page.FindAll(".plan-title").Select(t => t.TextContent));
+        Assert.Equal(plan.Stages.Select(s => s.Title.English), page.FindAll(".plan-title").Select(t => t.TextContent));
         page.FindAll(".plan-stages > li > div > .disclosure")[0].Click();
         page.Find(".plan-host > .disclosure").Click();
         page.Find(".plan-command > .disclosure").Click();

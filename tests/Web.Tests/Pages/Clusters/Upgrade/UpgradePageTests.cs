@@ -179,7 +179,7 @@ public sealed class UpgradePageTests : WebTestContext
 
         var others = Sessions.Respond;
         Sessions.Respond = (host, command, stop) =>
-            command.Summary switch
+            command.Summary.English switch
             {
                 "Read the version and readiness of every node" => Answer("master1 v1.20.2 True\n"),
                 "Read etcd's members with their health, alarms and versions" => Answer(Sessions.Etcd),

@@ -39,7 +39,7 @@ public sealed class CreateClusterModel
     public PlanPreview? Preview { get; set; }
 
     /// <summary>The confirmed ones of <see cref="PlanPreview.ClaimedAddresses"/>.</summary>
-    public IReadOnlyList<string> ConfirmedAddresses { get; set; } = [];
+    public IReadOnlyList<Message> ConfirmedAddresses { get; set; } = [];
 
     /// <summary>True if there is a plan and all its addresses are confirmed.</summary>
     public bool CanCreate => Preview is not null && ConfirmAddresses.AreConfirmed(Preview.ClaimedAddresses, ConfirmedAddresses);

@@ -31,7 +31,7 @@ public sealed partial class NodesStep
             $"Suggest: {SuggestedMasters} {(SuggestedMasters == 1 ? "master" : "masters")}, the rest workers"
         );
 
-    private string? Advice => MasterCount.Advice(Masters.Count);
+    private string? Advice => MasterCount.Advice(Masters.Count)?.ToString();
 
     // Through this component, because it shows the number of selected hosts.
     private Task ChangedAsync() => OnChanged.InvokeAsync();

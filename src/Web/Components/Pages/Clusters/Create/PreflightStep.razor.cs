@@ -114,7 +114,7 @@ public sealed partial class PreflightStep : IDisposable
 
     private Task ShowAsync(PreflightReport report)
     {
-        (_report, _warnings) = (report, report.Warnings);
+        (_report, _warnings) = (report, [.. report.Warnings.Select(m => m.ToString())]);
         _rows.Clear();
         foreach (var row in report.Rows)
         {
@@ -133,7 +133,7 @@ public sealed partial class PreflightStep : IDisposable
 
     private Task FixAsync(PreflightIssue issue) =>
         ChangeAsync(
-            issue.Title,
+            issue.Title.ToString(),
             [.. issue.Rows.Select(r => new HostToFix(r.HostId, r.HostName, r.Results[issue.Check].Commands)).Where(h => h.Fixes.Count > 0)]
         );
 

@@ -1,0 +1,71 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Globalization;
+using System.Text.Json.Serialization;
+
+namespace ClusterPanel.Core;
+
+/// <summary>
+/// A text for people, whose language is chosen where it is shown. The <c>*Messages</c> classes create them. A string converts to a message
+/// that is the same in every language, such as a name or a host's output.
+/// </summary>
+[JsonConverter(typeof(MessageJson))]
+public sealed record Message : IFormattable
+{
+    internal Message(string? key, IReadOnlyList<Message> arguments, string english) =>
+        (Key, Arguments, English) = (key, arguments, english);
+
+    /// <summary>Name of the template, such as <c>Hosts.ChoiceEmpty</c>. Null for a plain text, and for joined messages.</summary>
+    public string? Key { get; }
+
+    /// <summary>The values of the template's placeholders, or the messages that were joined.</summary>
+    public IReadOnlyList<Message> Arguments { get; }
+
+    /// <summary>The text for the API, logs and hosts.</summary>
+    public string English { get; }
+
+    /// <summary>What clients recognize the message by: its key, or the first one among joined messages.</summary>
+    public string? Code => Key ?? Arguments.Select(a => a.Code).FirstOrDefault(c => c is not null);
+
+    /// <summary>A text that is not translated.</summary>
+    [return: NotNullIfNotNull(nameof(text))]
+    public static implicit operator Message?(string? text) => text is null ? null : new(null, [], text);
+
+    /// <summary>One message after the other.</summary>
+    public static Message operator +(Message? first, Message? second) => Join("", first ?? "", second ?? "");
+
+    /// <summary>The messages in a row, with a separator between them.</summary>
+    public static Message Join(Message separator, params IEnumerable<Message> messages)
+    {
+        Message[] parts = [.. messages.SelectMany(m => new[] { separator, m }).Skip(1).Where(m => m.English != "")];
+        return new(null, parts.Any(p => p.Code is not null) ? parts : [], string.Concat(parts.Select(p => p.English)));
+    }
+
+    /// <summary>
+    /// This message after its text was redacted or shortened. If that changed it, the arguments go, because they contain what was removed.
+    /// </summary>
+    public Message WithText(string english) => english == English ? this : new(Key, [], english);
+
+    /// <summary>True for the same text, because earlier versions of the panel stored nothing else.</summary>
+    public bool Equals(Message? other) => English == other?.English;
+
+    /// <inheritdoc/>
+    public override int GetHashCode() => English.GetHashCode(StringComparison.Ordinal);
+
+    /// <summary>The text in the reader's language.</summary>
+    public override string ToString() => In(CultureInfo.CurrentUICulture);
+
+    /// <summary>The text in a language, or in English if it has no translation.</summary>
+    public string In(CultureInfo language) =>
+        Key is not null ? MessageCatalog.Translate(Key, Arguments, language) ?? English
+        : Arguments.Count > 0 ? string.Concat(Arguments.Select(a => a.In(language)))
+        : English;
+
+    // With {0:upper} or {0:lower}, a template changes the first letter of a message that it includes.
+    string IFormattable.ToString(string? format, IFormatProvider? formatProvider) =>
+        (format, formatProvider is CultureInfo language ? In(language) : ToString()) switch
+        {
+            ("upper", [var first, .. var rest]) => char.ToUpperInvariant(first) + rest,
+            ("lower", [var first, .. var rest]) => char.ToLowerInvariant(first) + rest,
+            (_, var text) => text,
+        };
+}
