@@ -6,7 +6,6 @@ namespace ClusterPanel.Web.Components.Controls;
 public sealed partial class PollingTimer
 {
     private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(5);
-    private readonly CancellationTokenSource _disposed = new();
     private bool _failing;
 
     [Inject]
@@ -21,13 +20,7 @@ public sealed partial class PollingTimer
     [Parameter, EditorRequired]
     public EventCallback OnTick { get; set; }
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
-    protected override void OnInitialized() => _ = RunAsync(_disposed.Token);
+    protected override void OnInitialized() => _ = RunAsync(Leaving);
 
     private async Task RunAsync(CancellationToken cancellationToken)
     {

@@ -19,7 +19,7 @@ public sealed partial class AccountsPage
 
     protected override Task OnInitializedAsync() => LoadAsync();
 
-    private async Task LoadAsync() => _accounts = await Accounts.ListAsync(CancellationToken.None);
+    private async Task LoadAsync() => _accounts = await Accounts.ListAsync(Leaving);
 
     private static StatusStyle Style(UserAccount account) =>
         account.Blocked

@@ -32,7 +32,7 @@ public sealed partial class AuditPage
             (_entries, _shown, _error) = (null, Q, null);
             try
             {
-                Take(await Audit.ReadAsync(new AuditQuery(PageSize, null, Q), CancellationToken.None));
+                Take(await Audit.ReadAsync(new AuditQuery(PageSize, null, Q), Leaving));
             }
             catch (InvalidInputException e)
             {
@@ -41,8 +41,7 @@ public sealed partial class AuditPage
         }
     }
 
-    private async Task OlderAsync() =>
-        Take(await Audit.ReadAsync(new AuditQuery(PageSize, _entries![^1].Number, Q), CancellationToken.None));
+    private async Task OlderAsync() => Take(await Audit.ReadAsync(new AuditQuery(PageSize, _entries![^1].Number, Q), Leaving));
 
     private void Take(IReadOnlyList<AuditEntry> part)
     {

@@ -56,8 +56,8 @@ public sealed partial class BuildPackagePage
 
     protected override async Task OnInitializedAsync()
     {
-        _architecture = await Builds.UsualArchitectureAsync(CancellationToken.None);
-        if (Guid.TryParse(BasedOn, out var id) && await Packages.FindAsync(id, CancellationToken.None) is { } basis)
+        _architecture = await Builds.UsualArchitectureAsync(Leaving);
+        if (Guid.TryParse(BasedOn, out var id) && await Packages.FindAsync(id, Leaving) is { } basis)
         {
             (_basis, _version, _architecture, _network) = (
                 basis,
@@ -67,7 +67,7 @@ public sealed partial class BuildPackagePage
             );
         }
 
-        _sources = await Sources.ReadAsync(CancellationToken.None);
+        _sources = await Sources.ReadAsync(Leaving);
     }
 
     private async Task BuildAsync()

@@ -43,7 +43,7 @@ public sealed partial class SourcesPage
 
     protected override async Task OnInitializedAsync()
     {
-        var sources = await Sources.ReadAsync(CancellationToken.None);
+        var sources = await Sources.ReadAsync(Leaving);
         _preset = sources.Mirrors is [PackageSources.China, ..] ? PackageSources.China : "";
         _mirrors = string.Join('\n', sources.Mirrors.Where(m => m != _preset));
         (_proxy, _noProxy, _authorities) = (sources.Proxy, string.Join(", ", sources.NoProxy), sources.Authorities);
@@ -58,7 +58,7 @@ public sealed partial class SourcesPage
         ];
     }
 
-    private Task TestAsync() => DoAsync(async () => _tests = await Sources.TestAsync(Entered, CancellationToken.None));
+    private Task TestAsync() => DoAsync(async () => _tests = await Sources.TestAsync(Entered, Leaving));
 
     private Task SaveAsync() =>
         DoAsync(async () =>

@@ -32,8 +32,8 @@ public sealed partial class CredentialsPage
 
     private async Task LoadAsync()
     {
-        _hosts = (await Hosts.ListAsync(CancellationToken.None)).ToLookup(h => h.CredentialId, h => h.Name);
-        _credentials = await Credentials.ListAsync(CancellationToken.None);
+        _hosts = (await Hosts.ListAsync(Leaving)).ToLookup(h => h.CredentialId, h => h.Name);
+        _credentials = await Credentials.ListAsync(Leaving);
     }
 
     private static string ScopeOf(Credential credential) =>

@@ -5,9 +5,8 @@ using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Credentials;
 
-public sealed partial class InstallKeyForm : IDisposable
+public sealed partial class InstallKeyForm
 {
-    private readonly CancellationTokenSource _disposed = new();
     private List<InstallKeyRow> _rows = [];
     private string? _password;
     private string? _error;
@@ -25,15 +24,9 @@ public sealed partial class InstallKeyForm : IDisposable
 
     private IReadOnlyList<InstallKeyRow> Chosen => [.. _rows.Where(r => r.IsChosen)];
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
     protected override async Task OnInitializedAsync()
     {
-        var hosts = await HostService.ListAsync(_disposed.Token);
+        var hosts = await HostService.ListAsync(Leaving);
         _rows = [.. hosts.Where(h => h.CredentialId == Credential.Id && h.TrustedKey is not null).Select(h => new InstallKeyRow(h))];
     }
 
@@ -52,7 +45,7 @@ public sealed partial class InstallKeyForm : IDisposable
             (row.IsBusy, row.Problem) = (true, null);
         }
 
-        await HostBatch.RunAsync([.. rows.Values.Select(r => r.Host)], host => InstallAsync(rows[host.Id], password), _disposed.Token);
+        await HostBatch.RunAsync([.. rows.Values.Select(r => r.Host)], host => InstallAsync(rows[host.Id], password), Leaving);
     }
 
     private async Task InstallAsync(InstallKeyRow row, string password)
@@ -61,10 +54,10 @@ public sealed partial class InstallKeyForm : IDisposable
         string? invalid = null;
         try
         {
-            await Keys.InstallAsync(row.Host.Id, password, _disposed.Token);
+            await Keys.InstallAsync(row.Host.Id, password, Leaving);
 
             // The panel logs in with the key now.
-            problem = (await HostService.ProbeAsync(row.Host.Id, _disposed.Token)).LastError;
+            problem = (await HostService.ProbeAsync(row.Host.Id, Leaving)).LastError;
         }
         catch (InvalidInputException e)
         {

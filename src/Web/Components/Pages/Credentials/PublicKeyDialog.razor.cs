@@ -23,7 +23,7 @@ public sealed partial class PublicKeyDialog
     {
         try
         {
-            _key = await Keys.FindAsync(Credential.Id, CancellationToken.None);
+            _key = await Keys.FindAsync(Credential.Id, Leaving);
         }
         catch (Exception e) when (e is RefusedException or KeyNotFoundException)
         {

@@ -9,14 +9,12 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Deployments;
 
-public sealed partial class DeploymentPage : IDisposable
+public sealed partial class DeploymentPage
 {
     /// <summary>Minimum time between two renders, however many lines arrive.</summary>
     private static readonly TimeSpan RenderInterval = TimeSpan.FromMilliseconds(100);
 
-    private CancellationTokenSource _disposed = new();
     private DeploymentWatch? _watch;
-    private Guid _watchedId;
     private DeploymentSnapshot? _snapshot;
     private DeploymentGrid _grid = DeploymentGrid.Empty;
     private LogTail? _tail;
@@ -66,23 +64,25 @@ public sealed partial class DeploymentPage : IDisposable
 
     private string Title => _snapshot!.Deployment.Kind.Text(_snapshot.Deployment.ClusterName).ToString();
 
-    public void Dispose() => StopWatching();
+    public override void Dispose()
+    {
+        base.Dispose();
+        _watch?.Dispose();
+    }
 
     protected override async Task OnParametersSetAsync()
     {
-        if (_watch is null || _watchedId != Id)
+        if (_watch is null)
         {
-            StopWatching();
-            _disposed = new();
-            (_watch, _watchedId, _snapshot, _filter) = (Feed.Watch(Id), Id, null, (Host, Stage, Q));
+            (_watch, _filter) = (Feed.Watch(Id), (Host, Stage, Q));
             _tail = NewTail(_watch);
-            _ = WatchAsync(_watch, _disposed.Token);
+            _ = WatchAsync(_watch, Leaving);
         }
         else if (_filter != (Host, Stage, Q))
         {
             _filter = (Host, Stage, Q);
             _tail = NewTail(_watch);
-            await _tail.PullAsync(_disposed.Token);
+            await _tail.PullAsync(Leaving);
         }
     }
 
@@ -146,15 +146,7 @@ public sealed partial class DeploymentPage : IDisposable
         StateHasChanged();
     }
 
-    private void StopWatching()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-        _watch?.Dispose();
-        _watch = null;
-    }
-
-    private Task LoadOlderAsync() => _tail!.LoadOlderAsync(_disposed.Token);
+    private Task LoadOlderAsync() => _tail!.LoadOlderAsync(Leaving);
 
     private void ShowCell((string? Host, string? Stage) cell) => Filter((cell.Host, cell.Stage, Q));
 

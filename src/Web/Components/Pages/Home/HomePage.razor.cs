@@ -45,9 +45,9 @@ public sealed partial class HomePage
 
     private async Task LoadAsync()
     {
-        _clusters = await Clusters.ListAsync(CancellationToken.None);
+        _clusters = await Clusters.ListAsync(Leaving);
         _existing = [.. _clusters.Where(c => !c.IsGone)];
-        var deployments = await Deployments.ListAsync(null, 200, CancellationToken.None);
+        var deployments = await Deployments.ListAsync(null, 200, Leaving);
         _running = [.. deployments.Where(d => !d.HasEnded)];
         _concerns = await ConcernsAsync();
         _finished = [.. deployments.Where(d => d.HasEnded).Take(8)];
@@ -69,7 +69,7 @@ public sealed partial class HomePage
             )
         )
         {
-            var view = await Clusters.ViewAsync(cluster.Id, false, CancellationToken.None);
+            var view = await Clusters.ViewAsync(cluster.Id, false, Leaving);
             if (view.Certificates?.Nearest is { } nearest)
             {
                 _ends[cluster.Id] = nearest.Ends;
@@ -90,10 +90,10 @@ public sealed partial class HomePage
 
     private async Task LoadStepsAsync()
     {
-        var credentials = await Credentials.ListAsync(CancellationToken.None);
-        var hosts = await Hosts.ListAsync(CancellationToken.None);
+        var credentials = await Credentials.ListAsync(Leaving);
+        var hosts = await Hosts.ListAsync(Leaving);
         var usable = hosts.Count(h => h.Condition == HostCondition.Usable);
-        var packages = await Packages.ListAsync(CancellationToken.None);
+        var packages = await Packages.ListAsync(Leaving);
         var usablePackages = packages.Count(p => p.Obstacle is null);
         _steps =
         [

@@ -52,9 +52,9 @@ public sealed partial class AddHostsDialog
     protected override async Task OnInitializedAsync()
     {
         _text = Text;
-        _credentials = await Credentials.ListAsync(CancellationToken.None);
+        _credentials = await Credentials.ListAsync(Leaving);
         _credential = _credentials.Count == 1 ? _credentials[0].Id.ToString() : Previous?.CredentialId.ToString() ?? "";
-        _bastions = [.. (await Hosts.ListAsync(CancellationToken.None)).Where(h => h.CanBeBastion)];
+        _bastions = [.. (await Hosts.ListAsync(Leaving)).Where(h => h.CanBeBastion)];
         _bastion = Previous?.BastionId?.ToString();
     }
 
@@ -93,7 +93,7 @@ public sealed partial class AddHostsDialog
         _errors.Clear();
         try
         {
-            var found = await Scans.ScanAsync(_network, CancellationToken.None);
+            var found = await Scans.ScanAsync(_network, Leaving);
             AddLines(
                 "network",
                 found.Count > 0

@@ -6,7 +6,7 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Hosts;
 
-public sealed partial class ApproveKeysDialog : IDisposable
+public sealed partial class ApproveKeysDialog
 {
     private const string KnownHostsHint =
         "~/.ssh/known_hosts of a computer that knows these hosts, or the output of ssh-keyscan from a network you trust.";
@@ -14,7 +14,6 @@ public sealed partial class ApproveKeysDialog : IDisposable
     // A table of thousands of hosts takes a while to draw.
     private static readonly TimeSpan RefreshPause = TimeSpan.FromMilliseconds(200);
 
-    private readonly CancellationTokenSource _disposed = new();
     private List<KeyRow> _rows = [];
     private string? _knownHosts;
     private string? _knownHostsError;
@@ -44,12 +43,6 @@ public sealed partial class ApproveKeysDialog : IDisposable
         }
     }
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
     protected override void OnInitialized()
     {
         _rows = [.. Hosts.Select(h => new KeyRow(h))];
@@ -69,7 +62,7 @@ public sealed partial class ApproveKeysDialog : IDisposable
 
         return EachAsync(rows, async row =>
         {
-            var host = await Service.ReadKeyAsync(row.Host.Id, _disposed.Token);
+            var host = await Service.ReadKeyAsync(row.Host.Id, Leaving);
             return () =>
                 (row.Host, row.Stage) = (host, host.SeenKey is null || host.LastError is not null ? KeyStage.NoKey : KeyStage.Ready);
         });
@@ -82,14 +75,14 @@ public sealed partial class ApproveKeysDialog : IDisposable
         chosen.ForEach(r => r.Stage = KeyStage.ReadingFacts);
         return EachAsync(chosen, async row =>
         {
-            await Service.TrustAsync(row.Host.Id, row.Host.SeenKey!.Fingerprint, false, _disposed.Token);
+            await Service.TrustAsync(row.Host.Id, row.Host.SeenKey!.Fingerprint, false, Leaving);
             return await LogInAsync(row);
         });
     }
 
     private async Task<Action> LogInAsync(KeyRow row)
     {
-        var host = await Service.ProbeAsync(row.Host.Id, _disposed.Token);
+        var host = await Service.ProbeAsync(row.Host.Id, Leaving);
         return () => (row.Host, row.Stage) = (host, host.LastError is null ? KeyStage.Done : KeyStage.Failed);
     }
 
@@ -117,7 +110,7 @@ public sealed partial class ApproveKeysDialog : IDisposable
         var waiting = _rows.Where(r => r.Stage is KeyStage.Ready or KeyStage.NoKey).ToDictionary(r => r.Host.Id);
         try
         {
-            var results = await Service.ApproveKnownAsync(_knownHosts ?? "", waiting.Keys, _disposed.Token);
+            var results = await Service.ApproveKnownAsync(_knownHosts ?? "", waiting.Keys, Leaving);
             foreach (var (host, problem) in results)
             {
                 var row = waiting[host.Id];
@@ -159,14 +152,14 @@ public sealed partial class ApproveKeysDialog : IDisposable
                     _ = RefreshSoonAsync();
                 });
             },
-            _disposed.Token
+            Leaving
         );
     }
 
     // Shows the outcome of many hosts at once.
     private async Task RefreshSoonAsync()
     {
-        if (_isRefreshDue || _disposed.IsCancellationRequested)
+        if (_isRefreshDue || Leaving.IsCancellationRequested)
         {
             return;
         }
@@ -174,7 +167,7 @@ public sealed partial class ApproveKeysDialog : IDisposable
         _isRefreshDue = true;
         try
         {
-            await Task.Delay(RefreshPause, Time, _disposed.Token);
+            await Task.Delay(RefreshPause, Time, Leaving);
             _isRefreshDue = false;
             StateHasChanged();
         }

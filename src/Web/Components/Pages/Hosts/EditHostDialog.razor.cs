@@ -38,9 +38,9 @@ public sealed partial class EditHostDialog
     protected override async Task OnInitializedAsync()
     {
         (_address, _port, _user) = (Host.Address, Host.Port.ToString(CultureInfo.InvariantCulture), Host.User);
-        _credentials = await Credentials.ListAsync(CancellationToken.None);
+        _credentials = await Credentials.ListAsync(Leaving);
         _credential = Host.CredentialId.ToString();
-        _bastions = [.. (await Hosts.ListAsync(CancellationToken.None)).Where(h => h.CanBeBastion && h.Id != Host.Id)];
+        _bastions = [.. (await Hosts.ListAsync(Leaving)).Where(h => h.CanBeBastion && h.Id != Host.Id)];
         _bastion = Host.BastionId?.ToString();
     }
 

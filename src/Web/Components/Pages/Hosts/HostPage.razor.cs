@@ -41,10 +41,10 @@ public sealed partial class HostPage
 
     private async Task LoadAsync()
     {
-        _host = await Hosts.FindAsync(Id, CancellationToken.None);
-        _bastion = _host?.BastionId is { } bastion ? await Hosts.FindAsync(bastion, CancellationToken.None) : null;
-        _credential = (await Credentials.ListAsync(CancellationToken.None)).FirstOrDefault(c => c.Id == _host?.CredentialId);
-        _cluster = (await Clusters.ListAsync(CancellationToken.None)).FirstOrDefault(c => c.Spec.Holds(Id));
+        _host = await Hosts.FindAsync(Id, Leaving);
+        _bastion = _host?.BastionId is { } bastion ? await Hosts.FindAsync(bastion, Leaving) : null;
+        _credential = (await Credentials.ListAsync(Leaving)).FirstOrDefault(c => c.Id == _host?.CredentialId);
+        _cluster = (await Clusters.ListAsync(Leaving)).FirstOrDefault(c => c.Spec.Holds(Id));
         _loaded = true;
     }
 

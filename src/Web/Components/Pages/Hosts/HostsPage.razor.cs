@@ -8,12 +8,11 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Hosts;
 
-public sealed partial class HostsPage : IDisposable
+public sealed partial class HostsPage
 {
     private const int MostReasons = 3;
     private readonly HashSet<Guid> _refreshing = [];
     private readonly HostView _view = new();
-    private readonly CancellationTokenSource _disposed = new();
     private IReadOnlyList<Host>? _hosts;
     private IReadOnlyList<Credential> _credentials = [];
     private IReadOnlyList<Cluster> _clusters = [];
@@ -72,12 +71,6 @@ public sealed partial class HostsPage : IDisposable
     // The export has the same filters as the page.
     private string ExportAddress => "/hosts.csv" + new Uri(Navigation.Uri).Query;
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
     protected override Task OnInitializedAsync() => LoadAsync();
 
     protected override void OnParametersSet() => Arrange();
@@ -86,9 +79,9 @@ public sealed partial class HostsPage : IDisposable
 
     private async Task LoadAsync()
     {
-        _credentials = await Credentials.ListAsync(_disposed.Token);
-        _clusters = await Clusters.ListAsync(_disposed.Token);
-        _hosts = await Hosts.ListAsync(_disposed.Token);
+        _credentials = await Credentials.ListAsync(Leaving);
+        _clusters = await Clusters.ListAsync(Leaving);
+        _hosts = await Hosts.ListAsync(Leaving);
         Arrange();
     }
 
@@ -139,7 +132,7 @@ public sealed partial class HostsPage : IDisposable
                 Host? refreshed = null;
                 try
                 {
-                    refreshed = await Hosts.ProbeAsync(host.Id, _disposed.Token);
+                    refreshed = await Hosts.ProbeAsync(host.Id, Leaving);
                 }
                 catch (Core.RefusedException e)
                 {
@@ -158,7 +151,7 @@ public sealed partial class HostsPage : IDisposable
                     StateHasChanged();
                 });
             },
-            _disposed.Token
+            Leaving
         );
     }
 
@@ -191,7 +184,7 @@ public sealed partial class HostsPage : IDisposable
         {
             try
             {
-                await Hosts.DeleteAsync(host.Id, _disposed.Token);
+                await Hosts.DeleteAsync(host.Id, Leaving);
             }
             catch (Core.ConflictException e)
             {

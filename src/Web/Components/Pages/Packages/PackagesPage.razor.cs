@@ -21,7 +21,7 @@ public sealed partial class PackagesPage
 
     protected override Task OnInitializedAsync() => LoadAsync();
 
-    private async Task LoadAsync() => _packages = await Packages.ListAsync(CancellationToken.None);
+    private async Task LoadAsync() => _packages = await Packages.ListAsync(Leaving);
 
     private async Task RegisterAsync()
     {

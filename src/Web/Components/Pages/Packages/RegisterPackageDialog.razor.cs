@@ -19,7 +19,6 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
     ];
 
     private readonly FieldErrors _errors = new();
-    private readonly CancellationTokenSource _disposed = new();
     private readonly Dictionary<string, Result> _results = [];
     private IReadOnlyList<string> _files = [];
     private Source _source;
@@ -66,8 +65,8 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await _disposed.CancelAsync();
-        _disposed.Dispose();
+        // Blazor calls only this one of the two methods.
+        Dispose();
         if (_sender is not null)
         {
             await _sender.DisposeAsync();
@@ -94,7 +93,7 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
 
         _busy = true;
         _errors.Clear();
-        var token = _disposed.Token;
+        var token = Leaving;
         try
         {
             if (

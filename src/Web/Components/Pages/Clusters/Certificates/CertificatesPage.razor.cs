@@ -10,17 +10,11 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters;
 
-public sealed partial class CertificatesPage : IDisposable
+public sealed partial class CertificatesPage
 {
-    private readonly CancellationTokenSource _disposed = new();
-    private Cluster? _cluster;
     private ClusterCertificates? _certificates;
     private string? _error;
-    private bool _loaded;
     private bool _reading;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
 
     [Inject]
     public required ClusterCertificateService Certificates { get; init; }
@@ -31,46 +25,25 @@ public sealed partial class CertificatesPage : IDisposable
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    [Parameter]
-    public Guid Id { get; set; }
-
-    private IReadOnlyList<Crumb> Crumbs => [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}")];
-
     private double MaxDaysLeft => Math.Max(1, (_certificates?.All ?? []).Select(Left).DefaultIfEmpty(1).Max());
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
+    internal static Crumb CrumbOf(Guid cluster) => new("Certificates", $"/clusters/{cluster}/certificates");
 
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_cluster?.Id != Id)
-        {
-            _cluster = await Clusters.FindAsync(Id, _disposed.Token);
-            _loaded = true;
-            if (_cluster is not null)
-            {
-                StateHasChanged();
-                await ReadAsync();
-            }
-        }
-    }
+    protected override Task OnShownAsync() => ReadAsync();
 
     private async Task ReadAsync()
     {
         _reading = true;
+        StateHasChanged();
         try
         {
-            _certificates = await Certificates.ReadAsync(_cluster!, _disposed.Token);
+            _certificates = await Certificates.ReadAsync(Cluster, Leaving);
             _error = null;
         }
         catch (RefusedException e)
         {
             _error = e.Message;
         }
-        catch (OperationCanceledException) when (_disposed.IsCancellationRequested) { }
         finally
         {
             _reading = false;
@@ -87,7 +60,7 @@ public sealed partial class CertificatesPage : IDisposable
 
     private string ValidForLess(int certificates) =>
         $"{certificates} {(certificates == 1 ? "certificate is" : "certificates are")} "
-        + $"valid for less than {_cluster!.Spec.CertificateYears} years.";
+        + $"valid for less than {Cluster.Spec.CertificateYears} years.";
 
     private double Left(NodeCertificate certificate) => Math.Max(0, (certificate.Ends - Time.GetUtcNow()).TotalDays);
 

@@ -15,15 +15,7 @@ public sealed partial class RenewCertificatesPage
 
     private readonly HashSet<string> _names = [];
     private readonly HashSet<Guid> _hosts = [];
-    private Cluster? _cluster;
     private RenewCertificates? _change;
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
-
-    [Parameter]
-    public Guid Id { get; set; }
 
     /// <summary>Certificates that are selected initially; none for all.</summary>
     [SupplyParameterFromQuery(Name = "certificate")]
@@ -33,28 +25,11 @@ public sealed partial class RenewCertificatesPage
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    private IReadOnlyList<Crumb> Crumbs =>
-        [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}"), new("Certificates", $"/clusters/{Id}/certificates")];
-
-    protected override async Task OnParametersSetAsync()
+    protected override void OnLoaded()
     {
-        if (_cluster?.Id == Id)
-        {
-            return;
-        }
-
-        _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
-        _loaded = true;
-        if (_cluster is { } cluster)
-        {
-            _names.UnionWith(
-                Certificates is { Length: > 0 } names ? names.Intersect(RenewableCertificate.Names) : RenewableCertificate.Names
-            );
-            _hosts.UnionWith(
-                cluster.Spec.Members.Select(m => m.HostId).Where(h => Hosts is not { Length: > 0 } hosts || hosts.Contains(h))
-            );
-            Plan();
-        }
+        _names.UnionWith(Certificates is { Length: > 0 } names ? names.Intersect(RenewableCertificate.Names) : RenewableCertificate.Names);
+        _hosts.UnionWith(Cluster.Spec.Members.Select(m => m.HostId).Where(h => Hosts is not { Length: > 0 } hosts || hosts.Contains(h)));
+        Plan();
     }
 
     private static string Effect(string name) =>
@@ -78,7 +53,7 @@ public sealed partial class RenewCertificatesPage
 
     private void Plan()
     {
-        var members = _cluster!.Spec.Members.Where(m => _hosts.Contains(m.HostId)).ToList();
+        var members = Cluster.Spec.Members.Where(m => _hosts.Contains(m.HostId)).ToList();
         _change =
             _names.Count > 0 && members.Any(m => m.Role == NodeRole.ControlPlane || _names.Contains(RenewableCertificate.Kubelet))
                 ? new RenewCertificates(Id, [.. RenewableCertificate.Names.Where(_names.Contains)], [.. members.Select(m => m.HostId)])

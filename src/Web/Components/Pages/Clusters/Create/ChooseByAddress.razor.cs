@@ -58,7 +58,7 @@ public sealed partial class ChooseByAddress
 
     private async Task LoadAsync()
     {
-        Model.SetHosts(await Hosts.ListAsync(CancellationToken.None));
+        Model.SetHosts(await Hosts.ListAsync(Leaving));
         (_unknown, _refused) = ([], []);
         await OnChanged.InvokeAsync();
     }

@@ -67,12 +67,12 @@ public sealed class CreateClusterModel
         };
 
     /// <summary>Starts selecting additional hosts for an existing cluster.</summary>
-    public void BeginFor(Cluster? cluster, IReadOnlyList<Cluster> clusters, IReadOnlyList<Host> hosts)
+    public void BeginFor(Cluster cluster, IReadOnlyList<Cluster> clusters, IReadOnlyList<Host> hosts)
     {
         Clusters = clusters;
         Growing = cluster;
         SetHosts(hosts);
-        Request = cluster is null ? new() : ClusterSpecBuilder.RequestOf(cluster.Spec);
+        Request = ClusterSpecBuilder.RequestOf(cluster.Spec);
     }
 
     /// <summary>Selects the package and the pod network. Also sets the network's Pod CIDR, unless the user has entered another.</summary>

@@ -54,9 +54,9 @@ public sealed partial class CreateClusterPage
 
     protected override async Task OnInitializedAsync()
     {
-        _model.SetHosts(await Hosts.ListAsync(CancellationToken.None));
-        _model.Packages = await Packages.ListAsync(CancellationToken.None);
-        _model.Clusters = await Clusters.ListAsync(CancellationToken.None);
+        _model.SetHosts(await Hosts.ListAsync(Leaving));
+        _model.Packages = await Packages.ListAsync(Leaving);
+        _model.Clusters = await Clusters.ListAsync(Leaving);
 
         // A package that cannot be used is selected only if there is no other one, and the page says why.
         var usable = _model.Packages.Where(p => p.Obstacle is null).ToList();
@@ -107,7 +107,7 @@ public sealed partial class CreateClusterPage
     private async Task<PlanPreview> PreviewAsync()
     {
         _model.Errors.Clear();
-        return await Deployments.PreviewAsync(_model.Request, CancellationToken.None);
+        return await Deployments.PreviewAsync(_model.Request, Leaving);
     }
 
     private async Task StartAsync()

@@ -8,11 +8,10 @@ using MudBlazor;
 namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 
 /// <summary>Shows the commands that fix hosts, and runs them if the user agrees.</summary>
-public sealed partial class FixHostsDialog : IDisposable
+public sealed partial class FixHostsDialog
 {
     private const int Width = 25;
 
-    private readonly CancellationTokenSource _disposed = new();
     private IReadOnlyList<string> _failures = [];
     private string? _choice;
     private bool _busy;
@@ -39,12 +38,6 @@ public sealed partial class FixHostsDialog : IDisposable
     private IEnumerable<(HostToFix Host, HostFix? Fix)> Chosen =>
         Hosts.Select(h => (Host: h, Fix: h.Fixes.FirstOrDefault(f => f.Title == _choice))).Where(h => IsUndo || h.Fix is not null);
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
     protected override void OnInitialized() => _choice = Choices.Count > 0 ? Choices[0] : null;
 
     // Equal commands once, below the names of their hosts.
@@ -62,12 +55,12 @@ public sealed partial class FixHostsDialog : IDisposable
         var failures = new ConcurrentQueue<string>();
         try
         {
-            var options = new ParallelOptions { MaxDegreeOfParallelism = Width, CancellationToken = _disposed.Token };
+            var options = new ParallelOptions { MaxDegreeOfParallelism = Width, CancellationToken = Leaving };
             await Parallel.ForEachAsync(Chosen, options, async (chosen, stop) =>
                 await ChangeAsync(chosen.Host, chosen.Fix, failures, stop)
             );
         }
-        catch (OperationCanceledException) when (_disposed.IsCancellationRequested)
+        catch (OperationCanceledException) when (Leaving.IsCancellationRequested)
         {
             return;
         }

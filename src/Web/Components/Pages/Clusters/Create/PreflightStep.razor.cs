@@ -6,7 +6,7 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 
-public sealed partial class PreflightStep : IDisposable
+public sealed partial class PreflightStep
 {
     // More columns with measured values do not fit on a screen.
     private const int MostColumns = 6;
@@ -14,7 +14,6 @@ public sealed partial class PreflightStep : IDisposable
     // A table of hundreds of hosts takes a while to draw.
     private static readonly TimeSpan RefreshPause = TimeSpan.FromMilliseconds(200);
 
-    private readonly CancellationTokenSource _disposed = new();
     private readonly Dictionary<Guid, PreflightRow> _rows = [];
     private PreflightReport? _report;
     private IReadOnlyList<string> _warnings = [];
@@ -55,12 +54,6 @@ public sealed partial class PreflightStep : IDisposable
 
     private bool IsAccepted => !_warnings.Except(Model.Request.AcceptedWarnings).Any();
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
     // Runs whenever the step is shown, because the user may have gone back and changed anything.
     protected override Task OnInitializedAsync()
     {
@@ -85,7 +78,7 @@ public sealed partial class PreflightStep : IDisposable
         }
 
         await OnReport.InvokeAsync(null);
-        var token = _disposed.Token;
+        var token = Leaving;
         try
         {
             if (Model.Growing is { } cluster)
@@ -158,7 +151,7 @@ public sealed partial class PreflightStep : IDisposable
         _ = InvokeAsync(() =>
         {
             // The complete report contains every row, so a late row is ignored.
-            if (!_disposed.IsCancellationRequested && _running)
+            if (!Leaving.IsCancellationRequested && _running)
             {
                 _rows[row.HostId] = row;
                 _ = RefreshSoonAsync();
@@ -176,7 +169,7 @@ public sealed partial class PreflightStep : IDisposable
         _isRefreshDue = true;
         try
         {
-            await Task.Delay(RefreshPause, Time, _disposed.Token);
+            await Task.Delay(RefreshPause, Time, Leaving);
             _isRefreshDue = false;
             StateHasChanged();
         }

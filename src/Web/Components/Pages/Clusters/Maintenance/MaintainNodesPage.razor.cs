@@ -25,7 +25,6 @@ public sealed partial class MaintainNodesPage
 
     private readonly HashSet<Guid> _hosts = [];
     private readonly FieldErrors _errors = new();
-    private Cluster? _cluster;
     private MaintainNodes? _change;
     private DrainOptions? _drain = new();
     private string? _command;
@@ -34,31 +33,14 @@ public sealed partial class MaintainNodesPage
     private string? _width = "1";
     private string? _unavailable;
     private bool _drains = true;
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
-
-    [Parameter]
-    public Guid Id { get; set; }
 
     /// <summary>Nodes that are selected initially.</summary>
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    private IReadOnlyList<Crumb> Crumbs => [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}")];
+    private IReadOnlyList<ClusterMember> Members => Cluster.Spec.Members;
 
-    private IReadOnlyList<ClusterMember> Members => _cluster!.Spec.Members;
-
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_cluster?.Id != Id)
-        {
-            _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
-            _hosts.UnionWith((_cluster?.Spec.Members ?? []).Select(m => m.HostId).Intersect(Hosts ?? []));
-            _loaded = true;
-        }
-    }
+    protected override void OnLoaded() => _hosts.UnionWith(Members.Select(m => m.HostId).Intersect(Hosts ?? []));
 
     // The plan and the errors on the page are for the previous values.
     private void Set<T>(ref T field, T value)

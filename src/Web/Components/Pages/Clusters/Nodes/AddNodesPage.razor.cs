@@ -11,21 +11,11 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 public sealed partial class AddNodesPage
 {
     private readonly CreateClusterModel _model = new();
-    private Cluster? _cluster;
     private AddNodes? _change;
     private PreflightReport? _report;
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
 
     [Inject]
     public required HostService Hosts { get; init; }
-
-    [Parameter]
-    public Guid Id { get; set; }
-
-    private IReadOnlyList<Crumb> Crumbs => [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}")];
 
     private List<Guid> Masters => _model.Request.MasterHostIds;
 
@@ -35,17 +25,8 @@ public sealed partial class AddNodesPage
         $"{Masters.Count} {(Masters.Count == 1 ? "master" : "masters")} and "
         + $"{Workers.Count} {(Workers.Count == 1 ? "worker" : "workers")} to add";
 
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_cluster?.Id == Id)
-        {
-            return;
-        }
-
-        _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
-        _model.BeginFor(_cluster, await Clusters.ListAsync(CancellationToken.None), await Hosts.ListAsync(CancellationToken.None));
-        _loaded = true;
-    }
+    protected override async Task OnLoadedAsync() =>
+        _model.BeginFor(Cluster, await Clusters.ListAsync(Leaving), await Hosts.ListAsync(Leaving));
 
     private void Changed() => (_change, _report) = (null, null);
 

@@ -10,40 +10,22 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class RemoveNodesPage
 {
-    private Cluster? _cluster;
     private IReadOnlyList<RemoveRow> _rows = [];
     private RemoveNodes? _change;
     private DrainOptions? _drain = new();
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
 
     [Inject]
     public required ClusterChangeService Changes { get; init; }
-
-    [Parameter]
-    public Guid Id { get; set; }
 
     /// <summary>Nodes that are selected initially.</summary>
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    private IReadOnlyList<Crumb> Crumbs => [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}")];
-
     private IReadOnlyList<RemoveRow> Chosen => [.. _rows.Where(r => r.Chosen)];
 
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_cluster?.Id != Id)
-        {
-            _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
-            _rows = [.. (_cluster?.Spec.Members ?? []).Select(m => new RemoveRow(m))];
-            _loaded = true;
-            StateHasChanged();
-            await Task.WhenAll(_rows.Where(r => Hosts?.Contains(r.Member.HostId) == true).Select(ChooseAsync));
-        }
-    }
+    protected override void OnLoaded() => _rows = [.. Cluster.Spec.Members.Select(m => new RemoveRow(m))];
+
+    protected override Task OnShownAsync() => Task.WhenAll(_rows.Where(r => Hosts?.Contains(r.Member.HostId) == true).Select(ChooseAsync));
 
     private async Task ChooseAsync(RemoveRow row)
     {
@@ -55,7 +37,7 @@ public sealed partial class RemoveNodesPage
             Plan();
             try
             {
-                row.Error = await Changes.WhyUnreachableAsync(Id, row.Member.HostId, CancellationToken.None);
+                row.Error = await Changes.WhyUnreachableAsync(Id, row.Member.HostId, Leaving);
                 row.Responds = row.Error is null;
             }
             catch (RefusedException e)

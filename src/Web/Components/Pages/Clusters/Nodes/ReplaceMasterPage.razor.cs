@@ -13,7 +13,6 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 public sealed partial class ReplaceMasterPage
 {
     private readonly CreateClusterModel _model = new();
-    private Cluster? _cluster;
     private ClusterMember? _old;
     private DrainOptions? _drain = new();
     private ReplaceMaster? _change;
@@ -22,10 +21,6 @@ public sealed partial class ReplaceMasterPage
     private string? _error;
     private bool _responds;
     private bool _poweredOff;
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
 
     [Inject]
     public required HostService Hosts { get; init; }
@@ -34,45 +29,38 @@ public sealed partial class ReplaceMasterPage
     public required ClusterChangeService Changes { get; init; }
 
     [Parameter]
-    public Guid Id { get; set; }
-
-    [Parameter]
     public Guid HostId { get; set; }
-
-    private IReadOnlyList<Crumb> Crumbs => [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}")];
 
     private string Reachability =>
         !_responds ? "checking whether it is reachable…"
         : IsSelected(HostId) ? "Reachable, reinstalled."
         : "Reachable, will be cleaned.";
 
-    protected override async Task OnParametersSetAsync()
+    protected override async Task OnLoadedAsync()
     {
-        if (_old?.HostId == HostId)
+        _old = Cluster.Spec.ControlPlane.FirstOrDefault(m => m.HostId == HostId);
+        _model.BeginFor(Cluster, await Clusters.ListAsync(Leaving), await Hosts.ListAsync(Leaving));
+    }
+
+    protected override async Task OnShownAsync()
+    {
+        if (_old is null)
         {
             return;
         }
 
-        _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
-        _old = _cluster?.Spec.ControlPlane.FirstOrDefault(m => m.HostId == HostId);
-        _model.BeginFor(_cluster, await Clusters.ListAsync(CancellationToken.None), await Hosts.ListAsync(CancellationToken.None));
-        _loaded = true;
-        if (_old is not null)
+        try
         {
-            StateHasChanged();
-            try
-            {
-                _error = await Changes.WhyUnreachableAsync(Id, HostId, CancellationToken.None);
-                _responds = _error is null;
-                _oldHost = _responds ? await Hosts.FindAsync(HostId, CancellationToken.None) : null;
-            }
-            catch (RefusedException e)
-            {
-                _error = e.Message;
-            }
-
-            Plan();
+            _error = await Changes.WhyUnreachableAsync(Id, HostId, Leaving);
+            _responds = _error is null;
+            _oldHost = _responds ? await Hosts.FindAsync(HostId, Leaving) : null;
         }
+        catch (RefusedException e)
+        {
+            _error = e.Message;
+        }
+
+        Plan();
     }
 
     private bool IsSelected(Guid host) => _model.Request.MasterHostIds.Contains(host);

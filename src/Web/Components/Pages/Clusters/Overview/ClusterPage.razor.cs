@@ -9,17 +9,10 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters;
 
-public sealed partial class ClusterPage : IDisposable
+public sealed partial class ClusterPage
 {
-    private static readonly IReadOnlyList<Crumb> Crumbs = [new("Clusters", "/clusters")];
-    private readonly CancellationTokenSource _disposed = new();
-    private Cluster? _cluster;
     private IReadOnlyList<Deployment> _deployments = [];
     private ClusterView _view = ClusterView.Nothing;
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
 
     [Inject]
     public required DeploymentService Deployments { get; init; }
@@ -33,49 +26,34 @@ public sealed partial class ClusterPage : IDisposable
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    [Parameter]
-    public Guid Id { get; set; }
-
     private bool Busy => _deployments.Any(d => !d.IsFinished);
 
     // The newest deployment if it is in progress or incomplete.
     private Deployment? Incomplete =>
         _deployments is [var newest, ..]
         && (
-            _cluster!.Status is ClusterStatus.Creating or ClusterStatus.Resetting
+            Cluster.Status is ClusterStatus.Creating or ClusterStatus.Resetting
             || !newest.IsFinished
-            || (_cluster.Status == ClusterStatus.Ready && newest.CanRetry)
+            || (Cluster.Status == ClusterStatus.Ready && newest.CanRetry)
         )
             ? newest
             : null;
 
-    public void Dispose()
-    {
-        _disposed.Cancel();
-        _disposed.Dispose();
-    }
-
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_cluster?.Id != Id)
-        {
-            await LoadAsync(soon: true);
-            _loaded = true;
-        }
-    }
+    protected override Task OnLoadedAsync() => LoadAsync(soon: true);
 
     private async Task LoadAsync(bool soon)
     {
-        _cluster = await Clusters.FindAsync(Id, _disposed.Token);
-        _deployments = await Deployments.ListAsync(Id, 50, _disposed.Token);
-        _view = await Clusters.ViewAsync(Id, soon, _disposed.Token);
+        _deployments = await Deployments.ListAsync(Id, 50, Leaving);
+        _view = await Clusters.ViewAsync(Id, soon, Leaving);
     }
 
     private async Task RefreshAsync()
     {
+        await ReadClusterAsync();
+
         // Requests new data while a deployment runs, or if the data is too old. Large clusters are read less often.
         await LoadAsync(
-            soon: Busy || _view.Health?.ReadAt < Time.GetUtcNow() - TimeSpan.FromSeconds(Math.Max(10, _cluster?.Spec.Members.Count ?? 0))
+            soon: Busy || _view.Health?.ReadAt < Time.GetUtcNow() - TimeSpan.FromSeconds(Math.Max(10, Cluster.Spec.Members.Count))
         );
     }
 
@@ -136,18 +114,18 @@ public sealed partial class ClusterPage : IDisposable
 
     private async Task KubeconfigAsync()
     {
-        var parameters = new DialogParameters<KubeconfigDialog> { { d => d.Cluster, _cluster! }, { d => d.State, _view.State } };
+        var parameters = new DialogParameters<KubeconfigDialog> { { d => d.Cluster, Cluster }, { d => d.State, _view.State } };
         await Dialogs.ShowAsync<KubeconfigDialog>("Download kubeconfig", parameters);
     }
 
     private async Task RemoveAsync()
     {
-        var running = _cluster!.Status == ClusterStatus.Ready;
+        var running = Cluster.Status == ClusterStatus.Ready;
         var done = await Dialogs.ConfirmAsync(
-            $"Remove {_cluster.Name} from the panel?",
+            $"Remove {Cluster.Name} from the panel?",
             "Remove from panel",
             () => Clusters.DeleteAsync(Id, CancellationToken.None),
-            _cluster.Name,
+            Cluster.Name,
             "The panel deletes its record of this cluster: plan, deployments, logs, the stored kubeconfig, "
                 + "and the original state of its hosts. It can no longer clean them.",
             running

@@ -22,7 +22,6 @@ public sealed partial class UpgradePage
     private const string WidthHint = "How many workers are drained and upgraded together. Their pods need room on the others.";
 
     private readonly FieldErrors _errors = new();
-    private Cluster? _cluster;
     private IReadOnlyList<UpgradeTarget> _targets = [];
     private IReadOnlyList<MissingPackages> _missing = [];
     private UpgradeTarget? _target;
@@ -33,10 +32,6 @@ public sealed partial class UpgradePage
     private string? _minutes = new DrainOptions().Minutes.ToString(CultureInfo.InvariantCulture);
     private string? _problem;
     private bool _allowsCgroupV1;
-    private bool _loaded;
-
-    [Inject]
-    public required ClusterService Clusters { get; init; }
 
     [Inject]
     public required UpgradeService Upgrades { get; init; }
@@ -44,15 +39,10 @@ public sealed partial class UpgradePage
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    [Parameter]
-    public Guid Id { get; set; }
-
-    private IReadOnlyList<Crumb> Crumbs => [new("Clusters", "/clusters"), new(_cluster!.Name, $"/clusters/{Id}")];
-
     private bool IsChecking => _target is not null && _gates is null && _problem is null;
 
     // A cluster that already allows it needs no choice.
-    private bool OffersCgroupV1 => !_cluster!.Spec.AllowsCgroupV1 && _target?.Version.Release.Cgroups == CgroupSupport.V1IfAllowed;
+    private bool OffersCgroupV1 => !Cluster.Spec.AllowsCgroupV1 && _target?.Version.Release.Cgroups == CgroupSupport.V1IfAllowed;
 
     private bool AllowsCgroupV1 => OffersCgroupV1 && _allowsCgroupV1;
 
@@ -60,29 +50,15 @@ public sealed partial class UpgradePage
 
     private IReadOnlyList<string> Warnings => [.. _gates!.Where(g => g.Verdict == Verdict.Warning).Select(g => $"{g.Title}: {g.Measured}")];
 
-    protected override async Task OnParametersSetAsync()
-    {
-        if (_cluster?.Id == Id)
-        {
-            return;
-        }
-
-        _cluster = await Clusters.FindAsync(Id, CancellationToken.None);
-        if (_cluster is not null)
-        {
-            await LoadTargetsAsync();
-        }
-
-        _loaded = true;
-    }
+    protected override Task OnLoadedAsync() => LoadTargetsAsync();
 
     private async Task LoadTargetsAsync()
     {
         (_target, _gates, _problem) = (null, null, null);
         try
         {
-            _targets = await Upgrades.TargetsAsync(Id, CancellationToken.None);
-            _missing = await Upgrades.MissingAsync(Id, CancellationToken.None);
+            _targets = await Upgrades.TargetsAsync(Id, Leaving);
+            _missing = await Upgrades.MissingAsync(Id, Leaving);
         }
         catch (RefusedException e)
         {
@@ -132,7 +108,7 @@ public sealed partial class UpgradePage
         {
             foreach (var package in target.Hops.Take(IsCurrent(target.Hops[0]) ? 1 : target.Hops.Count))
             {
-                gates.AddRange(await Upgrades.GatesAsync(Id, package, allowsCgroupV1, CancellationToken.None));
+                gates.AddRange(await Upgrades.GatesAsync(Id, package, allowsCgroupV1, Leaving));
             }
         }
         catch (Exception e) when (e is RefusedException or InvalidInputException)
