@@ -40,7 +40,7 @@ internal static class AccountsApi
         int? take,
         AccountService accounts,
         CancellationToken stop
-    ) => Page<Contracts.UserAccount>.Of(await accounts.ListAsync(stop), skip, take, Contracts.UserAccount.Of);
+    ) => Page<Contracts.UserAccount>.Of(await accounts.ListAsync(stop), skip, take, ContractMapping.ToContract);
 
     private static async Task<Created> AddAsync(AddAccount body, AccountService accounts, CancellationToken stop)
     {

@@ -30,5 +30,5 @@ internal static class AuditApi
         string? search,
         AuditService audit,
         CancellationToken stop
-    ) => [.. (await audit.ReadAsync(new AuditQuery(take ?? 100, before, search), stop)).Select(Contracts.AuditEntry.Of)];
+    ) => [.. (await audit.ReadAsync(new AuditQuery(take ?? 100, before, search), stop)).Select(Contracts.ContractMapping.ToContract)];
 }

@@ -21,7 +21,9 @@ internal sealed class AuditExport
 
     /// <summary>One entry in each line, with the same fields as in the API.</summary>
     public static AuditExport JsonLines { get; } =
-        new("application/jsonl", "jsonl", "\n", null, e => JsonSerializer.Serialize(Contracts.AuditEntry.Of(e), JsonSerializerOptions.Web));
+        new("application/jsonl", "jsonl", "\n", null, e =>
+            JsonSerializer.Serialize(Contracts.ContractMapping.ToContract(e), JsonSerializerOptions.Web)
+        );
 
     public string ContentType { get; }
 

@@ -17,16 +17,16 @@ internal static class BuildsApi
     }
 
     private static async Task<Page<BuildAnswer>> ListAsync(int? skip, int? take, BuildService builds, CancellationToken stop) =>
-        Page<BuildAnswer>.Of(await builds.ListAsync(stop), skip, take, BuildAnswer.Of);
+        Page<BuildAnswer>.Of(await builds.ListAsync(stop), skip, take, ContractMapping.ToContract);
 
     private static async Task<Accepted<BuildAnswer>> StartAsync(BuildBody body, BuildService builds, CancellationToken stop)
     {
         var build = await builds.StartAsync(body.ToOrder(), stop);
-        return TypedResults.Accepted($"{ApiRoutes.Root}/packages/builds/{build.Id}", BuildAnswer.Of(build));
+        return TypedResults.Accepted($"{ApiRoutes.Root}/packages/builds/{build.Id}", build.ToContract());
     }
 
     private static async Task<BuildAnswer> GetAsync(Guid id, BuildService builds, CancellationToken stop) =>
-        BuildAnswer.Of(await builds.GetAsync(id, stop));
+        ContractMapping.ToContract(await builds.GetAsync(id, stop));
 
     private static async Task<BuildAnswer> RetryAsync(Guid id, BuildService builds, CancellationToken stop)
     {

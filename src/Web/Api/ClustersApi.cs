@@ -97,10 +97,10 @@ internal static class ClustersApi
         await clusters.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.ClusterNotFound);
 
     private static async Task<Page<ClusterAnswer>> ListAsync(int? skip, int? take, ClusterService clusters, CancellationToken stop) =>
-        Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, ClusterAnswer.Of);
+        Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, ContractMapping.ToContract);
 
     private static async Task<ClusterAnswer> FindAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        ClusterAnswer.Of(await RequireAsync(id, clusters, stop));
+        ContractMapping.ToContract(await RequireAsync(id, clusters, stop));
 
     private static async Task<PlanOrDeployment> CreateAsync(
         CreateCluster body,

@@ -52,7 +52,7 @@ internal static class CredentialsApi
         int? take,
         CredentialService credentials,
         CancellationToken stop
-    ) => Page<CredentialAnswer>.Of(await credentials.ListAsync(stop), skip, take, CredentialAnswer.Of);
+    ) => Page<CredentialAnswer>.Of(await credentials.ListAsync(stop), skip, take, ContractMapping.ToContract);
 
     private static async Task<Created<CredentialAnswer>> AddAsync(
         CredentialBody body,
@@ -66,7 +66,7 @@ internal static class CredentialsApi
                 ApiMessages.CredentialKindMissing(string.Join(" or ", Enum.GetNames<CredentialKind>()))
             );
         var added = await credentials.AddAsync(body.Name ?? "", body.User ?? "", kind.ToCore(), Secrets(body), Scope(body), stop);
-        return TypedResults.Created($"{ApiRoutes.Root}/credentials", CredentialAnswer.Of(added));
+        return TypedResults.Created($"{ApiRoutes.Root}/credentials", added.ToContract());
     }
 
     private static async Task<CredentialAnswer> ChangeAsync(
@@ -87,11 +87,11 @@ internal static class CredentialsApi
         }
 
         await credentials.UpdateAsync(credential, secrets.All().Any() || secrets.IsPanelKey ? secrets : null, stop);
-        return CredentialAnswer.Of(credential);
+        return credential.ToContract();
     }
 
     private static async Task<PublicKeyAnswer> PublicKeyAsync(Guid id, PublicKeyService keys, CancellationToken stop) =>
-        PublicKeyAnswer.Of(await keys.FindAsync(id, stop));
+        ContractMapping.ToContract(await keys.FindAsync(id, stop));
 
     private static async Task<NoContent> DeleteAsync(Guid id, CredentialService credentials, CancellationToken stop)
     {

@@ -36,7 +36,7 @@ internal static class DeploymentsApi
 
     /// <summary>202 with the started deployment.</summary>
     public static Accepted<DeploymentAnswer> Accepted(Deployment deployment) =>
-        TypedResults.Accepted($"{ApiRoutes.Root}/deployments/{deployment.Id}", DeploymentAnswer.Of(deployment));
+        TypedResults.Accepted($"{ApiRoutes.Root}/deployments/{deployment.Id}", deployment.ToContract());
 
     private static async Task<Page<DeploymentAnswer>> ListAsync(
         Guid? cluster,
@@ -44,10 +44,10 @@ internal static class DeploymentsApi
         int? take,
         DeploymentService deployments,
         CancellationToken stop
-    ) => Page<DeploymentAnswer>.Of(await deployments.ListAsync(cluster, 10_000, stop), skip, take, DeploymentAnswer.Of);
+    ) => Page<DeploymentAnswer>.Of(await deployments.ListAsync(cluster, 10_000, stop), skip, take, ContractMapping.ToContract);
 
     private static async Task<DeploymentAnswer> FindAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        DeploymentAnswer.Of(await RequireAsync(id, deployments, stop));
+        ContractMapping.ToContract(await RequireAsync(id, deployments, stop));
 
     private static async Task<PlanAnswer> PlanAsync(Guid id, DeploymentService deployments, CancellationToken stop)
     {

@@ -42,7 +42,7 @@ internal static class IncomingPackagesApi
     }
 
     private static async Task<IReadOnlyList<IncomingAnswer>> ListAsync(IncomingPackageService incoming, CancellationToken stop) =>
-        [.. (await incoming.ListAsync(stop)).Select(IncomingAnswer.Of)];
+        [.. (await incoming.ListAsync(stop)).Select(ContractMapping.ToContract)];
 
     private static async Task<Accepted<IncomingAnswer>> BringAsync(Bring body, IncomingPackageService incoming, CancellationToken stop)
     {
@@ -54,11 +54,11 @@ internal static class IncomingPackagesApi
         var started = body.Address is not null
             ? await incoming.FetchAsync(body.Address, body.Sha256, body.HostAddress, stop)
             : await incoming.BeginUploadAsync(body.FileName, body.Size ?? 0, body.Sha256, body.HostAddress, stop);
-        return TypedResults.Accepted($"{ApiRoutes.Root}/packages/incoming/{started.Id}", IncomingAnswer.Of(started));
+        return TypedResults.Accepted($"{ApiRoutes.Root}/packages/incoming/{started.Id}", started.ToContract());
     }
 
     private static async Task<IncomingAnswer> AppendAsync(Guid id, HttpContext context, IncomingPackageService incoming) =>
-        IncomingAnswer.Of(await ReceiveAsync(id, context, incoming));
+        ContractMapping.ToContract(await ReceiveAsync(id, context, incoming));
 
     private static async Task<Created<PackageAnswer>> FinishAsync(
         Guid id,

@@ -15,7 +15,7 @@ internal static class TokensApi
     }
 
     private static async Task<Page<TokenAnswer>> ListAsync(int? skip, int? take, TokenService tokens, CancellationToken stop) =>
-        Page<TokenAnswer>.Of(await tokens.ListAsync(stop), skip, take, TokenAnswer.Of);
+        Page<TokenAnswer>.Of(await tokens.ListAsync(stop), skip, take, ContractMapping.ToContract);
 
     private static async Task<NoContent> RevokeAsync(Guid id, TokenService tokens, CancellationToken stop)
     {

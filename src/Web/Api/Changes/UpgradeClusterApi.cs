@@ -62,7 +62,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
     )
     {
         await ClustersApi.RequireAsync(id, clusters, stop);
-        return [.. (await upgrades.TargetsAsync(id, stop)).Select(UpgradeTargetAnswer.Of)];
+        return [.. (await upgrades.TargetsAsync(id, stop)).Select(ContractMapping.ToContract)];
     }
 
     private static async Task<IReadOnlyList<MissingPackagesAnswer>> MissingAsync(

@@ -6,11 +6,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Role">Role of the user.</param>
 /// <param name="Blocked">True if an administrator has blocked the account.</param>
 /// <param name="TwoFactor">True if the user signs in with two-factor authentication.</param>
-internal sealed record UserAccount(string Id, string Name, Role Role, bool Blocked, bool TwoFactor)
-{
-    public static UserAccount Of(Core.Access.UserAccount account) =>
-        new(account.Id, account.Name, account.Role.ToContract(), account.Blocked, account.TwoFactor);
-}
+internal sealed record UserAccount(string Id, string Name, Role Role, bool Blocked, bool TwoFactor);
 
 /// <summary>A new account.</summary>
 /// <param name="UserName">User name.</param>
@@ -49,11 +45,7 @@ internal sealed record TokenAnswer(
     DateTimeOffset CreatedAt,
     DateTimeOffset ExpiresAt,
     bool ManagesAccounts
-)
-{
-    public static TokenAnswer Of(Core.Access.ApiToken token) =>
-        new(token.Id, token.Owner, token.Name, token.Role.ToContract(), token.CreatedAt, token.ExpiresAt, token.ManagesAccounts);
-}
+);
 
 /// <summary>The first token.</summary>
 /// <param name="Token">The token. It is not shown again.</param>

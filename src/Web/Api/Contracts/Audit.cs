@@ -32,19 +32,4 @@ internal sealed record AuditEntry
 
     /// <summary>Whether it was done, or why not.</summary>
     public required string Result { get; init; }
-
-    public static AuditEntry Of(Core.Access.AuditEntry entry) =>
-        new()
-        {
-            Number = entry.Number,
-            At = entry.At,
-            User = entry.User,
-            Token = entry.Token,
-            From = entry.From,
-            Action = entry.Action,
-            Target = entry.Target,
-            Before = entry.Before,
-            After = entry.After,
-            Result = entry.Result,
-        };
 }

@@ -59,21 +59,7 @@ internal sealed record BuildAnswer(
     IReadOnlyList<DownloadAnswer> Downloads,
     string? Problem,
     Guid? PackageId
-)
-{
-    public static BuildAnswer Of(Core.Builds.Build build) =>
-        new(
-            build.Id,
-            build.Version,
-            build.Architecture,
-            build.Status.ToContract(),
-            build.Parts,
-            build.FetchedParts,
-            [.. build.Transfers.Select(t => new DownloadAnswer(t.Name, t.Received, t.Size, (long)t.BytesPerSecond, t.Problem))],
-            build.Problem,
-            build.PackageId
-        );
-}
+);
 
 /// <summary>A download of a build.</summary>
 /// <param name="Name">The file or the image's layer.</param>

@@ -12,7 +12,7 @@ internal sealed record CertificatesAnswer(
 {
     public static CertificatesAnswer Of(Core.Monitoring.ClusterCertificates read) =>
         new(
-            [.. read.All.Select(NodeCertificate.Of)],
+            [.. read.All.Select(ContractMapping.ToContract)],
             [.. read.Unreachable.Select(s => new SilentAnswer(s.Host.HostName, s.Why))],
             read.ReadAt
         );
@@ -42,20 +42,4 @@ internal sealed record NodeCertificate(
 {
     /// <summary>Name for a request to renew it; null for a CA, which is not renewed.</summary>
     public string? RenewedAs { get; init; }
-
-    public static NodeCertificate Of(Core.Pki.NodeCertificate certificate) =>
-        new(
-            certificate.HostId,
-            certificate.HostName,
-            certificate.File,
-            certificate.InMemory,
-            certificate.Subject,
-            certificate.Issuer,
-            certificate.Names,
-            certificate.Begins,
-            certificate.Ends
-        )
-        {
-            RenewedAs = certificate.RenewedAs,
-        };
 }

@@ -23,7 +23,7 @@ internal sealed record StateAnswer(
         Core.Pki.CertificateLimits limits
     ) =>
         new(
-            view.State?.Nodes.Select(NodeState.Of).ToList(),
+            view.State?.Nodes.Select(ContractMapping.ToContract).ToList(),
             view.Error,
             view.State?.ReadAt,
             [.. view.Concerns(spec, now, limits).Select(m => m.English)],
@@ -50,11 +50,7 @@ internal sealed record NodeState(
     DateTimeOffset? Since,
     bool Schedulable,
     string Roles
-)
-{
-    public static NodeState Of(Core.Monitoring.NodeState node) =>
-        new(node.Name, node.Role.ToContract(), node.Ready, node.Version, node.Address, node.Since, node.Schedulable, node.Roles);
-}
+);
 
 /// <summary>Labels and taints of a node.</summary>
 /// <param name="Node">Name of the node.</param>

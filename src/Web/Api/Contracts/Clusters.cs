@@ -26,24 +26,7 @@ internal sealed record ClusterAnswer(
     IReadOnlyList<ClusterMember> Members,
     IReadOnlyList<ClusterMember> NotCleaned,
     DateTimeOffset CreatedAt
-)
-{
-    public static ClusterAnswer Of(Core.Clusters.Cluster cluster) =>
-        new(
-            cluster.Id,
-            cluster.Name,
-            cluster.Status.ToContract(),
-            cluster.Spec.Version.ToString(),
-            cluster.Spec.ControlPlaneEndpoint,
-            cluster.Spec.VirtualIp,
-            cluster.Spec.PodSubnet,
-            cluster.Spec.ServiceSubnet,
-            cluster.Spec.IsSimulator,
-            [.. cluster.Spec.Members.Select(ClusterMember.Of)],
-            [.. cluster.Spec.NotCleaned.Select(ClusterMember.Of)],
-            cluster.CreatedAt
-        );
-}
+);
 
 /// <summary>A host as a member of a cluster.</summary>
 /// <param name="HostId">ID of the host.</param>
@@ -62,19 +45,7 @@ internal sealed record ClusterMember(
     // The defaults are part of the schema.
     LoadBalancerKind? LoadBalancer = null,
     string LoadBalancerReason = ""
-)
-{
-    public static ClusterMember Of(Core.Clusters.ClusterMember member) =>
-        new(
-            member.HostId,
-            member.HostName,
-            member.NodeName,
-            member.Address,
-            member.Role.ToContract(),
-            member.LoadBalancer?.ToContract(),
-            member.LoadBalancerReason
-        );
-}
+);
 
 /// <summary>Status of a cluster.</summary>
 internal enum ClusterStatus

@@ -16,19 +16,7 @@ internal sealed record CredentialAnswer(
     bool HasSudoPassword,
     DateTimeOffset ChangedAt,
     IReadOnlyList<string>? Scope
-)
-{
-    public static CredentialAnswer Of(Core.Hosts.Credential credential) =>
-        new(
-            credential.Id,
-            credential.Name,
-            credential.User,
-            credential.Kind.ToContract(),
-            credential.HasSudoPassword,
-            credential.ChangedAt,
-            credential.Scope?.Places
-        );
-}
+);
 
 /// <summary>What the panel logs in with.</summary>
 internal enum CredentialKind

@@ -24,23 +24,7 @@ internal sealed record DeploymentAnswer(
     DateTimeOffset CreatedAt,
     DateTimeOffset? StartedAt,
     DateTimeOffset? EndedAt
-)
-{
-    public static DeploymentAnswer Of(Core.Engine.Deployment d) =>
-        new(
-            d.Id,
-            d.ClusterId,
-            d.ClusterName,
-            d.Kind,
-            d.Status.ToContract(),
-            d.HasEnded,
-            d.Reason,
-            d.CreatedBy,
-            d.CreatedAt,
-            d.StartedAt,
-            d.EndedAt
-        );
-}
+);
 
 /// <summary>A stage on a host.</summary>
 /// <param name="Stage">Key of the stage.</param>
@@ -77,7 +61,7 @@ internal sealed record CellAnswer(
                         attempt?.Number ?? 0,
                         attempt?.Activity,
                         attempt?.Failure?.Message.English,
-                        attempt?.Failure is { } failure ? StepFailure.Of(failure) : null
+                        attempt?.Failure?.ToContract()
                     );
                 })
             ),
@@ -104,16 +88,6 @@ internal sealed record StepFailure(FailureKind Kind, string Message)
 
     /// <summary>Evidence collected on the host after the failure.</summary>
     public IReadOnlyList<Evidence> Evidence { get; init; } = [];
-
-    public static StepFailure Of(Core.Engine.StepFailure failure) =>
-        new(failure.Kind.ToContract(), failure.Message.English)
-        {
-            Code = failure.Code,
-            Command = failure.Command?.English,
-            ExitCode = failure.ExitCode,
-            LastLines = failure.LastLines,
-            Evidence = [.. failure.Evidence.Select(e => new Evidence(e.Title, e.Text))],
-        };
 }
 
 /// <summary>Evidence of a failure, such as the journal of kubelet.</summary>
@@ -128,7 +102,7 @@ internal sealed record Evidence(string Title, string Text);
 internal sealed record LogAnswer(IReadOnlyList<LogLine> Lines, long Next, bool Finished)
 {
     public static LogAnswer Of(IReadOnlyList<Core.Engine.LogLine> lines, long after, bool finished) =>
-        new([.. lines.Select(LogLine.Of)], lines.Count > 0 ? lines[^1].Sequence : after, finished);
+        new([.. lines.Select(ContractMapping.ToContract)], lines.Count > 0 ? lines[^1].Sequence : after, finished);
 }
 
 /// <summary>A line of a deployment's log.</summary>
@@ -138,11 +112,7 @@ internal sealed record LogAnswer(IReadOnlyList<LogLine> Lines, long Next, bool F
 /// <param name="Host">Name of the host in the inventory, or empty.</param>
 /// <param name="Stream">Panel, or the Output or Error stream of a command.</param>
 /// <param name="Text">Its text, without secrets.</param>
-internal sealed record LogLine(long Sequence, DateTimeOffset Time, string Stage, string Host, LineSource Stream, string Text)
-{
-    public static LogLine Of(Core.Engine.LogLine line) =>
-        new(line.Sequence, line.Time, line.Stage, line.Host, line.Stream.ToContract(), line.Text);
-}
+internal sealed record LogLine(long Sequence, DateTimeOffset Time, string Stage, string Host, LineSource Stream, string Text);
 
 /// <summary>Status of a deployment.</summary>
 internal enum DeploymentStatus

@@ -36,7 +36,7 @@ internal sealed record EtcdAnswer(
         return new EtcdAnswer(
             health.HasQuorum,
             health.EtcdError?.English,
-            [.. health.Etcd.Select(EtcdMemberState.Of)],
+            [.. health.Etcd.Select(ContractMapping.ToContract)],
             health.ReadAt,
             health.HasQuorum ? null : (why ?? HowToRecover(cluster.Id, health.Survivor!.HostName)).English,
             health.HasQuorum ? [] : [.. health.NotReportedYet.Select(m => m.HostName)]
@@ -66,13 +66,6 @@ internal sealed record EtcdMemberState(EtcdMember Member, bool Leader, bool Lear
 
     /// <summary>Quota of its database in bytes; null if it does not respond or has no quota.</summary>
     public long? QuotaBytes { get; init; }
-
-    public static EtcdMemberState Of(Core.Etcd.EtcdMemberState state) =>
-        new(EtcdMember.Of(state.Member), state.Leader, state.Learner, state.SizeBytes, state.Version)
-        {
-            InUseBytes = state.InUseBytes,
-            QuotaBytes = state.QuotaBytes,
-        };
 }
 
 /// <summary>An etcd member, as a healthy member reports it.</summary>
@@ -90,14 +83,6 @@ internal sealed record EtcdMember(string Id, string Name, string PeerUrl, bool H
 
     /// <summary>False if it was announced and has not joined yet.</summary>
     public bool Started { get; init; }
-
-    public static EtcdMember Of(Core.Etcd.EtcdMember member) =>
-        new(member.Id, member.Name, member.PeerUrl, member.Healthy)
-        {
-            Learner = member.Learner,
-            Alarms = [.. member.Alarms.Select(a => new EtcdAlarm(a.Name, a.MemberId))],
-            Started = member.Started,
-        };
 }
 
 /// <summary>An active etcd alarm. Until it is disarmed, etcd refuses writes.</summary>

@@ -87,11 +87,7 @@ internal sealed record PackageDetails : PackageAnswer
 /// <param name="Address">URL of a download; null for an upload.</param>
 /// <param name="Problem">Why the transfer makes no progress, or null.</param>
 /// <param name="Stopped">True if it does not continue automatically: request it again.</param>
-internal sealed record IncomingAnswer(Guid Id, string FileName, long? Size, long Received, string? Address, string? Problem, bool Stopped)
-{
-    public static IncomingAnswer Of(Core.Packages.IncomingPackage package) =>
-        new(package.Id, package.FileName, package.Size, package.Received, package.Address, package.Problem, package.IsStopped);
-}
+internal sealed record IncomingAnswer(Guid Id, string FileName, long? Size, long Received, string? Address, string? Problem, bool Stopped);
 
 /// <summary>Container runtime in a package.</summary>
 internal enum RuntimeKind

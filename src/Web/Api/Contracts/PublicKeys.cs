@@ -4,7 +4,4 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="PublicKey">A line for the file authorized_keys of the user on the hosts.</param>
 /// <param name="Fingerprint">Its fingerprint, as ssh-keygen shows it.</param>
 /// <param name="InstallCommand">The shell command that adds the line. Run it on each host as the credential's user.</param>
-internal sealed record PublicKeyAnswer(string PublicKey, string Fingerprint, string InstallCommand)
-{
-    public static PublicKeyAnswer Of(Core.Hosts.SshPublicKey key) => new(key.Line, key.Fingerprint, key.InstallCommand);
-}
+internal sealed record PublicKeyAnswer(string PublicKey, string Fingerprint, string InstallCommand);

@@ -5,11 +5,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Version">Its Kubernetes version.</param>
 /// <param name="Hops">IDs of the packages to send for this upgrade, in order. Empty if there is an obstacle.</param>
 /// <param name="Obstacle">Why the cluster cannot be upgraded to it, or null.</param>
-internal sealed record UpgradeTargetAnswer(Guid PackageId, string Version, IReadOnlyList<Guid> Hops, string? Obstacle)
-{
-    public static UpgradeTargetAnswer Of(Core.Changes.UpgradeTarget target) =>
-        new(target.PackageId, target.Version.ToString(), target.Hops, target.Obstacle?.English);
-}
+internal sealed record UpgradeTargetAnswer(Guid PackageId, string Version, IReadOnlyList<Guid> Hops, string? Obstacle);
 
 /// <summary>Something that is checked before an upgrade.</summary>
 /// <param name="Key">Its key, such as "etcd-version".</param>
