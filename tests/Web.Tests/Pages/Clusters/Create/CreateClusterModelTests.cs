@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core;
 using ClusterPanel.Web.Components.Pages.Clusters.Create;
@@ -46,11 +45,11 @@ public sealed partial class CreateClusterModelTests
         Assert.Equal(NetworkStep.Fields.Except([KubeadmConfigurationField.Field]).Order(), Shown("NetworkStep"));
     }
 
-    private static IEnumerable<string> Shown(string step, [CallerFilePath] string here = "") =>
+    private static IEnumerable<string> Shown(string step) =>
         ErrorPattern()
             .Matches(
                 File.ReadAllText(
-                    Path.Combine(here, "..", "..", "..", "..", "src", "Web", "Components", "Pages", "Clusters", "Create", $"{step}.razor")
+                    Path.Combine(SourceTree.Root(), "src", "Web", "Components", "Pages", "Clusters", "Create", $"{step}.razor")
                 )
             )
             .Select(m => m.Groups[1].Value)
