@@ -43,6 +43,7 @@ public static class DeploymentServices
         services.AddSingleton<WaitingDeployments>();
         services.AddScoped<DeploymentService>();
         services.AddScoped<ClusterChangeService>();
+        services.AddScoped<ClusterResolver>();
         services.AddScoped<UpgradeService>();
         services.AddScoped<HostLeftovers>();
         services.AddScoped<ClusterHealthService>();

@@ -57,6 +57,7 @@ public abstract class WebTestContext : BunitContext
         Services.AddScoped<PreflightService>().AddScoped<HostFixService>().AddScoped<ClusterService>().AddScoped<DeploymentService>();
         Services
             .AddScoped<ClusterChangeService>()
+            .AddScoped<ClusterResolver>()
             .AddScoped<UpgradeService>()
             .AddScoped<HostLeftovers>()
             .AddScoped<ClusterHealthService>()

@@ -5,11 +5,23 @@ using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Clusters;
 
-/// <summary>The requested state of a cluster. The steps of every plan are computed from it.</summary>
-public sealed record ClusterSpec
+/// <summary>
+/// A cluster as planned: its settings, and what the panel records about its package and members. Every plan is computed from it.
+/// </summary>
+public sealed record ClusterSpec : ClusterSettings
 {
     /// <summary>The value of <see cref="CniManifest"/> if the user installs the pod network.</summary>
     public const string OwnNetwork = "none";
+
+    /// <summary>The <see cref="ApiServerPort"/> of new clusters.</summary>
+    public const int DefaultApiServerPort = 6443;
+
+    /// <summary>A spec with the default settings.</summary>
+    public ClusterSpec() { }
+
+    /// <summary>A spec with a copy of all settings.</summary>
+    public ClusterSpec(ClusterSettings settings)
+        : base(settings) { }
 
     /// <summary>Name of the cluster. A DNS label (RFC 1123).</summary>
     public required string Name { get; init; }
@@ -43,32 +55,8 @@ public sealed record ClusterSpec
     /// <param name="hostId">The host.</param>
     public bool IsNotCleaned(Guid hostId) => NotCleaned.Any(m => m.HostId == hostId);
 
-    /// <summary>The name that all nodes use for the API server.</summary>
-    public string ApiServerName { get; init; } = "apiserver.cluster.local";
-
-    /// <summary>The address of that name on workers. Each worker's kernel serves it, and nobody announces it on the network.</summary>
-    public string VirtualIp { get; init; } = "10.103.97.2";
-
     /// <summary>TCP port of the API server on masters and on the virtual IP.</summary>
-    public int ApiServerPort { get; init; } = 6443;
-
-    /// <summary>The Pod CIDR.</summary>
-    public string PodSubnet { get; init; } = "100.64.0.0/10";
-
-    /// <summary>The Service CIDR.</summary>
-    public string ServiceSubnet { get; init; } = "10.96.0.0/16";
-
-    /// <summary>The DNS domain of the cluster.</summary>
-    public string DnsDomain { get; init; } = "cluster.local";
-
-    /// <summary>Additional API server names (SANs).</summary>
-    public IReadOnlyList<string> ExtraSans { get; init; } = [];
-
-    /// <summary>Validity of the certificates, in years.</summary>
-    public int CertificateYears { get; init; } = Clusters.Validity.DefaultYears;
-
-    /// <summary>The maximum size of etcd's database, in GiB. Null keeps etcd's default.</summary>
-    public int? EtcdQuotaGiB { get; init; }
+    public int ApiServerPort { get; init; } = DefaultApiServerPort;
 
     /// <summary>The container runtime of all nodes.</summary>
     public RuntimeKind Runtime { get; init; }
@@ -76,33 +64,11 @@ public sealed record ClusterSpec
     /// <summary>The cgroup driver of all nodes, except those whose own Docker uses another.</summary>
     public CgroupDriver CgroupDriver { get; init; } = CgroupDriver.Systemd;
 
-    /// <summary>True if nodes can have cgroup v1 although their version of Kubernetes does not start with it by default.</summary>
-    public bool AllowsCgroupV1 { get; init; }
-
-    /// <summary>
-    /// The settings of the user's own kubeadm configuration that are added to the generated ones: YAML documents without secrets, or null.
-    /// </summary>
-    public string? KubeadmConfiguration { get; init; }
-
-    /// <summary>The requested load balancer of all workers. Null selects it for each worker by its kernel and tools.</summary>
-    public LoadBalancerKind? LoadBalancer { get; init; }
-
-    /// <summary>The mode of kube-proxy with which the cluster was created.</summary>
-    public KubeProxyMode KubeProxyMode { get; init; }
-
     /// <summary>Path of the CNI manifest in the package, for example <c>conf/net/cni.yaml</c>, or <see cref="OwnNetwork"/>.</summary>
     public required string CniManifest { get; init; }
 
     /// <summary>True if the user installs the pod network. Until then the nodes are NotReady.</summary>
     public bool HasOwnNetwork => CniManifest == OwnNetwork;
-
-    /// <summary>
-    /// Interface for pod traffic between nodes: a name or a regular expression. Null selects the one with the node's address.
-    /// </summary>
-    public string? PodInterface { get; init; }
-
-    /// <summary>MTU that the panel writes to the pod network's manifest. Null keeps the manifest's own.</summary>
-    public int? PodMtu { get; init; }
 
     /// <summary>The add-ons that users have chosen, each as it was last applied. Null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -27,10 +27,10 @@ public static class LoadBalancerSupport
     /// first, because kube-proxy then deletes all rules of IPVS whenever it starts.
     /// </summary>
     public static LoadBalancerKind Choose(this HostFacts facts, ClusterRequest request, OfflinePackage? package) =>
-        request.LoadBalancer
+        request.Settings.LoadBalancer
         ?? (
             facts.CanServe(LoadBalancerKind.Ipvs, package)
-            && !(request.KubeProxyMode == KubeProxyMode.Nftables && facts.CanServe(LoadBalancerKind.Nftables, package))
+            && !(request.Settings.KubeProxyMode == KubeProxyMode.Nftables && facts.CanServe(LoadBalancerKind.Nftables, package))
                 ? LoadBalancerKind.Ipvs
                 : LoadBalancerKind.Nftables
         );

@@ -19,7 +19,7 @@ public static partial class PodNetworkRules
     public static string PodSubnet(PackageManifest? package, string? cniManifest) =>
         package is not null && Choose(package, cniManifest) is { } path && PodNetworkManifest.Of(package, path)?.Range is { } range
             ? range.ToString()
-            : ClusterRequest.DefaultPodSubnet;
+            : new ClusterSettings().PodSubnet;
 
     /// <summary>Path of the selected manifest, or of the package's only one. Null if the selected path does not exist.</summary>
     public static string? Choose(PackageManifest package, string? cniManifest) =>
@@ -31,14 +31,14 @@ public static partial class PodNetworkRules
     internal static IEnumerable<FieldError> CheckSettings(ClusterRequest request)
     {
         if (
-            request.PodInterface is { } names
+            request.Settings.PodInterface is { } names
             && (!InterfacePattern().IsMatch(names) || names.Contains("$(", StringComparison.Ordinal) || !IsExpression(names))
         )
         {
             yield return new("podInterface", PodNetworkMessages.InterfaceInvalid);
         }
 
-        if (request.PodMtu is < MinimumMtu or > MaximumMtu)
+        if (request.Settings.PodMtu is < MinimumMtu or > MaximumMtu)
         {
             yield return new("podMtu", PodNetworkMessages.MtuOutOfRange(MinimumMtu, MaximumMtu));
         }
@@ -70,8 +70,8 @@ public static partial class PodNetworkRules
             foreach (
                 var field in new[]
                 {
-                    request.PodInterface is null ? null : "podInterface",
-                    request.PodMtu is null ? null : "podMtu",
+                    request.Settings.PodInterface is null ? null : "podInterface",
+                    request.Settings.PodMtu is null ? null : "podMtu",
                 }.OfType<string>()
             )
             {
@@ -87,7 +87,7 @@ public static partial class PodNetworkRules
             yield break;
         }
 
-        foreach (var error in CheckInterface(request.PodInterface, hosts, "podInterface"))
+        foreach (var error in CheckInterface(request.Settings.PodInterface, hosts, "podInterface"))
         {
             yield return error;
         }
@@ -98,7 +98,7 @@ public static partial class PodNetworkRules
         {
             yield return new("podMtu", PodNetworkMessages.HostMtuTooSmall(host, MtuOf(host, request), manifest, least));
         }
-        else if (Mtu(hosts, request) is { } mtu && request.PodMtu + manifest.Overhead > mtu)
+        else if (Mtu(hosts, request) is { } mtu && request.Settings.PodMtu + manifest.Overhead > mtu)
         {
             yield return new("podMtu", PodNetworkMessages.MtuTooLarge(mtu, manifest));
         }
@@ -118,7 +118,7 @@ public static partial class PodNetworkRules
     /// manifest's own.
     /// </summary>
     internal static int? PodMtu(ClusterRequest request, PackageManifest package, string path, IReadOnlyList<Host> hosts) =>
-        request.PodMtu
+        request.Settings.PodMtu
         ?? (PodNetworkManifest.Of(package, path) is { FindsMtu: false } manifest ? Mtu(hosts, request) - manifest.Overhead : null);
 
     /// <summary>Warnings about the pod network that the plan shows.</summary>
@@ -162,7 +162,7 @@ public static partial class PodNetworkRules
 
     // The interface that the network itself would select: the one with the node's address, or the first with a matching name.
     private static string? Interface(Host host, ClusterRequest request) =>
-        request.PodInterface is { } names
+        request.Settings.PodInterface is { } names
             ? Matching(host, names)
             : ClusterMember
                 .AddressesOf(host.Facts!)

@@ -18,6 +18,12 @@ public static partial class ClusterRequestRules
     /// <summary>The invalid fields of a request.</summary>
     public static IReadOnlyList<FieldError> Check(ClusterRequest request)
     {
+        // A spec has computed values, such as the MTU, that a user could not enter. They must not keep hosts from joining.
+        if (request.Existing is { } existing)
+        {
+            return CheckNetwork(existing);
+        }
+
         var errors = new List<FieldError>();
         if (request.ClusterId == Guid.Empty)
         {
@@ -29,33 +35,33 @@ public static partial class ClusterRequestRules
             errors.Add(new("name", PreflightMessages.ClusterNameInvalid));
         }
 
-        if (request.LoadBalancer is { } kind && !Enum.IsDefined(kind))
+        if (request.Settings.LoadBalancer is { } kind && !Enum.IsDefined(kind))
         {
             errors.Add(new("loadBalancer", PreflightMessages.LoadBalancerInvalid(Enum.GetNames<LoadBalancerKind>())));
         }
 
-        if (!Enum.IsDefined(request.KubeProxyMode))
+        if (!Enum.IsDefined(request.Settings.KubeProxyMode))
         {
             errors.Add(new("kubeProxyMode", PreflightMessages.KubeProxyModeInvalid(Enum.GetNames<KubeProxyMode>())));
         }
 
-        if (request.CertificateYears is < 1 or > Validity.MostYears)
+        if (request.Settings.CertificateYears is < 1 or > Validity.MostYears)
         {
             errors.Add(new("certificateYears", PreflightMessages.CertificateYearsOutOfRange(Validity.MostYears)));
         }
 
-        errors.AddRange(EtcdQuota.Check(request.EtcdQuotaGiB));
-        errors.AddRange(CheckNetwork(request));
+        errors.AddRange(EtcdQuota.Check(request.Settings.EtcdQuotaGiB));
+        errors.AddRange(CheckNetwork(request.Settings));
         errors.AddRange(PodNetworkRules.CheckSettings(request));
         return errors;
     }
 
-    /// <summary>The invalid network fields of a request.</summary>
-    public static IReadOnlyList<FieldError> CheckNetwork(ClusterRequest request)
+    /// <summary>The invalid network settings.</summary>
+    public static IReadOnlyList<FieldError> CheckNetwork(ClusterSettings settings)
     {
         var errors = new List<FieldError>();
-        var pods = CheckSubnet("podSubnet", PreflightMessages.PodCidr, request.PodSubnet, errors);
-        var services = CheckSubnet("serviceSubnet", PreflightMessages.ServiceCidr, request.ServiceSubnet, errors);
+        var pods = CheckSubnet("podSubnet", PreflightMessages.PodCidr, settings.PodSubnet, errors);
+        var services = CheckSubnet("serviceSubnet", PreflightMessages.ServiceCidr, settings.ServiceSubnet, errors);
         if (pods is { } p && services is { } s && p.Overlaps(s))
         {
             errors.Add(new("serviceSubnet", PreflightMessages.SubnetsOverlap(p, s)));
@@ -67,8 +73,8 @@ public static partial class ClusterRequestRules
             errors.Add(new("serviceSubnet", PreflightMessages.ServiceSubnetTooLarge));
         }
 
-        CheckVirtualIp(request.VirtualIp, pods, services, errors);
-        CheckNames(request, errors);
+        CheckVirtualIp(settings.VirtualIp, pods, services, errors);
+        CheckNames(settings, errors);
         return errors;
     }
 
@@ -110,19 +116,19 @@ public static partial class ClusterRequestRules
         }
     }
 
-    private static void CheckNames(ClusterRequest request, List<FieldError> errors)
+    private static void CheckNames(ClusterSettings settings, List<FieldError> errors)
     {
-        if (request.DnsDomain.Length > 100 || !DnsName.IsDomain(request.DnsDomain))
+        if (settings.DnsDomain.Length > 100 || !DnsName.IsDomain(settings.DnsDomain))
         {
             errors.Add(new("dnsDomain", PreflightMessages.DnsDomainInvalid));
         }
 
-        if (!DnsName.IsServer(request.ApiServerName) || !request.ApiServerName.Contains('.'))
+        if (!DnsName.IsServer(settings.ApiServerName) || !settings.ApiServerName.Contains('.'))
         {
             errors.Add(new("apiServerName", PreflightMessages.ApiServerNameInvalid));
         }
 
-        errors.AddRange(CheckSans(request.ExtraSans));
+        errors.AddRange(CheckSans(settings.ExtraSans));
     }
 
     /// <summary>What is wrong with the additional API server names.</summary>

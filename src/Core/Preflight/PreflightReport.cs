@@ -14,4 +14,15 @@ public sealed record PreflightReport(IReadOnlyList<Message> Checks, IReadOnlyLis
 
     /// <summary>True if no check failed.</summary>
     public bool Passed => Rows.All(r => r.Results.All(c => c.Verdict != Verdict.Failed));
+
+    /// <summary>The warnings that clients send back. They lack measured values: a clock never has the same one twice.</summary>
+    public IReadOnlyList<string> WarningsToAccept =>
+        [
+            .. Rows.SelectMany(row =>
+                row.Results.Zip(Checks)
+                    // Those that were not checked have no fix.
+                    .Where(r => r.First is { Verdict: Verdict.Warning, Fix: not null })
+                    .Select(r => $"{r.Second} of {row.HostName}: {r.First.Fix}")
+            ),
+        ];
 }

@@ -114,7 +114,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         var mounted = package is null
             ? []
             : OwnConfiguration
-                .Read(request.KubeadmConfiguration, package.Manifest.Version, request.Members.Count == 0 ? errors : [])
+                .Read(request.Settings.KubeadmConfiguration, package.Manifest.Version, request.Members.Count == 0 ? errors : [])
                 ?.NeededPaths
                 ?? [];
 

@@ -44,10 +44,6 @@ internal static class ApiMessages
     public static Message ClusterNotFound => Texts.Get();
     public static Message ClusterIdMissing => Texts.Get();
 
-    public static Message PreflightFailed(IEnumerable<Message> failed, string source) => Texts.Get([failed, source]);
-
-    public static Message WarningsNotAccepted(string source, string other) => Texts.Get([source, other]);
-
     public static Message HashMissing => Texts.Get();
 
     public static Message RecoverEtcd(string survivor, Guid cluster) => Texts.Get([survivor, cluster]);
@@ -61,22 +57,6 @@ internal static class ApiMessages
     public static Message HostNotInDeployment(string name) => Texts.Get([name]);
 
     public static Message DeploymentNotFound => Texts.Get();
-
-    public static Message HostsUnknown(Message unknown, string root) => Texts.Get([unknown, root]);
-
-    public static Message NotANode(string cluster) => Texts.Get([cluster]);
-
-    public static Message NotAHost(string cluster) => Texts.Get([cluster]);
-
-    public static Message NotAFormerHost(string cluster) => Texts.Get([cluster]);
-
-    public static Message HostInvalid(string name, Message problem) => Texts.Get([name, problem]);
-
-    public static Message HostNotChosenOnce(string name) => Texts.Get([name]);
-
-    public static Message TooManyHosts(int maximumHosts) => Texts.Get([maximumHosts]);
-
-    public static Message AndMore(int count) => Texts.Get([count]);
 
     public static Message HostNotFound => Texts.Get();
     public static Message FingerprintMissing => Texts.Get();

@@ -1,13 +1,8 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.PodNetworks;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Api.Contracts;
 using Microsoft.AspNetCore.Http.HttpResults;
-using PreflightReport = ClusterPanel.Web.Api.Contracts.PreflightReport;
 
 namespace ClusterPanel.Web.Api;
 
@@ -81,7 +76,27 @@ internal static class ClustersApi
         IReadOnlyDictionary<string, string>? Addresses,
         IReadOnlyDictionary<string, IReadOnlyList<string>>? Labels,
         IReadOnlyList<string>? AcceptedWarnings
-    );
+    ) : IClusterDefinition
+    {
+        public ClusterSettings ApplyTo(ClusterSettings settings) =>
+            settings with
+            {
+                PodSubnet = PodSubnet ?? settings.PodSubnet,
+                ServiceSubnet = ServiceSubnet ?? settings.ServiceSubnet,
+                DnsDomain = DnsDomain ?? settings.DnsDomain,
+                ApiServerName = ApiServerName ?? settings.ApiServerName,
+                VirtualIp = VirtualIp ?? settings.VirtualIp,
+                ExtraSans = ExtraSans ?? settings.ExtraSans,
+                PodInterface = PodInterface ?? settings.PodInterface,
+                PodMtu = PodMtu ?? settings.PodMtu,
+                LoadBalancer = LoadBalancer?.ToCore() ?? settings.LoadBalancer,
+                KubeProxyMode = KubeProxyMode?.ToCore() ?? settings.KubeProxyMode,
+                CertificateYears = CertificateYears ?? settings.CertificateYears,
+                EtcdQuotaGiB = EtcdQuotaGiB ?? settings.EtcdQuotaGiB,
+                AllowsCgroupV1 = AllowCgroupV1 ?? settings.AllowsCgroupV1,
+                KubeadmConfiguration = KubeadmConfiguration ?? settings.KubeadmConfiguration,
+            };
+    }
 
     public static void Map(RouteGroupBuilder group)
     {
@@ -106,13 +121,11 @@ internal static class ClustersApi
         CreateCluster body,
         bool? dryRun,
         DeploymentService deployments,
-        PreflightService preflight,
-        HostService hosts,
-        PackageService packages,
+        ClusterResolver resolver,
         CancellationToken stop
     )
     {
-        var request = await RequestAsync(body, hosts, packages, stop);
+        var request = await resolver.ResolveAsync(body.ClusterId, body, stop);
         if (dryRun == true)
         {
             return TypedResults.Ok(PlanAnswer.Of(await deployments.PreviewAsync(request, stop), request.ClusterId));
@@ -126,101 +139,17 @@ internal static class ClustersApi
         var hash = PlanHash(body.PlanHash);
         if (body.AcceptedWarnings is { } accepted)
         {
-            request.AcceptedWarnings =
-            [
-                .. (await AcceptAsync(accepted, request, "/clusters/preflight", preflight, stop)).Select(m => m.English),
-            ];
+            request.AcceptedWarnings = await resolver.AcceptAsync(request, accepted, $"POST {ApiRoutes.Root}/clusters/preflight", stop);
         }
 
         return DeploymentsApi.Accepted(await deployments.StartAsync(request, hash, stop));
     }
 
-    /// <summary>
-    /// Checks the hosts again, because they may have changed since the client read its report. Returns the warnings for the deployment.
-    /// </summary>
-    /// <param name="accepted">The warnings that the client accepts.</param>
-    /// <param name="request">The request, with its package.</param>
-    /// <param name="path">Path of the API that returns the report to the client.</param>
-    /// <param name="preflight">Runs the checks.</param>
-    /// <param name="stop">Cancels the call.</param>
-    /// <exception cref="ConflictException">A check failed, or the client does not accept all warnings.</exception>
-    public static async Task<IReadOnlyList<Message>> AcceptAsync(
-        IReadOnlyList<string> accepted,
-        ClusterRequest request,
-        string path,
-        PreflightService preflight,
-        CancellationToken stop
-    )
-    {
-        var source = $"POST {ApiRoutes.Root}{path}";
-        var report = await preflight.RunAsync(request, null, stop);
-        if (!report.Passed)
-        {
-            var failed = PreflightIssue.Of(report.Rows).Where(i => i.Verdict == Core.Preflight.Verdict.Failed).Select(i => i.Title);
-            throw new ConflictException(ApiMessages.PreflightFailed(failed.Distinct(), source));
-        }
-
-        return PreflightReport.Of(report).Warnings.Except(accepted).FirstOrDefault() is { } other
-            ? throw new ConflictException(ApiMessages.WarningsNotAccepted(source, other))
-            : report.Warnings;
-    }
-
-    private static async Task<PreflightReport> PreflightAsync(
-        CreateCluster body,
-        PreflightService preflight,
-        HostService hosts,
-        PackageService packages,
-        CancellationToken stop
-    ) => PreflightReport.Of(await preflight.RunAsync(await RequestAsync(body, hosts, packages, stop), null, stop));
+    private static async Task<PreflightReport> PreflightAsync(CreateCluster body, ClusterResolver resolver, CancellationToken stop) =>
+        PreflightReport.Of(await resolver.CheckAsync(await resolver.ResolveAsync(body.ClusterId, body, stop), stop));
 
     /// <summary>Returns the hash, which a request without dryRun must contain.</summary>
     public static string PlanHash(string? hash) => hash ?? throw new InvalidInputException("planHash", ApiMessages.HashMissing);
-
-    private static async Task<ClusterRequest> RequestAsync(
-        CreateCluster body,
-        HostService hosts,
-        PackageService packages,
-        CancellationToken stop
-    )
-    {
-        var inventory = await hosts.ListAsync(stop);
-        var defaults = new ClusterRequest();
-        var masters = HostNames.Find(body.Masters, inventory, "masters");
-        var workers = HostNames.Find(body.Workers, inventory, "workers");
-
-        // A file name and a version can also match a package whose file was replaced.
-        var package = (await packages.ListAsync(stop))
-            .OrderBy(p => p.Obstacle is not null)
-            .FirstOrDefault(p =>
-                p.Id.ToString() == body.Package || p.FileName == body.Package || p.Manifest.Version.ToString() == body.Package
-            );
-        return new ClusterRequest
-        {
-            ClusterId = body.ClusterId ?? Guid.NewGuid(),
-            Name = body.Name ?? "",
-            PackageId = package?.Id,
-            MasterHostIds = masters,
-            WorkerHostIds = workers,
-            Addresses = HostNames.Addresses(body.Addresses, inventory, [.. masters, .. workers]),
-            Labels = HostNames.Labels(body.Labels, inventory, [.. masters, .. workers]),
-            PodSubnet = body.PodSubnet ?? PodNetworkRules.PodSubnet(package?.Manifest, body.CniManifest),
-            ServiceSubnet = body.ServiceSubnet ?? defaults.ServiceSubnet,
-            DnsDomain = body.DnsDomain ?? defaults.DnsDomain,
-            ApiServerName = body.ApiServerName ?? defaults.ApiServerName,
-            VirtualIp = body.VirtualIp ?? defaults.VirtualIp,
-            CniManifest = body.CniManifest,
-            AddOns = body.AddOns ?? [],
-            PodInterface = body.PodInterface,
-            PodMtu = body.PodMtu,
-            LoadBalancer = body.LoadBalancer?.ToCore(),
-            KubeProxyMode = body.KubeProxyMode?.ToCore() ?? defaults.KubeProxyMode,
-            ExtraSans = [.. body.ExtraSans ?? []],
-            CertificateYears = body.CertificateYears ?? defaults.CertificateYears,
-            EtcdQuotaGiB = body.EtcdQuotaGiB,
-            AllowCgroupV1 = body.AllowCgroupV1 == true,
-            KubeadmConfiguration = body.KubeadmConfiguration,
-        };
-    }
 
     private static async Task<NoContent> DeleteAsync(Guid id, ClusterService clusters, CancellationToken stop)
     {

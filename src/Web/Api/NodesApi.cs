@@ -16,7 +16,7 @@ internal static class NodesApi
     private static async Task<NoContent> GiveUpAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        await clusters.GiveUpHostAsync(id, HostNames.Left([name], cluster, "name")[0], stop);
+        await clusters.GiveUpHostAsync(id, NamedHosts.Left([name], cluster, "name")[0], stop);
         return TypedResults.NoContent();
     }
 
@@ -35,7 +35,7 @@ internal static class NodesApi
     private static async Task<string> NodeNameAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        var host = HostNames.Members([name], cluster, "name")[0];
+        var host = NamedHosts.Members([name], cluster, "name")[0];
         return cluster.Spec.Members.Single(m => m.HostId == host).NodeName;
     }
 }

@@ -87,9 +87,12 @@ public sealed class DeploymentServiceTests
     [InlineData("NodeRestriction", false)]
     public async Task PreviewAsync_ImagesAreAlwaysPulled_WarnsOfClustersWithoutARegistry(string plugins, bool warns)
     {
-        _request.KubeadmConfiguration =
-            "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n"
-            + $"apiServer: {{extraArgs: {{enable-admission-plugins: \"{plugins}\"}}}}";
+        _request.Settings = _request.Settings with
+        {
+            KubeadmConfiguration =
+                "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n"
+                + $"apiServer: {{extraArgs: {{enable-admission-plugins: \"{plugins}\"}}}}",
+        };
 
         var preview = await _service.PreviewAsync(_request, Stop);
 

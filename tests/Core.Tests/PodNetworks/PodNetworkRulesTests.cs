@@ -51,14 +51,14 @@ public sealed class PodNetworkRulesTests
     {
         Assert.Null(Build(Manifests.NewCalico).PodMtu);
 
-        _request.PodMtu = 1400;
+        _request.Settings = _request.Settings with { PodMtu = 1400 };
         Assert.Equal(1400, Build(Manifests.NewCalico).PodMtu);
     }
 
     [Fact]
     public void Build_MtuAboveTheNetworks_NamesTheMaximum()
     {
-        _request.PodMtu = 1431;
+        _request.Settings = _request.Settings with { PodMtu = 1431 };
 
         Assert.Equal(
             "podMtu: The hosts' network has an MTU of 1450 bytes, and Calico adds 20: choose 1430 or less, or leave the field empty.",
@@ -71,7 +71,7 @@ public sealed class PodNetworkRulesTests
     [InlineData(1400)]
     public void Build_HostReportsATinyMtu_NamesTheHost(int? mtu)
     {
-        _request.PodMtu = mtu;
+        _request.Settings = _request.Settings with { PodMtu = mtu };
         _hosts[1].Facts = _hosts[1].Facts! with { Mtu = new Dictionary<string, int> { ["eth0"] = 100 } };
 
         Assert.Equal(
@@ -86,7 +86,7 @@ public sealed class PodNetworkRulesTests
     [InlineData(-1)]
     public void Build_ImpossibleMtu_NamesTheField(int mtu)
     {
-        _request.PodMtu = mtu;
+        _request.Settings = _request.Settings with { PodMtu = mtu };
 
         Assert.StartsWith("podMtu: ", Fails(Manifests.NewCalico), StringComparison.Ordinal);
     }
@@ -94,10 +94,10 @@ public sealed class PodNetworkRulesTests
     [Fact]
     public void Build_Interface_MustBeOnEveryHost()
     {
-        _request.PodInterface = "bond0|eth.*";
+        _request.Settings = _request.Settings with { PodInterface = "bond0|eth.*" };
         Assert.Equal("bond0|eth.*", Build(Manifests.NewCalico).PodInterface);
 
-        _request.PodInterface = "eth.*|en.*";
+        _request.Settings = _request.Settings with { PodInterface = "eth.*|en.*" };
         Assert.Equal(
             "podInterface: h1 has no interface eth.*|en.* with an IPv4 address for pod traffic between nodes. It has bond0.",
             Fails(Manifests.NewCalico)
@@ -126,7 +126,7 @@ public sealed class PodNetworkRulesTests
     [InlineData("*")]
     public void Build_InvalidInterfaceExpression_NamesTheField(string names)
     {
-        _request.PodInterface = names;
+        _request.Settings = _request.Settings with { PodInterface = names };
 
         Assert.StartsWith("podInterface: The interface must be ", Fails(Manifests.NewCalico), StringComparison.Ordinal);
     }
@@ -136,7 +136,8 @@ public sealed class PodNetworkRulesTests
     [InlineData("none", "You install your own pod network. ")]
     public void Build_SettingsForAManifestThatIsNotFitted_AreRefused(string? chosen, string why)
     {
-        (_request.PodMtu, _request.PodInterface, _request.CniManifest) = (1400, "eth0", chosen);
+        _request.CniManifest = chosen;
+        _request.Settings = _request.Settings with { PodMtu = 1400, PodInterface = "eth0" };
 
         var e = Assert.Throws<InvalidInputException>(() => Build(Unknown));
 
@@ -163,7 +164,8 @@ public sealed class PodNetworkRulesTests
     {
         string Of(string text, string pods, string? chosen = null)
         {
-            (_request.PodSubnet, _request.CniManifest) = (pods, chosen);
+            _request.CniManifest = chosen;
+            _request.Settings = _request.Settings with { PodSubnet = pods };
             return string.Join('\n', PodNetworkRules.Warnings(Build(text), Package(("conf/net/cni.yaml", text)).Manifest));
         }
 

@@ -29,7 +29,7 @@ internal static class CheckBench
                 facts,
                 role,
                 Samples.Package(brought: brought),
-                new ClusterRequest { LoadBalancer = requested },
+                new ClusterRequest { Settings = new() { LoadBalancer = requested } },
                 [Samples.Host(2), Samples.Host(3)]
             )
         );

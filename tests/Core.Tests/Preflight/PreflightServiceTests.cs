@@ -72,9 +72,12 @@ public sealed class PreflightServiceTests
     public async Task RunAsync_KubeadmConfigurationMountsFiles_LooksForThemOnMasters()
     {
         const string Path = "/etc/kubernetes/audit.yaml";
-        _request.KubeadmConfiguration =
-            "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\napiServer:\n  extraVolumes:\n"
-            + $"    - {{name: audit, hostPath: {Path}, mountPath: {Path}, pathType: File}}\n";
+        _request.Settings = _request.Settings with
+        {
+            KubeadmConfiguration =
+                "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\napiServer:\n  extraVolumes:\n"
+                + $"    - {{name: audit, hostPath: {Path}, mountPath: {Path}, pathType: File}}\n",
+        };
         var respond = _sessions.Respond;
         _sessions.Respond = (host, command, stop) =>
             command.Script.Contains(Path, StringComparison.Ordinal)
@@ -90,7 +93,7 @@ public sealed class PreflightServiceTests
     [Fact]
     public async Task RunAsync_MistakeInTheKubeadmConfiguration_IsRefusedBeforeAHostIsRead()
     {
-        _request.KubeadmConfiguration = "kind: Deployment";
+        _request.Settings = _request.Settings with { KubeadmConfiguration = "kind: Deployment" };
 
         var e = await Assert.ThrowsAsync<InvalidInputException>(() => _service.RunAsync(_request, null, Stop));
 

@@ -43,7 +43,7 @@ public sealed class EachVersionTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 2, await LabPackage.SimulatorAsync(version));
         // Lab hosts have the cgroup of their machine.
-        request.AllowCgroupV1 = true;
+        request.Settings = request.Settings with { AllowsCgroupV1 = true };
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
         var creation = await scenario.StartAsync(request);
         await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, Limit);

@@ -127,7 +127,7 @@ public sealed class KubeadmConfigurationTests
     {
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync([hosts[0]], 1, package);
-        request.KubeadmConfiguration = configuration;
+        request.Settings = request.Settings with { KubeadmConfiguration = configuration };
         var creation = await scenario.StartAsync(request);
         await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, limit);
         await scenario.DoAsync(new AddNodes(creation.ClusterId, [hosts[1].Id], [hosts[2].Id]), limit);

@@ -69,7 +69,7 @@ public sealed class PodNetworkTests
             scenario.DataDirectory
         );
         var request = await scenario.RequestAsync(hosts, 1, package);
-        request.PodSubnet = Pods;
+        request.Settings = request.Settings with { PodSubnet = Pods };
 
         await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, TimeSpan.FromMinutes(real ? 20 : 12));
 

@@ -82,7 +82,7 @@ public sealed class RealSettingsTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
 
         var request = await scenario.RequestAsync(hosts, 1, package);
-        request.KubeadmConfiguration = Wrong;
+        request.Settings = request.Settings with { KubeadmConfiguration = Wrong };
         var creation = await scenario.StartAsync(request);
 
         await FailsAsync(
@@ -110,7 +110,7 @@ public sealed class RealSettingsTests
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync([hosts[0]], 1, first);
-        request.KubeadmConfiguration = RightUntil133;
+        request.Settings = request.Settings with { KubeadmConfiguration = RightUntil133 };
         var id = (await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit)).ClusterId;
         var next = await UpgradeLab.RegisterAsync(scenario, second);
         Assert.Empty((await EditsAsync()).Items);

@@ -25,13 +25,16 @@ public sealed class RejectedConfigurationTests
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync([hosts[0], hosts[1]], 1, package);
-        request.KubeadmConfiguration = $$"""
-            apiVersion: kubeadm.k8s.io/v1beta3
-            kind: ClusterConfiguration
-            apiServer:
-              extraArgs: {audit-policy-file: {{Policy}}, audit-log-path: "-"}
-              extraVolumes: [{name: own, hostPath: /etc/own, mountPath: /etc/own, pathType: DirectoryOrCreate}]
-            """;
+        request.Settings = request.Settings with
+        {
+            KubeadmConfiguration = $$"""
+                apiVersion: kubeadm.k8s.io/v1beta3
+                kind: ClusterConfiguration
+                apiServer:
+                  extraArgs: {audit-policy-file: {{Policy}}, audit-log-path: "-"}
+                  extraVolumes: [{name: own, hostPath: /etc/own, mountPath: /etc/own, pathType: DirectoryOrCreate}]
+                """,
+        };
         var creation = await scenario.StartAsync(request);
 
         await IsRejectedAsync(scenario, creation, "kube-apiserver", Policy);

@@ -100,7 +100,7 @@ public sealed class GuestTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
         var package = await LabPackage.SimulatorAsync("1.37.0");
         var request = await scenario.RequestAsync([hosts[1]], 1, package);
-        request.KubeadmConfiguration = SmallMaster;
+        request.Settings = request.Settings with { KubeadmConfiguration = SmallMaster };
 
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
         var deployment = await scenario.StartAsync(request);

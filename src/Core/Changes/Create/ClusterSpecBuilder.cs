@@ -49,11 +49,11 @@ public static class ClusterSpecBuilder
 
         if (
             package?.Manifest.Version is { } version
-            && Enum.IsDefined(request.KubeProxyMode)
-            && !version.Release.KubeProxyModes.Contains(request.KubeProxyMode)
+            && Enum.IsDefined(request.Settings.KubeProxyMode)
+            && !version.Release.KubeProxyModes.Contains(request.Settings.KubeProxyMode)
         )
         {
-            errors.Add(new("kubeProxyMode", ChangesMessages.KubeProxyModeNotStable(version, request.KubeProxyMode)));
+            errors.Add(new("kubeProxyMode", ChangesMessages.KubeProxyModeNotStable(version, request.Settings.KubeProxyMode)));
         }
 
         var masters = MemberRules.Choose(request, request.MasterHostIds, inventory, "masters", errors);
@@ -71,9 +71,9 @@ public static class ClusterSpecBuilder
         CheckHosts(request, hosts, 0, errors);
         errors.AddRange(package is null ? [] : PodNetworkRules.Check(request, package, hosts));
         var addOns = package is null ? [] : AddOnRules.Choose(package, request.AddOns, errors);
-        var own = package is null ? null : OwnConfiguration.Read(request.KubeadmConfiguration, package.Manifest.Version, errors);
-        List<string> ownNames = [.. (own?.ServerNames ?? []).Except(request.ExtraSans)];
-        List<string> sans = [.. request.ExtraSans, .. ownNames];
+        var own = package is null ? null : OwnConfiguration.Read(request.Settings.KubeadmConfiguration, package.Manifest.Version, errors);
+        List<string> ownNames = [.. (own?.ServerNames ?? []).Except(request.Settings.ExtraSans)];
+        List<string> sans = [.. request.Settings.ExtraSans, .. ownNames];
         var members = workers.Select(w => Member(request, w, NodeRole.Worker, null));
         List<FieldError> wrong =
         [
@@ -86,7 +86,7 @@ public static class ClusterSpecBuilder
         InvalidInputException.ThrowIfAny(errors);
 
         var cni = PodNetworkRules.Choose(package!.Manifest, request.CniManifest)!;
-        return new ClusterSpec
+        return new ClusterSpec(request.Settings)
         {
             Name = request.Name,
             PackageId = package.Id,
@@ -98,24 +98,13 @@ public static class ClusterSpecBuilder
                 .. workers.Select(h => Member(request, h, NodeRole.Worker, balancers[h.Id])),
             ],
             HasKeptMasters = true,
-            ApiServerName = request.ApiServerName,
-            VirtualIp = request.VirtualIp,
-            PodSubnet = request.PodSubnet,
-            ServiceSubnet = request.ServiceSubnet,
-            DnsDomain = request.DnsDomain,
             ExtraSans = sans,
             KubeadmConfiguration = own?.Text,
-            CertificateYears = request.CertificateYears,
-            EtcdQuotaGiB = request.EtcdQuotaGiB,
             Runtime = package.Manifest.Runtime,
             CgroupDriver = ContainerRuntimes.DriverFor(package.Manifest.Runtime, hosts.Select(h => h.Facts!)),
-            AllowsCgroupV1 = request.AllowCgroupV1,
             AddOns = addOns.Count > 0 ? addOns : null,
             CniManifest = cni,
-            PodInterface = request.PodInterface,
             PodMtu = PodNetworkRules.PodMtu(request, package.Manifest, cni, hosts),
-            LoadBalancer = request.LoadBalancer,
-            KubeProxyMode = request.KubeProxyMode,
         };
     }
 
@@ -139,9 +128,11 @@ public static class ClusterSpecBuilder
     )
     {
         var errors = new List<FieldError>();
-        var network = RequestOf(spec);
-        network.Addresses = new(addresses ?? new Dictionary<Guid, string>());
-        network.Labels = new(labels ?? new Dictionary<Guid, string>());
+        var request = new ClusterRequest(spec)
+        {
+            Addresses = new(addresses ?? new Dictionary<Guid, string>()),
+            Labels = new(labels ?? new Dictionary<Guid, string>()),
+        };
         if (package is null)
         {
             errors.Add(NoPackage(spec));
@@ -155,24 +146,24 @@ public static class ClusterSpecBuilder
             errors.Add(new("package", ChangesMessages.RuntimeDiffers(package.Manifest.Runtime, spec.Runtime)));
         }
 
-        var newMasters = MemberRules.Choose(network, [.. masters], inventory, "masters", errors);
-        var newWorkers = MemberRules.Choose(network, [.. workers], inventory, "workers", errors);
+        var newMasters = MemberRules.Choose(request, [.. masters], inventory, "masters", errors);
+        var newWorkers = MemberRules.Choose(request, [.. workers], inventory, "workers", errors);
         if (newMasters.Count + newWorkers.Count == 0 && errors.Count == 0)
         {
             errors.Add(new("workers", ChangesMessages.NoHostChosen));
         }
 
-        MemberRules.CheckMembers(network, newMasters, newWorkers, package, errors);
-        MemberRules.CheckAgainstMembers(network, spec, newMasters, "masters", inventory, errors);
-        MemberRules.CheckAgainstMembers(network, spec, newWorkers, "workers", inventory, errors);
-        MemberRules.CheckClaims(network, newMasters, NodeRole.ControlPlane, errors);
-        MemberRules.CheckClaims(network, newWorkers, NodeRole.Worker, errors);
-        MemberRules.CheckLabels(network, [.. newMasters, .. newWorkers], errors);
-        errors.AddRange(ClusterRequestRules.CheckNetwork(network));
+        MemberRules.CheckMembers(request, newMasters, newWorkers, package, errors);
+        MemberRules.CheckAgainstMembers(request, spec, newMasters, "masters", inventory, errors);
+        MemberRules.CheckAgainstMembers(request, spec, newWorkers, "workers", inventory, errors);
+        MemberRules.CheckClaims(request, newMasters, NodeRole.ControlPlane, errors);
+        MemberRules.CheckClaims(request, newWorkers, NodeRole.Worker, errors);
+        MemberRules.CheckLabels(request, [.. newMasters, .. newWorkers], errors);
+        errors.AddRange(ClusterRequestRules.CheckNetwork(spec));
         errors.AddRange(PodNetworkRules.CheckInterface(spec.PodInterface, newMasters, "masters"));
         errors.AddRange(PodNetworkRules.CheckInterface(spec.PodInterface, newWorkers, "workers"));
-        CheckHosts(network, [.. newMasters, .. newWorkers], spec.Members.Count, errors);
-        var balancers = newWorkers.ToDictionary(w => w.Id, w => ChooseLoadBalancer(network, w, package, errors));
+        CheckHosts(request, [.. newMasters, .. newWorkers], spec.Members.Count, errors);
+        var balancers = newWorkers.ToDictionary(w => w.Id, w => ChooseLoadBalancer(request, w, package, errors));
         InvalidInputException.ThrowIfAny(errors);
 
         return spec with
@@ -181,31 +172,12 @@ public static class ClusterSpecBuilder
             Members =
             [
                 .. spec.ControlPlane,
-                .. newMasters.Select(h => Member(network, h, NodeRole.ControlPlane, null)),
+                .. newMasters.Select(h => Member(request, h, NodeRole.ControlPlane, null)),
                 .. spec.Workers,
-                .. newWorkers.Select(h => Member(network, h, NodeRole.Worker, balancers[h.Id])),
+                .. newWorkers.Select(h => Member(request, h, NodeRole.Worker, balancers[h.Id])),
             ],
         };
     }
-
-    /// <summary>The settings and members of a cluster as a request without new hosts and package, to check additional hosts.</summary>
-    public static ClusterRequest RequestOf(ClusterSpec spec) =>
-        new()
-        {
-            Name = spec.Name,
-            Members = spec.Members,
-            PodSubnet = spec.PodSubnet,
-            ServiceSubnet = spec.ServiceSubnet,
-            DnsDomain = spec.DnsDomain,
-            ApiServerName = spec.ApiServerName,
-            VirtualIp = spec.VirtualIp,
-            ExtraSans = [.. spec.ExtraSans],
-            KubeadmConfiguration = spec.KubeadmConfiguration,
-            LoadBalancer = spec.LoadBalancer,
-            KubeProxyMode = spec.KubeProxyMode,
-            AllowCgroupV1 = spec.AllowsCgroupV1,
-            CgroupDriver = spec.CgroupDriver,
-        };
 
     /// <summary>The error if no package of the cluster's version is registered.</summary>
     internal static FieldError NoPackage(ClusterSpec spec) => new("package", ChangesMessages.PackageMissing(spec.Version));
@@ -231,8 +203,8 @@ public static class ClusterSpecBuilder
 
     private static void CheckHosts(ClusterRequest request, List<Host> hosts, int members, List<FieldError> errors)
     {
-        IPNetwork? pods = Ipv4Networks.TryParse(request.PodSubnet, out var subnet) ? subnet : null;
-        IPNetwork? services = Ipv4Networks.TryParse(request.ServiceSubnet, out subnet) ? subnet : null;
+        IPNetwork? pods = Ipv4Networks.TryParse(request.Settings.PodSubnet, out var subnet) ? subnet : null;
+        IPNetwork? services = Ipv4Networks.TryParse(request.Settings.ServiceSubnet, out subnet) ? subnet : null;
 
         // Each node gets a /24 of the Pod CIDR, the controller manager's default (node-cidr-mask-size).
         if (pods is { PrefixLength: <= 24 } forPods && 1L << (24 - forPods.PrefixLength) < members + hosts.Count)
@@ -267,7 +239,9 @@ public static class ClusterSpecBuilder
                 }
 
                 // A worker of an earlier cluster can still have the virtual IP on an interface. It must only not be the node's address.
-                if (network.Contains(request.VirtualIp) && (network.PrefixLength < 32 || nodeAddress == request.VirtualIp))
+                if (
+                    network.Contains(request.Settings.VirtualIp) && (network.PrefixLength < 32 || nodeAddress == request.Settings.VirtualIp)
+                )
                 {
                     errors.Add(new("virtualIp", ChangesMessages.VirtualIpInHostNetwork(host, network)));
                 }
@@ -295,20 +269,20 @@ public static class ClusterSpecBuilder
                 )
                 {
                     // Users can correct their own choice at its field.
-                    IsInPreflight = request.LoadBalancer is null,
+                    IsInPreflight = request.Settings.LoadBalancer is null,
                 }
             );
         }
 
         return (
             kind,
-            (request.LoadBalancer, kind) switch
+            (request.Settings.LoadBalancer, kind) switch
             {
                 ({ }, _) => ChangesMessages.LoadBalancerRequested,
                 (_, LoadBalancerKind.Ipvs) => facts.Commands.Contains("ipvsadm")
                     ? ChangesMessages.IpvsadmInstalled
                     : ChangesMessages.IpvsadmInPackage,
-                _ when request.KubeProxyMode == KubeProxyMode.Nftables => ChangesMessages.KubeProxyUsesNftables,
+                _ when request.Settings.KubeProxyMode == KubeProxyMode.Nftables => ChangesMessages.KubeProxyUsesNftables,
                 _ when facts.HasIpvs => ChangesMessages.IpvsadmMissing,
                 _ => ChangesMessages.KernelWithoutIpvs,
             }

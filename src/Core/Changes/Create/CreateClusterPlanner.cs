@@ -28,7 +28,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
         var inventory = await hosts.ListAsync(cancellationToken);
         var spec = ClusterSpecBuilder.Build(request, inventory, package, taken);
         var input = new PlanInput(request.ClusterId, spec, package);
-        var own = OwnConfiguration.Read(request.KubeadmConfiguration, spec.Version, []);
+        var own = OwnConfiguration.Read(request.Settings.KubeadmConfiguration, spec.Version, []);
         return new PlanPreview(CreateClusterPlan.Build(input))
         {
             Warnings =

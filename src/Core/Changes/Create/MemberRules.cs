@@ -34,7 +34,7 @@ internal static class MemberRules
             {
                 errors.Add(new(field, ChangesMessages.AddressReserved(host, address)));
             }
-            else if (role == NodeRole.Worker && request.ExtraSans.Contains(address))
+            else if (role == NodeRole.Worker && request.Settings.ExtraSans.Contains(address))
             {
                 errors.Add(new(field, ChangesMessages.AddressOfApiServer(host, address)));
             }

@@ -23,7 +23,7 @@ internal sealed class CgroupCheck : IPreflightCheck
             (2, CgroupSupport.OnlyV1) => new(Verdict.Failed, "v2", PreflightMessages.KubeletNeedsCgroupV1(version)),
             (2, _) => new(Verdict.Ok, "v2"),
             (_, CgroupSupport.OnlyV2) => new(Verdict.Failed, "v1", PreflightMessages.CgroupV1NotSupported(version, WayToV2(facts))),
-            (_, CgroupSupport.V1IfAllowed) => subject.Request.AllowCgroupV1
+            (_, CgroupSupport.V1IfAllowed) => subject.Request.Settings.AllowsCgroupV1
                 ? new(Verdict.Warning, "v1", PreflightMessages.CgroupV1Allowed(WayToV2(facts)))
                 : new(Verdict.Failed, "v1", PreflightMessages.CgroupV1NotAllowed(version, WayToV2(facts))),
             _ => new(Verdict.Ok, "v1"),

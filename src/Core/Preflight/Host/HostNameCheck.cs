@@ -84,9 +84,9 @@ internal sealed partial class HostNameCheck : IPreflightCheck
             _ when name == "kubernetes" || name.StartsWith("kubernetes.default", StringComparison.Ordinal) =>
                 PreflightMessages.NameOfEveryApiServer,
             _ when name.EndsWith(".svc", StringComparison.Ordinal)
-                    || name.EndsWith($".svc.{request.DnsDomain}", StringComparison.Ordinal) => PreflightMessages.NameOfService,
-            _ when name == request.ApiServerName => PreflightMessages.NameOfApiServer,
-            _ when role == NodeRole.Worker && request.ExtraSans.Any(s => MasterCertificates.IsSan(s) && DnsName.Covers(s, name)) =>
+                    || name.EndsWith($".svc.{request.Settings.DnsDomain}", StringComparison.Ordinal) => PreflightMessages.NameOfService,
+            _ when name == request.Settings.ApiServerName => PreflightMessages.NameOfApiServer,
+            _ when role == NodeRole.Worker && request.Settings.ExtraSans.Any(s => MasterCertificates.IsSan(s) && DnsName.Covers(s, name)) =>
                 PreflightMessages.AdditionalNameOfApiServer,
             _ when name.Contains('.') && IPAddress.TryParse(name, out _) => PreflightMessages.AddressAsName,
             _ => null,

@@ -38,7 +38,7 @@ internal sealed class RuntimeCheck : IPreflightCheck
     private static CheckResult JudgeInstalled(PreflightSubject subject, IContainerRuntime runtime, InstalledRuntime installed)
     {
         var package = subject.Package.Manifest;
-        var driver = subject.Request.CgroupDriver
+        var driver = subject.Request.Existing?.CgroupDriver
             ?? ContainerRuntimes.DriverFor(package.Runtime, [subject.Facts, .. subject.Others.Select(o => o.Facts).OfType<HostFacts>()]);
         var replacement = JudgePackaged(subject, runtime).Verdict == Verdict.Failed ? null : runtime.SetAside;
         if (runtime.WhyUnfit(installed, package.Version, driver) is not { } why)

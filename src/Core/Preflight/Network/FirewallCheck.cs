@@ -11,9 +11,6 @@ internal sealed class FirewallCheck : IPreflightCheck
 
     public Message Title => PreflightMessages.FirewallCheckTitle;
 
-    // kubeadm's default, which new clusters have.
-    private const int ApiServerPort = 6443;
-
     public CheckResult Judge(PreflightSubject subject)
     {
         var firewalls = subject.Facts.Guards.Where(HostGuards.IsFirewall).ToList();
@@ -26,7 +23,10 @@ internal sealed class FirewallCheck : IPreflightCheck
         var network = PodNetworkRules.Choose(package, subject.Request.CniManifest) is { } path
             ? PodNetworkManifest.Of(package, path)
             : null;
-        var opened = PreflightMessages.FirewallOpened(OpenFirewall.Ports(subject.Role, ApiServerPort, network), subject.Request.PodSubnet);
+        var opened = PreflightMessages.FirewallOpened(
+            OpenFirewall.Ports(subject.Role, Clusters.ClusterSpec.DefaultApiServerPort, network),
+            subject.Request.Settings.PodSubnet
+        );
         return new(
             Verdict.Warning,
             string.Join(", ", firewalls),

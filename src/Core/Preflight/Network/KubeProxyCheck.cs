@@ -15,7 +15,7 @@ internal sealed class KubeProxyCheck : IPreflightCheck
 
     public CheckResult Judge(PreflightSubject subject)
     {
-        var (facts, mode) = (subject.Facts, subject.Request.KubeProxyMode);
+        var (facts, mode) = (subject.Facts, subject.Request.Settings.KubeProxyMode);
         return mode switch
         {
             KubeProxyMode.Nftables when facts.HasKernelBefore(OldestForNftables) => new(

@@ -25,7 +25,7 @@ internal static class NetworkScript
         string[] names =
         [
             $"{address} {ClusterMember.NodeNameOf(host.Facts!)}",
-            $"{(request.RoleOf(host.Id) == NodeRole.ControlPlane ? address : request.VirtualIp)} {request.ApiServerName}",
+            $"{(request.RoleOf(host.Id) == NodeRole.ControlPlane ? address : request.Settings.VirtualIp)} {request.Settings.ApiServerName}",
         ];
         return new HostCommand(
             PreflightMessages.ReadNetwork,
@@ -36,7 +36,10 @@ internal static class NetworkScript
                 ("CONTROL", Control),
                 ("MASTER", NodePeers.Master(request, host, all)),
                 ("MTU", host.Facts!.Mtu.GetValueOrDefault(own)),
-                ("RANGES", $"{Ipv4Networks.Parse(request.PodSubnet)} {Ipv4Networks.Parse(request.ServiceSubnet)} {request.VirtualIp}/32")
+                (
+                    "RANGES",
+                    $"{Ipv4Networks.Parse(request.Settings.PodSubnet)} {Ipv4Networks.Parse(request.Settings.ServiceSubnet)} {request.Settings.VirtualIp}/32"
+                )
             ),
             TimeSpan.FromMinutes(1)
         );

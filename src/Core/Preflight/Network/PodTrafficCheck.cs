@@ -20,7 +20,7 @@ internal sealed class PodTrafficCheck : IPreflightCheck
         // firewalld and ufw can have such tables, and the deployment opens them.
         if (subject.Network.DroppingTables is [var table, ..] && !subject.Facts.Guards.Any(HostGuards.IsFirewall))
         {
-            return new(Verdict.Warning, table, PreflightMessages.ForwardedDroppedByTable(table, subject.Request.PodSubnet));
+            return new(Verdict.Warning, table, PreflightMessages.ForwardedDroppedByTable(table, subject.Request.Settings.PodSubnet));
         }
 
         // Packets from other networks arrive at the node's address, and their replies take the default route. If that is another interface,

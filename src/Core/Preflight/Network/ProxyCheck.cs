@@ -12,7 +12,7 @@ internal sealed class ProxyCheck : IPreflightCheck
 
     public CheckResult Judge(PreflightSubject subject)
     {
-        var (network, name) = (subject.Network, subject.Request.ApiServerName);
+        var (network, name) = (subject.Network, subject.Request.Settings.ApiServerName);
         return network.Proxies.Count == 0 ? new(Verdict.Ok, "none")
             : network.NoProxy.Any(n => Excepts(n, name)) ? new(Verdict.Ok, PreflightMessages.WithExceptions)
             : new(Verdict.Warning, network.Proxies[0], PreflightMessages.ProxySet(network.Proxies, name));

@@ -18,9 +18,9 @@ internal sealed class RangesCheck : IPreflightCheck
         var request = subject.Request;
         (Message Name, IPNetwork Range)[] ranges =
         [
-            (PreflightMessages.PodCidr, Ipv4Networks.Parse(request.PodSubnet)),
-            (PreflightMessages.ServiceCidr, Ipv4Networks.Parse(request.ServiceSubnet)),
-            (PreflightMessages.VirtualIp, Ipv4Networks.Parse($"{request.VirtualIp}/32")),
+            (PreflightMessages.PodCidr, Ipv4Networks.Parse(request.Settings.PodSubnet)),
+            (PreflightMessages.ServiceCidr, Ipv4Networks.Parse(request.Settings.ServiceSubnet)),
+            (PreflightMessages.VirtualIp, Ipv4Networks.Parse($"{request.Settings.VirtualIp}/32")),
         ];
         var servers = subject
             .Network.Nameservers.Where(Ipv4Networks.IsIPv4)

@@ -1,8 +1,5 @@
 using ClusterPanel.Core.Changes;
-using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Preflight;
-using PreflightReport = ClusterPanel.Web.Api.Contracts.PreflightReport;
+using ClusterPanel.Web.Api.Contracts;
 
 namespace ClusterPanel.Web.Api.Changes;
 
@@ -27,7 +24,7 @@ internal sealed class AddNodesApi : ChangeApi
         IReadOnlyDictionary<string, string>? Addresses,
         IReadOnlyDictionary<string, IReadOnlyList<string>>? Labels,
         IReadOnlyList<string>? AcceptedWarnings
-    );
+    ) : INodesDefinition;
 
     public override void Map(RouteGroupBuilder group)
     {
@@ -41,46 +38,30 @@ internal sealed class AddNodesApi : ChangeApi
         Guid id,
         Add body,
         bool? dryRun,
-        HostService hosts,
         ClusterService clusters,
         ClusterChangeService changes,
-        PreflightService preflight,
+        ClusterResolver resolver,
         CancellationToken stop
     )
     {
-        var joining = await JoiningAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, hosts, stop);
+        var joining = await resolver.ResolveAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, stop);
         var change = new AddNodes(id, joining.MasterHostIds, joining.WorkerHostIds)
         {
             Addresses = joining.Addresses,
             Labels = joining.Labels,
         };
-        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, preflight, stop);
+        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, stop);
     }
 
     private static async Task<PreflightReport> PreflightAsync(
         Guid id,
         Add body,
-        HostService hosts,
         ClusterService clusters,
-        ClusterChangeService changes,
-        PreflightService preflight,
+        ClusterResolver resolver,
         CancellationToken stop
     )
     {
-        var joining = await JoiningAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, hosts, stop);
-        joining.PackageId = (await changes.PackageAsync(id, stop)).Id;
-        return PreflightReport.Of(await preflight.RunAsync(joining, null, stop));
-    }
-
-    // The hosts to add, as preflight checks them. Only the package is missing, which the panel selects by the running version.
-    private static async Task<ClusterRequest> JoiningAsync(Cluster cluster, Add body, HostService hosts, CancellationToken stop)
-    {
-        var inventory = await hosts.ListAsync(stop);
-        var joining = ClusterSpecBuilder.RequestOf(cluster.Spec);
-        joining.MasterHostIds = HostNames.Find(body.Masters, inventory, "masters");
-        joining.WorkerHostIds = HostNames.Find(body.Workers, inventory, "workers");
-        joining.Addresses = HostNames.Addresses(body.Addresses, inventory, [.. joining.MasterHostIds, .. joining.WorkerHostIds]);
-        joining.Labels = HostNames.Labels(body.Labels, inventory, [.. joining.MasterHostIds, .. joining.WorkerHostIds]);
-        return joining;
+        var joining = await resolver.ResolveAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, stop);
+        return PreflightReport.Of(await resolver.CheckAsync(joining, stop));
     }
 }

@@ -5,7 +5,6 @@ global using PlanOrDeployment = Microsoft.AspNetCore.Http.HttpResults.Results<
 >;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Web.Api.Contracts;
 
@@ -42,7 +41,7 @@ internal abstract class ChangeApi
         IReadOnlyList<string>? accepted,
         bool? dryRun,
         ClusterChangeService changes,
-        PreflightService preflight,
+        ClusterResolver resolver,
         CancellationToken stop
     )
     {
@@ -50,12 +49,8 @@ internal abstract class ChangeApi
         {
             // Without a hash, the panel refuses the request before it connects to a host.
             ClustersApi.PlanHash(hash);
-            joining.PackageId = (await changes.PackageAsync(change.ClusterId, stop)).Id;
-            var path = $"/clusters/{change.ClusterId}/nodes/preflight";
-            change = change with
-            {
-                AcceptedWarnings = [.. (await ClustersApi.AcceptAsync(accepted, joining, path, preflight, stop)).Select(m => m.English)],
-            };
+            var source = $"POST {ApiRoutes.Root}/clusters/{change.ClusterId}/nodes/preflight";
+            change = change with { AcceptedWarnings = await resolver.AcceptAsync(joining, accepted, source, stop) };
         }
 
         return await DoAsync(change, hash, dryRun, changes, stop);

@@ -14,5 +14,5 @@ internal sealed record Relabel(string? PlanHash, IReadOnlyList<string>? Hosts, I
 internal sealed class ChangeNodeLabelsApi() : ChangeApi<Relabel>("/nodes/labels", "Change labels and taints of nodes")
 {
     protected override ClusterChange Change(Cluster cluster, Relabel body) =>
-        new ChangeNodeLabels(cluster.Id, HostNames.Members(body.Hosts, cluster, "hosts"), HostNames.Words(body.Labels));
+        new ChangeNodeLabels(cluster.Id, NamedHosts.Members(body.Hosts, cluster, "hosts"), NamedHosts.Words(body.Labels));
 }

@@ -51,7 +51,7 @@ internal sealed class MaintainNodesApi()
         );
         return new MaintainNodes(
             cluster.Id,
-            HostNames.Members(body.Hosts, cluster, "hosts"),
+            NamedHosts.Members(body.Hosts, cluster, "hosts"),
             work,
             body.WorkersAtOnce ?? 1,
             body.MaxUnavailable

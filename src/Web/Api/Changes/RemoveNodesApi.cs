@@ -24,9 +24,9 @@ internal sealed class RemoveNodesApi() : ChangeApi<Remove>("/nodes/remove", "Rem
     protected override ClusterChange Change(Cluster cluster, Remove body) =>
         new RemoveNodes(
             cluster.Id,
-            HostNames.Members(body.Masters, cluster, "masters"),
-            HostNames.Members(body.Workers, cluster, "workers"),
-            HostNames.Members(body.PoweredOff, cluster, "poweredOff"),
+            NamedHosts.Members(body.Masters, cluster, "masters"),
+            NamedHosts.Members(body.Workers, cluster, "workers"),
+            NamedHosts.Members(body.PoweredOff, cluster, "poweredOff"),
             Drain(body.DrainMinutes, body.Force)
         );
 }

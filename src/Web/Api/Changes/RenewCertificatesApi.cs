@@ -12,5 +12,5 @@ internal sealed record Renewal(string? PlanHash, IReadOnlyList<string>? Certific
 internal sealed class RenewCertificatesApi() : ChangeApi<Renewal>("/certificates/renew", "Renew certificates, one master at a time")
 {
     protected override ClusterChange Change(Cluster cluster, Renewal body) =>
-        new RenewCertificates(cluster.Id, body.Certificates ?? [], HostNames.Members(body.Hosts, cluster, "hosts"));
+        new RenewCertificates(cluster.Id, body.Certificates ?? [], NamedHosts.Members(body.Hosts, cluster, "hosts"));
 }

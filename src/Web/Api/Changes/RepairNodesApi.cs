@@ -11,5 +11,5 @@ internal sealed record Some(string? PlanHash, IReadOnlyList<string>? Hosts) : IC
 internal sealed class RepairNodesApi() : ChangeApi<Some>("/nodes/repair", "Repair configuration drift of nodes")
 {
     protected override ClusterChange Change(Cluster cluster, Some body) =>
-        new RepairNodes(cluster.Id, HostNames.Members(body.Hosts, cluster, "hosts"));
+        new RepairNodes(cluster.Id, NamedHosts.Members(body.Hosts, cluster, "hosts"));
 }

@@ -1,7 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Preflight;
 
 namespace ClusterPanel.Web.Api.Changes;
 
@@ -43,19 +42,19 @@ internal sealed class ReplaceMasterApi : ChangeApi
         HostService hosts,
         ClusterService clusters,
         ClusterChangeService changes,
-        PreflightService preflight,
+        ClusterResolver resolver,
         CancellationToken stop
     )
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        var with = HostNames.Find(
+        var with = NamedHosts.Find(
             [body.With ?? throw new InvalidInputException("with", ApiMessages.NewHostMissing)],
             await hosts.ListAsync(stop),
             "with"
         );
         var change = new ReplaceMaster(
             id,
-            HostNames.Members([name], cluster, "name")[0],
+            NamedHosts.Members([name], cluster, "name")[0],
             with[0],
             body.PoweredOff,
             Drain(body.DrainMinutes, body.Force)
@@ -63,13 +62,13 @@ internal sealed class ReplaceMasterApi : ChangeApi
         {
             Address = body.Address,
         };
-        var joining = ClusterSpecBuilder.RequestOf(cluster.Spec);
+        var joining = ClusterResolver.Joining(cluster);
         joining.MasterHostIds = [change.NewHostId];
         if (body.Address is { } address)
         {
             joining.Addresses[change.NewHostId] = address;
         }
 
-        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, preflight, stop);
+        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, stop);
     }
 }

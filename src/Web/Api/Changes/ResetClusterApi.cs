@@ -13,5 +13,5 @@ internal sealed class ResetClusterApi()
     : ChangeApi<Reset>("/reset", "Reset the cluster: remove Kubernetes and restore every host's original state")
 {
     protected override ClusterChange Change(Cluster cluster, Reset body) =>
-        new ResetCluster(cluster.Id, HostNames.All(body.LeaveOut, cluster, "leaveOut"));
+        new ResetCluster(cluster.Id, NamedHosts.All(body.LeaveOut, cluster, "leaveOut"));
 }

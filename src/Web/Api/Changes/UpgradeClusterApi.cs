@@ -128,7 +128,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
         return
         [
             .. names.Select(name =>
-                ordered.Find(p => p.Id.ToString() == name || p.FileName == name || p.Manifest.Version.ToString() == name)?.Id
+                ClusterResolver.FindPackage(name, ordered)?.Id
                 ?? throw new InvalidInputException("packages", ApiMessages.PackageUnknown(InputText.Shown(name)))
             ),
         ];

@@ -15,16 +15,7 @@ internal sealed record PreflightReport(IReadOnlyList<string> Checks, IReadOnlyLi
         new([.. report.Checks.Select(m => m.English)], [.. report.Rows.Select(PreflightRow.Of)])
         {
             Passed = report.Passed,
-            // Without the measured values: a clock or a disk never has the same one twice.
-            Warnings =
-            [
-                .. report.Rows.SelectMany(row =>
-                    row.Results.Zip(report.Checks)
-                        // Those that were not checked have no fix.
-                        .Where(r => r.First is { Verdict: Core.Preflight.Verdict.Warning, Fix: not null })
-                        .Select(r => $"{r.Second} of {row.HostName}: {r.First.Fix}")
-                ),
-            ],
+            Warnings = report.WarningsToAccept,
         };
 }
 

@@ -36,10 +36,13 @@ public sealed class ClusterSpecBuilderTests
     [Fact]
     public void Build_OwnKubeadmConfiguration_KeepsItsSettingsAndAddsItsNames()
     {
-        _bench.Request.ExtraSans = ["a.example.org"];
-        _bench.Request.KubeadmConfiguration =
-            "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n"
-            + "apiServer: {certSANs: [a.example.org, b.example.org], extraArgs: {event-ttl: 12h}}";
+        _bench.Request.Settings = _bench.Request.Settings with { ExtraSans = ["a.example.org"] };
+        _bench.Request.Settings = _bench.Request.Settings with
+        {
+            KubeadmConfiguration =
+                "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n"
+                + "apiServer: {certSANs: [a.example.org, b.example.org], extraArgs: {event-ttl: 12h}}",
+        };
 
         var spec = _bench.Build();
 
@@ -56,7 +59,7 @@ public sealed class ClusterSpecBuilderTests
     [InlineData("apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\napiServer: {certSANs: [10.0.0.14]}")]
     public void Build_MistakeInTheKubeadmConfiguration_IsRefused(string text)
     {
-        _bench.Request.KubeadmConfiguration = text;
+        _bench.Request.Settings = _bench.Request.Settings with { KubeadmConfiguration = text };
 
         _bench.Fails("kubeadmConfiguration");
     }
@@ -65,10 +68,15 @@ public sealed class ClusterSpecBuilderTests
     [Fact]
     public void Build_TooManyApiServerNamesTogether_IsRefused()
     {
-        _bench.Request.ExtraSans = [.. Enumerable.Range(1, 30).Select(i => $"a{i}.example.org")];
+        _bench.Request.Settings = _bench.Request.Settings with
+        {
+            ExtraSans = [.. Enumerable.Range(1, 30).Select(i => $"a{i}.example.org")],
+        };
         var names = string.Join(", ", Enumerable.Range(1, 30).Select(i => $"b{i}.example.org"));
-        _bench.Request.KubeadmConfiguration =
-            $"apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\napiServer: {{certSANs: [{names}]}}";
+        _bench.Request.Settings = _bench.Request.Settings with
+        {
+            KubeadmConfiguration = $"apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\napiServer: {{certSANs: [{names}]}}",
+        };
 
         _bench.Fails("kubeadmConfiguration");
     }
@@ -95,7 +103,8 @@ public sealed class ClusterSpecBuilderTests
     [Fact]
     public void Build_SeveralFieldsAreInvalid_NamesAll()
     {
-        (_bench.Request.Name, _bench.Request.VirtualIp, _bench.Request.DnsDomain) = ("", "", "");
+        _bench.Request.Name = "";
+        _bench.Request.Settings = _bench.Request.Settings with { VirtualIp = "", DnsDomain = "" };
 
         _bench.Fails("name", "virtualIp", "dnsDomain");
     }
@@ -163,14 +172,15 @@ public sealed class ClusterSpecBuilderTests
     [MemberData(nameof(BadNetworks))]
     public void Build_InvalidNetworkValue_NamesTheField(string field, string value)
     {
-        _ = field switch
+        var settings = _bench.Request.Settings;
+        _bench.Request.Settings = field switch
         {
-            "podSubnet" => _bench.Request.PodSubnet = value,
-            "serviceSubnet" => _bench.Request.ServiceSubnet = value,
-            "virtualIp" => _bench.Request.VirtualIp = value,
-            "dnsDomain" => _bench.Request.DnsDomain = value,
-            "apiServerName" => _bench.Request.ApiServerName = value,
-            _ => (_bench.Request.ExtraSans = [value])[0],
+            "podSubnet" => settings with { PodSubnet = value },
+            "serviceSubnet" => settings with { ServiceSubnet = value },
+            "virtualIp" => settings with { VirtualIp = value },
+            "dnsDomain" => settings with { DnsDomain = value },
+            "apiServerName" => settings with { ApiServerName = value },
+            _ => settings with { ExtraSans = [value] },
         };
 
         _bench.Fails(field);
@@ -183,7 +193,7 @@ public sealed class ClusterSpecBuilderTests
     [InlineData("2001:db8::7")]
     public void Build_ValidExtraSan_IsKept(string san)
     {
-        _bench.Request.ExtraSans = [san];
+        _bench.Request.Settings = _bench.Request.Settings with { ExtraSans = [san] };
 
         Assert.Equal([san], _bench.Build().ExtraSans);
     }
@@ -192,10 +202,10 @@ public sealed class ClusterSpecBuilderTests
     public void Build_PodSubnetTooSmallForTheNodes_NamesTheField()
     {
         // A /24 for each node: five nodes need a /21.
-        _bench.Request.PodSubnet = "10.244.0.0/22";
+        _bench.Request.Settings = _bench.Request.Settings with { PodSubnet = "10.244.0.0/22" };
         _bench.Fails("podSubnet");
 
-        _bench.Request.PodSubnet = "10.244.0.0/21";
+        _bench.Request.Settings = _bench.Request.Settings with { PodSubnet = "10.244.0.0/21" };
         Assert.Equal("10.244.0.0/21", _bench.Build().PodSubnet);
     }
 
@@ -212,7 +222,7 @@ public sealed class ClusterSpecBuilderTests
         string reason
     )
     {
-        _bench.Request.LoadBalancer = requested;
+        _bench.Request.Settings = _bench.Request.Settings with { LoadBalancer = requested };
         Balancers(ipvs, nftables);
 
         Assert.All(_bench.Build().Workers, w => Assert.Equal((expected, reason), (w.LoadBalancer!.Value, w.LoadBalancerReason)));
@@ -222,7 +232,7 @@ public sealed class ClusterSpecBuilderTests
     [Fact]
     public void Build_KubeProxyUsesNftables_PrefersItForTheLoadBalancer()
     {
-        _bench.Request.KubeProxyMode = KubeProxyMode.Nftables;
+        _bench.Request.Settings = _bench.Request.Settings with { KubeProxyMode = KubeProxyMode.Nftables };
         Balancers(ipvs: true, nftables: true);
 
         var spec = ClusterSpecBuilder.Build(_bench.Request, _bench.Hosts, Samples.Package("v1.37.0"), []);
@@ -231,13 +241,13 @@ public sealed class ClusterSpecBuilderTests
         Assert.All(spec.Workers, w =>
             Assert.Equal((LoadBalancerKind.Nftables, "kube-proxy uses nftables, too"), (w.LoadBalancer!.Value, w.LoadBalancerReason))
         );
-        Assert.Equal(KubeProxyMode.Nftables, ClusterSpecBuilder.RequestOf(spec).KubeProxyMode);
+        Assert.Equal(KubeProxyMode.Nftables, spec.KubeProxyMode);
     }
 
     [Fact]
     public void Build_ModeOfKubeProxyIsNotStable_NamesTheField()
     {
-        _bench.Request.KubeProxyMode = KubeProxyMode.Nftables;
+        _bench.Request.Settings = _bench.Request.Settings with { KubeProxyMode = KubeProxyMode.Nftables };
 
         _bench.Fails("kubeProxyMode");
     }
@@ -248,7 +258,7 @@ public sealed class ClusterSpecBuilderTests
     [InlineData(true, false, LoadBalancerKind.Nftables)]
     public void Build_LoadBalancerImpossible_NamesTheField(bool ipvs, bool nftables, LoadBalancerKind? requested)
     {
-        _bench.Request.LoadBalancer = requested;
+        _bench.Request.Settings = _bench.Request.Settings with { LoadBalancer = requested };
         Balancers(ipvs, nftables);
 
         _bench.Fails("loadBalancer");

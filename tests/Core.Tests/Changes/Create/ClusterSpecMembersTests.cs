@@ -136,7 +136,7 @@ public sealed class ClusterSpecMembersTests
     [InlineData("127.1")]
     public void Build_NameIsInUse_IsRefusedForWorkersAndNewHosts(string name)
     {
-        _bench.Request.ExtraSans = ["k8s.example.org"];
+        _bench.Request.Settings = _bench.Request.Settings with { ExtraSans = ["k8s.example.org"] };
         _bench.Facts(5, f => f with { HostName = name });
         _bench.Fails("workers");
 
@@ -169,7 +169,7 @@ public sealed class ClusterSpecMembersTests
     [InlineData("api-example.org", true)]
     public void Build_WildcardOfTheApiServerCoversAWorker_IsRefused(string name, bool accepted)
     {
-        _bench.Request.ExtraSans = ["*.example.org"];
+        _bench.Request.Settings = _bench.Request.Settings with { ExtraSans = ["*.example.org"] };
         _bench.Facts(5, f => f with { HostName = name });
 
         if (accepted)
@@ -185,7 +185,7 @@ public sealed class ClusterSpecMembersTests
     [Fact]
     public void Build_MasterHasAnAdditionalApiServerName_IsAccepted()
     {
-        _bench.Request.ExtraSans = ["h1", "10.0.0.11"];
+        _bench.Request.Settings = _bench.Request.Settings with { ExtraSans = ["h1", "10.0.0.11"] };
 
         Assert.Equal("h1", _bench.Build().Members[0].NodeName);
     }
@@ -272,7 +272,7 @@ public sealed class ClusterSpecMembersTests
     [InlineData("cni0 100.64.0.1/24", "podSubnet")]
     public void Build_AddressIsInUse_IsRefused(string address, params string[] fields)
     {
-        _bench.Request.ExtraSans = ["10.0.0.99"];
+        _bench.Request.Settings = _bench.Request.Settings with { ExtraSans = ["10.0.0.99"] };
         _bench.Hosts[4].Address = "h5.example.org";
         _bench.Facts(5, f => f with { Addresses = [address], DefaultInterface = address.Split(' ')[0] });
 

@@ -1,4 +1,3 @@
-using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
@@ -57,8 +56,8 @@ public sealed class CgroupCheckTests
     }
 
     [Fact]
-    public void RequestOf_ClusterThatAllowsCgroupV1_AllowsItForNewNodes() =>
-        Assert.True(ClusterSpecBuilder.RequestOf(Samples.Spec() with { AllowsCgroupV1 = true }).AllowCgroupV1);
+    public void Request_ClusterThatAllowsCgroupV1_AllowsItForNewNodes() =>
+        Assert.True(new ClusterRequest(Samples.Spec() with { AllowsCgroupV1 = true }).Settings.AllowsCgroupV1);
 
     private static CheckResult Judge(HostFacts facts, string version, bool allowed = false) =>
         new CgroupCheck().Judge(
@@ -67,7 +66,7 @@ public sealed class CgroupCheckTests
                 facts,
                 NodeRole.Worker,
                 Samples.Package(version),
-                new ClusterRequest { AllowCgroupV1 = allowed },
+                new ClusterRequest { Settings = new() { AllowsCgroupV1 = allowed } },
                 []
             )
         );

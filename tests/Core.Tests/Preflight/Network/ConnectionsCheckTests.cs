@@ -54,7 +54,7 @@ public sealed class ConnectionsCheckTests
     [Fact]
     public void Judge_MemberOfTheClusterGivesNoAnswer_IsAWarning()
     {
-        var request = new ClusterRequest { Members = [Samples.Member(2, NodeRole.ControlPlane)] };
+        var request = new ClusterRequest(Samples.Spec() with { Members = [Samples.Member(2, NodeRole.ControlPlane)] });
         _others[0].Facts = null;
         _others[1].Facts = null;
 

@@ -58,5 +58,12 @@ public sealed class KubeProxyCheckTests
     private static CheckResult Judge(HostFacts facts, KubeProxyMode mode) => new KubeProxyCheck().Judge(Subject(facts, mode));
 
     private static PreflightSubject Subject(HostFacts facts, KubeProxyMode mode) =>
-        new(Samples.Host(1), facts, NodeRole.Worker, Samples.Package(Samples.NewVersion), new ClusterRequest { KubeProxyMode = mode }, []);
+        new(
+            Samples.Host(1),
+            facts,
+            NodeRole.Worker,
+            Samples.Package(Samples.NewVersion),
+            new ClusterRequest { Settings = new() { KubeProxyMode = mode } },
+            []
+        );
 }

@@ -220,10 +220,9 @@ public sealed class NetworkScriptTests : IDisposable
 
     private async Task<NetworkReading> ReadAsync(NodeRole role)
     {
-        var request = new ClusterRequest
+        var request = new ClusterRequest(Samples.Spec() with { Members = [Samples.Member(2, NodeRole.ControlPlane)] })
         {
             MasterHostIds = role == NodeRole.ControlPlane ? [Samples.HostId(1)] : [],
-            Members = [Samples.Member(2, NodeRole.ControlPlane)],
         };
         var host = Samples.Host(1);
         host.Facts = host.Facts! with { Mtu = new Dictionary<string, int> { ["eth0"] = 1500 } };

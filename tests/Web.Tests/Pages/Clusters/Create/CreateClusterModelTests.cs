@@ -42,7 +42,8 @@ public sealed partial class CreateClusterModelTests
     {
         Assert.Equal(BasicsStep.Fields.Order(), Shown("BasicsStep"));
         Assert.Equal(NodesStep.Fields.Order(), Shown("NodesStep"));
-        Assert.Equal(NetworkStep.Fields.Except([KubeadmConfigurationField.Field]).Order(), Shown("NetworkStep"));
+        // A choice between yes and no has no error.
+        Assert.Equal(NetworkStep.Fields.Except([KubeadmConfigurationField.Field, "allowsCgroupV1"]).Order(), Shown("NetworkStep"));
     }
 
     private static IEnumerable<string> Shown(string step) =>

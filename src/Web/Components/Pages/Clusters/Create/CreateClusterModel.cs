@@ -16,16 +16,13 @@ public sealed class CreateClusterModel
 {
     private static readonly IReadOnlyList<string[]> FieldsOfStep = [BasicsStep.Fields, NodesStep.Fields, NetworkStep.Fields];
 
-    /// <summary>The existing cluster that gets new nodes, or null for a new cluster.</summary>
-    public Cluster? Growing { get; private set; }
-
     public ClusterRequest Request { get; private set; } = new();
 
     public IReadOnlyList<OfflinePackage> Packages { get; set; } = [];
 
     public IReadOnlyList<Host> Inventory { get; private set; } = [];
 
-    /// <summary>Hosts to choose from: all except members of <see cref="Growing"/>, eligible ones first.</summary>
+    /// <summary>Hosts to choose from: all except the cluster's members, eligible ones first.</summary>
     public IReadOnlyList<Host> Hosts { get; private set; } = [];
 
     public IReadOnlyList<Cluster> Clusters { get; set; } = [];
@@ -70,15 +67,14 @@ public sealed class CreateClusterModel
     public void BeginFor(Cluster cluster, IReadOnlyList<Cluster> clusters, IReadOnlyList<Host> hosts)
     {
         Clusters = clusters;
-        Growing = cluster;
+        Request = ClusterResolver.Joining(cluster);
         SetHosts(hosts);
-        Request = ClusterSpecBuilder.RequestOf(cluster.Spec);
     }
 
     /// <summary>Selects the package and the pod network. Also sets the network's Pod CIDR, unless the user has entered another.</summary>
     public void ChooseNetwork(Guid? packageId, string? manifest)
     {
-        var untouched = Request.PodSubnet == PodNetworkRules.PodSubnet(Package?.Manifest, Request.CniManifest);
+        var untouched = Request.Settings.PodSubnet == ClusterResolver.Defaults(Package, Request.CniManifest).PodSubnet;
         (Request.PackageId, Request.CniManifest) = (packageId, manifest);
         Request.AddOns = [.. Request.AddOns.Intersect(Package?.Manifest.AddOns.Select(a => a.Name) ?? [])];
         PodNetwork =
@@ -87,20 +83,20 @@ public sealed class CreateClusterModel
                 : null;
         if (untouched)
         {
-            Request.PodSubnet = PodNetworkRules.PodSubnet(Package?.Manifest, manifest);
+            Request.Settings = Request.Settings with { PodSubnet = ClusterResolver.Defaults(Package, manifest).PodSubnet };
         }
 
         // The page has these fields only for networks that the panel knows.
         if (PodNetwork?.Network is null)
         {
-            (Request.PodInterface, Request.PodMtu) = (null, null);
+            Request.Settings = Request.Settings with { PodInterface = null, PodMtu = null };
         }
     }
 
     public void SetHosts(IReadOnlyList<Host> hosts)
     {
         Inventory = hosts;
-        Hosts = [.. hosts.Where(h => Growing?.Spec.Members.Any(m => m.HostId == h.Id) != true).OrderBy(h => NotEligible(h) is not null)];
+        Hosts = [.. hosts.Where(h => Request.Members.All(m => m.HostId != h.Id)).OrderBy(h => NotEligible(h) is not null)];
     }
 
     /// <summary>Sets a host's role, or removes it.</summary>

@@ -25,8 +25,8 @@ public sealed partial class KubeadmConfigurationField
 
     private string? Text
     {
-        get => Model.Request.KubeadmConfiguration;
-        set => Model.Request.KubeadmConfiguration = value;
+        get => Model.Request.Settings.KubeadmConfiguration;
+        set => Model.Request.Settings = Model.Request.Settings with { KubeadmConfiguration = value };
     }
 
     private async Task ReadFileAsync(InputFileChangeEventArgs e)

@@ -25,7 +25,7 @@ public sealed partial class PreflightStep
     public required PreflightService Preflight { get; init; }
 
     [Inject]
-    public required ClusterChangeService Changes { get; init; }
+    public required ClusterResolver Resolver { get; init; }
 
     [Inject]
     public required IDialogService Dialogs { get; init; }
@@ -81,11 +81,7 @@ public sealed partial class PreflightStep
         var token = Leaving;
         try
         {
-            if (Model.Growing is { } cluster)
-            {
-                Model.Request.PackageId = (await Changes.PackageAsync(cluster.Id, token)).Id;
-            }
-
+            await Resolver.ChoosePackageAsync(Model.Request, token);
             var report = earlier is null
                 ? await Preflight.RunAsync(Model.Request, OnRow, token)
                 : await Preflight.CheckAgainAsync(Model.Request, earlier, hostIds!, OnRow, token);

@@ -1,11 +1,10 @@
-using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 
-namespace ClusterPanel.Web.Api;
+namespace ClusterPanel.Core.Changes;
 
 /// <summary>Hosts as clients name them: by ID, name, address or range.</summary>
-internal static class HostNames
+public static class NamedHosts
 {
     /// <summary>Finds hosts of the inventory.</summary>
     /// <exception cref="InvalidInputException">A host is not in the inventory.</exception>
@@ -28,7 +27,7 @@ internal static class HostNames
                 CheckCount(ids.Count, field);
                 if (unknown.Count > 0)
                 {
-                    throw new InvalidInputException(field, ApiMessages.HostsUnknown(Some(unknown), ApiRoutes.Root));
+                    throw new InvalidInputException(field, RequestMessages.HostsUnknown(Some(unknown)));
                 }
             }
             catch (InvalidInputException e) when (e.Errors[0].Field != field)
@@ -40,33 +39,16 @@ internal static class HostNames
         return [.. ids.Distinct()];
     }
 
-    /// <summary>Finds the hosts for which a request chooses the address that other nodes use.</summary>
-    /// <param name="addresses">Addresses by ID, name or address of the host.</param>
-    /// <param name="inventory">All hosts.</param>
-    /// <param name="chosen">The masters and workers of the request.</param>
-    /// <exception cref="InvalidInputException">A host is not one of them, or occurs twice.</exception>
-    public static Dictionary<Guid, string> Addresses(
-        IReadOnlyDictionary<string, string>? addresses,
-        IReadOnlyList<Host> inventory,
-        IReadOnlyCollection<Guid> chosen
-    ) => Choices("addresses", addresses, inventory, chosen);
-
-    /// <summary>Finds the hosts for which a request chooses labels and taints.</summary>
-    /// <param name="labels">Labels and taints by ID, name or address of the host.</param>
-    /// <param name="inventory">All hosts.</param>
-    /// <param name="chosen">The masters and workers of the request.</param>
-    /// <exception cref="InvalidInputException">A host is not one of them, or occurs twice.</exception>
-    public static Dictionary<Guid, string> Labels(
-        IReadOnlyDictionary<string, IReadOnlyList<string>>? labels,
-        IReadOnlyList<Host> inventory,
-        IReadOnlyCollection<Guid> chosen
-    ) =>
-        Choices(
-            "labels",
-            (labels ?? new Dictionary<string, IReadOnlyList<string>>()).ToDictionary(l => l.Key, l => Words(l.Value)),
-            inventory,
-            chosen
-        );
+    /// <summary>Sets the hosts of a request, with their addresses and labels.</summary>
+    /// <exception cref="InvalidInputException">A host is unknown, or has an address or labels without being one of the nodes.</exception>
+    internal static void Choose(ClusterRequest request, INodesDefinition nodes, IReadOnlyList<Host> inventory)
+    {
+        request.MasterHostIds = Find(nodes.Masters, inventory, "masters");
+        request.WorkerHostIds = Find(nodes.Workers, inventory, "workers");
+        List<Guid> chosen = [.. request.MasterHostIds, .. request.WorkerHostIds];
+        request.Addresses = Choices("addresses", nodes.Addresses, inventory, chosen);
+        request.Labels = Choices("labels", nodes.Labels?.ToDictionary(l => l.Key, l => Words(l.Value)), inventory, chosen);
+    }
 
     /// <summary>A list of labels and taints as one text.</summary>
     public static string Words(IReadOnlyList<string>? labels) => string.Join(' ', labels ?? []);
@@ -74,21 +56,21 @@ internal static class HostNames
     /// <summary>Finds members of a cluster by ID, or by the name or address of host or node.</summary>
     /// <exception cref="InvalidInputException">A host is not a member.</exception>
     public static List<Guid> Members(IReadOnlyList<string>? names, Cluster cluster, string field) =>
-        Ids(names, cluster.Spec.Members, field, ApiMessages.NotANode(cluster.Name));
+        Ids(names, cluster.Spec.Members, field, RequestMessages.NotANode(cluster.Name));
 
     /// <summary>
     /// Does the same among all hosts that belong to the cluster: its members, and those that left without being cleaned.
     /// </summary>
     /// <exception cref="InvalidInputException">A host does not belong to the cluster.</exception>
     public static List<Guid> All(IReadOnlyList<string>? names, Cluster cluster, string field) =>
-        Ids(names, [.. cluster.Spec.Members, .. cluster.Spec.NotCleaned], field, ApiMessages.NotAHost(cluster.Name));
+        Ids(names, [.. cluster.Spec.Members, .. cluster.Spec.NotCleaned], field, RequestMessages.NotAHost(cluster.Name));
 
     /// <summary>
     /// Finds hosts that left a cluster without being cleaned. Members are ignored, because one may have the same node name or address.
     /// </summary>
     /// <exception cref="InvalidInputException">The cluster's list has no such host.</exception>
     public static List<Guid> Left(IReadOnlyList<string>? names, Cluster cluster, string field) =>
-        Ids(names, cluster.Spec.NotCleaned, field, ApiMessages.NotAFormerHost(cluster.Name));
+        Ids(names, cluster.Spec.NotCleaned, field, RequestMessages.NotAFormerHost(cluster.Name));
 
     private static List<Guid> Ids(IReadOnlyList<string>? names, IReadOnlyList<ClusterMember> members, string field, Message problem)
     {
@@ -99,7 +81,7 @@ internal static class HostNames
         [
             .. (names ?? []).Select(name =>
                 keys.Select(key => members.FirstOrDefault(m => key(m) == name)).FirstOrDefault(m => m is not null)?.HostId
-                ?? throw new InvalidInputException(field, ApiMessages.HostInvalid(InputText.Shown(name), problem))
+                ?? throw new InvalidInputException(field, RequestMessages.HostInvalid(InputText.Shown(name), problem))
             ),
         ];
     }
@@ -108,7 +90,7 @@ internal static class HostNames
         string field,
         IReadOnlyDictionary<string, string>? choices,
         IReadOnlyList<Host> inventory,
-        IReadOnlyCollection<Guid> chosen
+        List<Guid> chosen
     )
     {
         CheckCount(choices?.Count, field);
@@ -118,7 +100,7 @@ internal static class HostNames
             // JSON can contain null in place of the text.
             if (Find([name], inventory, field) is not [var id] || !chosen.Contains(id) || !found.TryAdd(id, choice ?? ""))
             {
-                throw new InvalidInputException(field, ApiMessages.HostNotChosenOnce(InputText.Shown(name)));
+                throw new InvalidInputException(field, RequestMessages.HostNotChosenOnce(InputText.Shown(name)));
             }
         }
 
@@ -129,7 +111,7 @@ internal static class HostNames
     {
         if (count > HostList.MaximumHosts)
         {
-            throw new InvalidInputException(field, ApiMessages.TooManyHosts(HostList.MaximumHosts));
+            throw new InvalidInputException(field, RequestMessages.TooManyHosts(HostList.MaximumHosts));
         }
     }
 
@@ -137,6 +119,6 @@ internal static class HostNames
     {
         const int MaxShown = 10;
         return string.Join(", ", names.Take(MaxShown).Select(InputText.Shown))
-            + (names.Count > MaxShown ? ApiMessages.AndMore(names.Count - MaxShown) : "");
+            + (names.Count > MaxShown ? RequestMessages.AndMore(names.Count - MaxShown) : "");
     }
 }

@@ -1,11 +1,10 @@
-using ClusterPanel.Core;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Web.Api;
 
-namespace ClusterPanel.Web.Tests.Api;
+namespace ClusterPanel.Core.Tests.Changes;
 
-public sealed class HostNamesTests
+public sealed class NamedHostsTests
 {
     // m3 left, and another machine, m3-new, took over its node's name and address.
     private static readonly ClusterMember Left = new(Guid.NewGuid(), "m3", "10.0.0.13", "m3", NodeRole.ControlPlane);
@@ -29,24 +28,24 @@ public sealed class HostNamesTests
     [InlineData("m3-new")]
     [InlineData("10.0.0.13")]
     public void Members_TwoHostsWithOneNodeName_FindsTheMember(string name) =>
-        Assert.Equal([Taker.HostId], HostNames.Members([name], Cluster, "hosts"));
+        Assert.Equal([Taker.HostId], NamedHosts.Members([name], Cluster, "hosts"));
 
     [Theory]
     [InlineData("m3", true)]
     [InlineData("m3-new", false)]
     public void All_TwoHostsWithOneNodeName_PrefersTheHostsOwnName(string name, bool left) =>
-        Assert.Equal([(left ? Left : Taker).HostId], HostNames.All([name], Cluster, "leaveOut"));
+        Assert.Equal([(left ? Left : Taker).HostId], NamedHosts.All([name], Cluster, "leaveOut"));
 
     [Theory]
     [InlineData("m3")]
     [InlineData("10.0.0.13")]
     public void Left_TwoHostsWithOneNodeName_FindsTheOneThatLeft(string name) =>
-        Assert.Equal([Left.HostId], HostNames.Left([name], Cluster, "hosts"));
+        Assert.Equal([Left.HostId], NamedHosts.Left([name], Cluster, "hosts"));
 
     [Fact]
     public void Left_Member_IsRefusedWithTheField()
     {
-        var e = Assert.Throws<InvalidInputException>(() => HostNames.Left(["m3-new"], Cluster, "hosts"));
+        var e = Assert.Throws<InvalidInputException>(() => NamedHosts.Left(["m3-new"], Cluster, "hosts"));
 
         Assert.Equal(
             [("hosts", "\"m3-new\" is not a host that left cluster prod without being cleaned.")],

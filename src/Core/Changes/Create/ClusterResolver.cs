@@ -1,0 +1,93 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
+using ClusterPanel.Core.Preflight;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Completes requests: finds hosts and packages by name, and adds the defaults. The services that it calls check roles.</summary>
+public sealed class ClusterResolver(HostService hosts, PackageService packages, ClusterChangeService changes, PreflightService preflight)
+{
+    /// <summary>The default settings of a new cluster with this package and pod network.</summary>
+    public static ClusterSettings Defaults(OfflinePackage? package, string? cniManifest) =>
+        new() { PodSubnet = PodNetworkRules.PodSubnet(package?.Manifest, cniManifest) };
+
+    /// <summary>The first package with this ID, file name or version, or null.</summary>
+    public static OfflinePackage? FindPackage(string? name, IEnumerable<OfflinePackage> packages) =>
+        packages.FirstOrDefault(p => p.Id.ToString() == name || p.FileName == name || p.Manifest.Version.ToString() == name);
+
+    /// <summary>A request to add hosts to a cluster, without hosts yet.</summary>
+    public static ClusterRequest Joining(Cluster cluster) => new(cluster.Spec) { ClusterId = cluster.Id };
+
+    /// <summary>The request for a new cluster. Preflight and plan report an unknown package, with the other invalid fields.</summary>
+    /// <exception cref="InvalidInputException">A host is unknown.</exception>
+    public async Task<ClusterRequest> ResolveAsync(Guid? clusterId, IClusterDefinition definition, CancellationToken cancellationToken)
+    {
+        // A file name and a version can also match a package whose file was replaced.
+        var package = FindPackage(definition.Package, (await packages.ListAsync(cancellationToken)).OrderBy(p => p.Obstacle is not null));
+        var request = new ClusterRequest
+        {
+            ClusterId = clusterId ?? Guid.NewGuid(),
+            Name = definition.Name ?? "",
+            PackageId = package?.Id,
+            CniManifest = definition.CniManifest,
+            AddOns = definition.AddOns ?? [],
+            Settings = definition.ApplyTo(Defaults(package, definition.CniManifest)),
+        };
+        NamedHosts.Choose(request, definition, await hosts.ListAsync(cancellationToken));
+        return request;
+    }
+
+    /// <summary>The request to add nodes to a cluster.</summary>
+    /// <exception cref="InvalidInputException">A host is unknown.</exception>
+    public async Task<ClusterRequest> ResolveAsync(Cluster cluster, INodesDefinition nodes, CancellationToken cancellationToken)
+    {
+        var request = Joining(cluster);
+        NamedHosts.Choose(request, nodes, await hosts.ListAsync(cancellationToken));
+        return request;
+    }
+
+    /// <summary>Gives hosts that join a cluster the package of the version that it runs now. Preflight needs it.</summary>
+    public async Task ChoosePackageAsync(ClusterRequest request, CancellationToken cancellationToken)
+    {
+        if (request.Existing is not null)
+        {
+            request.PackageId = (await changes.PackageAsync(request.ClusterId, cancellationToken)).Id;
+        }
+    }
+
+    /// <summary>Runs the preflight checks of a request.</summary>
+    public async Task<PreflightReport> CheckAsync(ClusterRequest request, CancellationToken cancellationToken)
+    {
+        await ChoosePackageAsync(request, cancellationToken);
+        return await preflight.RunAsync(request, null, cancellationToken);
+    }
+
+    /// <summary>
+    /// Checks the hosts again, because they may have changed since the client read its report. Returns the warnings for the deployment.
+    /// </summary>
+    /// <param name="request">The request.</param>
+    /// <param name="accepted">The warnings that the client accepts.</param>
+    /// <param name="source">Where the client gets the report. Errors refer to it.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="ConflictException">A check failed, or the client does not accept all warnings.</exception>
+    public async Task<IReadOnlyList<string>> AcceptAsync(
+        ClusterRequest request,
+        IReadOnlyList<string> accepted,
+        string source,
+        CancellationToken cancellationToken
+    )
+    {
+        var report = await CheckAsync(request, cancellationToken);
+        if (!report.Passed)
+        {
+            var failed = PreflightIssue.Of(report.Rows).Where(i => i.Verdict == Verdict.Failed).Select(i => i.Title);
+            throw new ConflictException(RequestMessages.PreflightFailed(failed.Distinct(), source));
+        }
+
+        return report.WarningsToAccept.Except(accepted).FirstOrDefault() is { } other
+            ? throw new ConflictException(RequestMessages.WarningsNotAccepted(source, other))
+            : [.. report.Warnings.Select(w => w.English)];
+    }
+}

@@ -1,0 +1,61 @@
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Core.Clusters;
+
+/// <summary>What users set for a cluster, with the defaults. The wizard, the API and the plans all use this one definition.</summary>
+/// <remarks>
+/// They are stored under these names, as part of a <see cref="ClusterSpec"/>. A cluster that was stored before a setting existed gets its
+/// default, which must therefore describe such a cluster.
+/// </remarks>
+public record ClusterSettings
+{
+    /// <summary>The Pod CIDR. The pod network's manifest can require another default.</summary>
+    public string PodSubnet { get; init; } = "100.64.0.0/10";
+
+    /// <summary>The Service CIDR. It is smaller than kubeadm's default, so that it does not contain the default virtual IP.</summary>
+    public string ServiceSubnet { get; init; } = "10.96.0.0/16";
+
+    /// <summary>The DNS domain of the cluster.</summary>
+    public string DnsDomain { get; init; } = "cluster.local";
+
+    /// <summary>The name that all nodes use for the API server.</summary>
+    public string ApiServerName { get; init; } = "apiserver.cluster.local";
+
+    /// <summary>The address of that name on workers. Each worker's kernel serves it, and nobody announces it on the network.</summary>
+    public string VirtualIp { get; init; } = "10.103.97.2";
+
+    /// <summary>Additional API server names (SANs).</summary>
+    public IReadOnlyList<string> ExtraSans { get; init; } = [];
+
+    /// <summary>
+    /// Interface for pod traffic between nodes: a name or a regular expression. Null selects the one with the node's address.
+    /// </summary>
+    public string? PodInterface { get; init; }
+
+    /// <summary>MTU for the pod network's manifest. Null in a request computes it, and null in a spec keeps the manifest's own.</summary>
+    public int? PodMtu { get; init; }
+
+    /// <summary>The requested load balancer of all workers. Null selects it for each worker by its kernel and tools.</summary>
+    public LoadBalancerKind? LoadBalancer { get; init; }
+
+    /// <summary>The mode of kube-proxy.</summary>
+    public KubeProxyMode KubeProxyMode { get; init; }
+
+    /// <summary>Validity of the certificates, in years.</summary>
+    public int CertificateYears { get; init; } = Validity.DefaultYears;
+
+    /// <summary>The maximum size of etcd's database, in GiB. Null keeps etcd's default.</summary>
+    public int? EtcdQuotaGiB { get; init; }
+
+    /// <summary>True if nodes can have cgroup v1 although their version of Kubernetes does not start with it by default.</summary>
+    public bool AllowsCgroupV1 { get; init; }
+
+    /// <summary>
+    /// The user's own kubeadm configuration: YAML documents without secrets, or null. A spec keeps the part that is added to the panel's.
+    /// </summary>
+    public string? KubeadmConfiguration { get; init; }
+
+    /// <summary>Splits a text field into names, which line breaks, blanks or commas separate.</summary>
+    public static IReadOnlyList<string> SplitSans(string? text) =>
+        [.. (text ?? "").Split([' ', ',', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];
+}
