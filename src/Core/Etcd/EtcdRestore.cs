@@ -19,13 +19,7 @@ internal static class EtcdRestore
     public const int Minutes = 20;
 
     /// <summary>A command that prints "yes" if a restore was started but not completed.</summary>
-    public const string IsUnfinished = $$"""
-        if [ -e {{Work}}/etcd.yaml ] || grep -q force-new-cluster /etc/kubernetes/manifests/etcd.yaml 2>/dev/null; then
-          echo yes
-        else
-          echo no
-        fi
-        """;
+    public static string IsUnfinished => ShellScript.Text("restore-unfinished", ("WORK", Work));
 
     /// <summary>A command that prints "yes" if the panel has ever restored this cluster's etcd.</summary>
     public static string HasHappened { get; } = ShellScript.Text("etcd-restored");

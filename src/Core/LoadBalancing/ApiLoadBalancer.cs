@@ -43,7 +43,7 @@ public static class ApiLoadBalancer
     /// <summary>
     /// A command that fails if kubeadm has written another CA certificate on this worker. No master would count as ready then.
     /// </summary>
-    internal const string CaIsTheClusters = $"{{ [ ! -e /etc/kubernetes/pki/ca.crt ] || cmp -s {CaPath} /etc/kubernetes/pki/ca.crt; }}";
+    internal static string CaIsTheClusters => ShellScript.Text("ca-is-the-clusters", ("CA", CaPath));
 
     /// <summary>
     /// Text of the unit. It starts before kubelet and does not depend on kubelet, containers or the API. The script sets the rules. Then

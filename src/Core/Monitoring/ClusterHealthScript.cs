@@ -31,12 +31,7 @@ internal static class ClusterHealthScript
             ("CA_IS_THE_CLUSTERS", ApiLoadBalancer.CaIsTheClusters)
         );
 
-    private static string ApiServer { get; } =
-        $"""
-            if
-              {KubeletAccess.IsMissing}
-            then echo "logs forbidden"; fi
-            """;
+    private static string ApiServer { get; } = ShellScript.Text("api-server-health", ("ACCESS_IS_MISSING", KubeletAccess.IsMissing));
 
     private const int MaximumWordLength = 64;
     private const int MaximumMasters = 100;

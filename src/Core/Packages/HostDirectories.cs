@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Hosts;
+
 namespace ClusterPanel.Core.Packages;
 
 /// <summary>The panel's directories on hosts.</summary>
@@ -28,7 +30,8 @@ public static class HostDirectories
     public static string Unpacked(OfflinePackage package) => $"{Folder(package)}/kube";
 
     /// <summary>A shell condition that is true on a host with the unpacked package.</summary>
-    public static string IsUnpacked(OfflinePackage package) => $"[ \"$(cat {Folder(package)}/unpacked 2>/dev/null)\" = {package.Sha256} ]";
+    public static string IsUnpacked(OfflinePackage package) =>
+        ShellScript.Text("is-unpacked", ("FOLDER", Folder(package)), ("SHA256", package.Sha256));
 
     private static string Folder(OfflinePackage package) => $"{Root}/package/{package.Sha256[..16]}";
 }

@@ -26,7 +26,8 @@ internal sealed class Containerd : IContainerRuntime
     public string ListImages => "ctr -n k8s.io images ls -q";
 
     // All new images in that namespace, because only Kubernetes uses it.
-    public string ClusterImages => $"{ListImages} | sort | comm -23 - {HostDirectories.ImagesBefore}";
+    public string ClusterImages =>
+        ShellScript.Text("containerd-cluster-images", ("LIST_IMAGES", ListImages), ("IMAGES_BEFORE", HostDirectories.ImagesBefore));
 
     // Unlike ctr, crictl uses the mirrors in containerd's configuration.
     public string PullImage => "crictl pull";
@@ -37,18 +38,9 @@ internal sealed class Containerd : IContainerRuntime
 
     public string? KubeletFlags => null;
 
-    public string EndPods =>
-        """
-            if command -v crictl >/dev/null 2>&1; then
-              crictl pods -q 2>/dev/null | while read -r pod; do timeout 60 crictl rmp -f "$pod" >/dev/null 2>&1 || :; done
-            fi
-            """;
+    public string EndPods => ShellScript.Text("end-containerd-pods");
 
-    public string Stop =>
-        """
-            systemctl disable -q --now containerd 2>/dev/null || :
-            pkill -KILL -f '[c]ontainerd-shim.* -namespace k8s[.]io' || :
-            """;
+    public string Stop => ShellScript.Text("disable-containerd");
 
     public Message Settings(PlanInput input) =>
         RuntimeMessages.ContainerdSettings(SystemdCgroup(input.Spec.CgroupDriver), PackageImages.Pause(input.Package.Manifest));

@@ -75,12 +75,7 @@ public sealed record BackgroundUnit(string Name)
     /// A script that prints the output after the first <see cref="HeadBytes"/>: a line <c>OUT OUTLINES ERR ERRLINES</c> with the number of
     /// bytes at each end and the number of lines after the beginning, then the ends.
     /// </summary>
-    public string Ends() =>
-        $$"""
-            cd {{Directory}} || exit 1
-            echo "$(wc -c < out.end) $(cat out.rest) $(wc -c < err.end) $(cat err.rest)"
-            cat out.end err.end
-            """;
+    public string Ends() => ShellScript.Text("ends-of-detached", ("DIRECTORY", Directory));
 
     /// <summary>
     /// A script that stops the unit and waits for its end. Sends SIGTERM to all processes, and SIGKILL after ten seconds. Deletes the
@@ -89,16 +84,10 @@ public sealed record BackgroundUnit(string Name)
     public string Stop() => ShellScript.Text("stop-detached", ("UNIT", Name), ("DIRECTORY", Directory));
 
     /// <summary>A script that deletes the unit's files, so that the same name can be used again. Needs a <see cref="Fence"/>.</summary>
-    public string Forget() =>
-        $"systemctl stop {Name}.service 2>/dev/null || :\nsystemctl reset-failed {Name}.service 2>/dev/null || :\nrm -rf {Directory}";
+    public string Forget() => ShellScript.Text("forget-detached", ("UNIT", Name), ("DIRECTORY", Directory));
 
     /// <summary>A script that prints the names of an attempt's units, running or not, one per line.</summary>
-    public static string ListStarted(string prefix) =>
-        $$"""
-            for d in /var/lib/clusterpanel/run/{{prefix}}*; do
-              if [ -e "$d/boot" ]; then echo "${d##*/}"; fi
-            done
-            """;
+    public static string ListStarted(string prefix) => ShellScript.Text("list-detached", ("PREFIX", prefix));
 
     // Hostnames contain letters, digits, dots and hyphens. A dot would look like the start of a suffix.
     private static string Clean(string host) => new StringBuilder(host).Replace('.', '_').ToString();

@@ -6,9 +6,7 @@ namespace ClusterPanel.Core.Engine;
 internal static class FullDisk
 {
     // Less than 1 MiB free where a step, kubeadm or a container writes. Output seldom mentions it, because it could not be written either.
-    private const string Script =
-        "df -Pk / /etc /etc/kubernetes /tmp /var /var/lib/clusterpanel /var/lib/containerd /var/lib/docker /var/lib/etcd /var/lib/kubelet"
-        + " 2>/dev/null | awk 'NR > 1 && $4 < 1024 { print $6 }' | sort -u";
+    private static string Script => ShellScript.Text("full-disks");
 
     // The script checks ten paths.
     private const int MaximumDisks = 10;

@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Hosts;
 
@@ -54,35 +53,11 @@ public sealed partial record Fence(Guid Panel, Guid Cluster, long Token, string 
     [GeneratedRegex(@"\btoken ([0-9]{1,19})\b", RegexOptions.CultureInvariant)]
     private static partial Regex SeenToken();
 
-    private static string Head { get; } =
-        $"""
-            set -eu
-            umask 022
-            {ShellScript.Text("environment")}
-            {ShellText.WithoutProxy}
-            [ -d /var/lib/clusterpanel ] || mkdir -p /var/lib/clusterpanel
-            """;
+    private static string Head { get; } = ShellScript.Text("fence-head", ("WITHOUT_PROXY", ShellText.WithoutProxy));
 
-    private static string TakeLock =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $$"""
-            exec 9>>/var/lib/clusterpanel/lock
-            if ! flock -w {{(int)LockWait.TotalSeconds}} 9; then
-              echo "another command of the panel still runs on this host" >&2
-              exit {{Busy}}
-            fi
-            """
-        );
+    private static string TakeLock => ShellScript.Text("take-lock", ("SECONDS", (int)LockWait.TotalSeconds), ("BUSY", Busy));
 
-    private string Write =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $$"""
-            echo "{{Panel}} {{Cluster}} {{Token}} {{Owner}}" > /var/lib/clusterpanel/lease.new
-            mv -f /var/lib/clusterpanel/lease.new /var/lib/clusterpanel/lease
-            """
-        );
+    private string Write => ShellScript.Text("write-fence", ("PANEL", Panel), ("CLUSTER", Cluster), ("TOKEN", Token), ("OWNER", Owner));
 
     private string Compare =>
         ShellScript.Text(

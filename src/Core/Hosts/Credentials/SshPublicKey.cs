@@ -9,5 +9,5 @@ public sealed record SshPublicKey(string Line, string Fingerprint)
     /// The shell command that makes a host accept the key for the user who runs it. The line break before the key protects the last line of
     /// a file that does not end with one.
     /// </summary>
-    public string InstallCommand => $"(umask 077; mkdir -p ~/.ssh; printf '\\n%s\\n' {ShellText.Quote(Line)} >> ~/.ssh/authorized_keys)";
+    public string InstallCommand => ShellScript.Text("append-public-key", ("LINE", ShellText.Quote(Line)));
 }

@@ -25,15 +25,5 @@ internal static class HostGuards
     /// <summary>
     /// A script that enables those named on standard input. It does not start those that were only enabled at boot.
     /// </summary>
-    public const string TurnOn = """
-        while read -r guard; do
-          case "$guard" in
-            firewalld) systemctl enable -q --now firewalld ;;
-            firewalld*) systemctl enable -q firewalld ;;
-            ufw) ufw --force enable >/dev/null ;;
-            SELinux) sed -i 's/^SELINUX=permissive/SELINUX=enforcing/' /etc/selinux/config; setenforce 1 ;;
-            SELinux*) sed -i 's/^SELINUX=permissive/SELINUX=enforcing/' /etc/selinux/config ;;
-          esac || :
-        done
-        """;
+    public static string TurnOn => ShellScript.Text("turn-guards-on");
 }

@@ -60,14 +60,7 @@ public static class HostsFile
     /// <summary>A script that replaces the lines between the marks.</summary>
     /// <param name="lines">Lines in the format of hosts(5). The shell expands variables in them.</param>
     public static string Write(IEnumerable<string> lines) =>
-        $$"""
-            mkdir -p /etc/clusterpanel
-            cat > {{Wanted}}.new <<HOSTS
-            {{string.Join('\n', lines)}}
-            HOSTS
-            mv -f {{Wanted}}.new {{Wanted}}
-            {{Merge}} > /dev/null
-            """;
+        ShellScript.Text("write-hosts-lines", ("WANTED", Wanted), ("LINES", string.Join('\n', lines)), ("MERGE", Merge));
 
     // The keeper can write at the same time.
     private static readonly string Merge = Merging("merge-hosts-lines");
@@ -80,16 +73,7 @@ public static class HostsFile
     /// <param name="address">The new address.</param>
     /// <param name="name">The name.</param>
     public static string InPods(string address, string name) =>
-        $$"""
-            for f in /var/lib/kubelet/pods/*/etc-hosts; do
-              if grep -q '[[:space:]]{{name}}$' "$f" 2>/dev/null; then
-                lines=$(sed 's/^[0-9][^[:space:]]*\([[:space:]]\{1,\}{{name}}\)$/{{address}}\1/' "$f")
-                [ "$lines" != "$(cat "$f")" ] || continue
-                printf '%s\n' "$lines" > "$f"
-                echo "changed $f"
-              fi
-            done
-            """;
+        ShellScript.Text("hosts-lines-in-pods", ("NAME", name), ("ADDRESS", address));
 
     private static string Merging(string script) => ShellScript.Text(script, ("READ", Read), ("OTHERS", Others), ("ORIGINAL", Original));
 
@@ -107,5 +91,5 @@ public static class HostsFile
         + "END { for (i = 1; i <= NR; i++) if (!(i in ours)) print line[i] }' /etc/hosts";
 
     /// <summary>A command that prints all other lines as their owners wrote them, including those that are set aside.</summary>
-    public const string Original = Others + " | sed -e '/ #clusterpanel#$/d' -e 's/^#clusterpanel# //'";
+    public static string Original => ShellScript.Text("original-hosts-lines", ("OTHERS", Others));
 }

@@ -31,20 +31,11 @@ internal sealed class Docker : IContainerRuntime
     public string RunProgram => "docker run --rm --network none --entrypoint \"$program\" \"$image\"";
 
     // An existing Docker keeps its cgroup driver, whatever the cluster uses, and kubelet must use the same.
-    public string? KubeletFlags => "docker info 2>/dev/null | sed -n 's/^ *Cgroup Driver: /--cgroup-driver=/p'";
+    public string? KubeletFlags => ShellScript.Text("docker-kubelet-flags");
 
-    public string EndPods =>
-        """
-            docker ps -aq --filter label=io.kubernetes.pod.uid 2>/dev/null | while read -r container; do
-              timeout 60 docker rm -f -v "$container" >/dev/null 2>&1 || :
-            done
-            """;
+    public string EndPods => ShellScript.Text("end-docker-pods");
 
-    public string Stop =>
-        """
-            systemctl disable -q --now docker 2>/dev/null || :
-            pkill -KILL -f '[c]ontainerd-shim.* -namespace moby' || :
-            """;
+    public string Stop => ShellScript.Text("disable-docker");
 
     public Message Settings(PlanInput input) => RuntimeMessages.DockerSettings(Driver(input.Spec));
 
@@ -83,21 +74,17 @@ internal sealed class Docker : IContainerRuntime
     }
 
     public string MissingFunction(PackageManifest package) =>
-        $$"""
-            missing() {
-              for i in {{string.Join(' ', package.Images.Select(ShellText.Quote))}}; do
-                docker image inspect "$i" >/dev/null 2>&1 || { echo "$i"; break; }
-              done
-            }
-            """;
+        ShellScript.Text("missing-docker-image-function", ("IMAGES", string.Join(' ', package.Images.Select(ShellText.Quote))));
 
     // By the package's own names: if the import runs again, the owner may have built or pulled other images meanwhile.
     public string Import(PackageManifest package, string archive, NodeRole role) =>
-        $"""
-            printf '%s\n' {string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Familiar(i))))} |
-              sort | comm -13 {HostDirectories.ImagesBefore} - > {HostDirectories.ImportedImages}
-            docker load -q -i {archive}
-            """;
+        ShellScript.Text(
+            "import-docker-images",
+            ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Familiar(i))))),
+            ("IMAGES_BEFORE", HostDirectories.ImagesBefore),
+            ("IMPORTED", HostDirectories.ImportedImages),
+            ("ARCHIVE", archive)
+        );
 
     // Docker gets the image that kubelet's flags name, and kubelet never deletes that one.
     public string UsePauseImage(PackageManifest package) => "pause=";

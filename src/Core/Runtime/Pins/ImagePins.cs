@@ -10,35 +10,23 @@ namespace ClusterPanel.Core.Runtime;
 /// </summary>
 internal static class ImagePins
 {
-    private static readonly string Functions = ShellScript.Text("pin-functions");
-
     /// <summary>Unpins the images whose names it reads.</summary>
-    public static string Unpin { get; } = $"{Functions}\nset_pins ''";
+    public static string Unpin { get; } = ShellScript.Text("unpin-images");
 
     /// <summary>Unpins all images that the panel has pinned.</summary>
-    public static string UnpinAll { get; } = $"{Functions}\nour_pins | set_pins '' || :";
+    public static string UnpinAll { get; } = ShellScript.Text("unpin-all-images");
 
     public static bool ExistIn(ClusterSpec spec) => ContainerRuntimes.Of(spec) is Containerd;
 
     /// <summary>Prints the first image of a package that is not pinned, and ends the script then.</summary>
     public static string Check(PackageManifest package) =>
-        $"{Unpinned(package)} | sed 's/$/ {RuntimeMessages.NotPinned.English}/' | grep -m 1 . && exit 0";
+        ShellScript.Text("check-pins", ("UNPINNED", Unpinned(package)), ("NOT_PINNED", RuntimeMessages.NotPinned.English));
 
-    public static string Pin(PackageManifest package) => $"{Unpinned(package)} | set_pins pinned";
+    public static string Pin(PackageManifest package) => ShellScript.Text("pin-images", ("UNPINNED", Unpinned(package)));
 
     /// <summary>Prints the images that the panel has pinned, except for the pause image that containerd uses.</summary>
-    public static string List { get; } =
-        $$"""
-            {{ShellScript.Text("environment")}}
-            {{ShellScript.Text("sandbox-image-function")}}
-            {{Functions}}
-            names=$(our_pins) || exit
-            echo "$names" | grep -vxF "$(sandbox)" || :
-            """;
+    public static string List { get; } = ShellScript.Text("list-pins");
 
     private static string Unpinned(PackageManifest package) =>
-        $"""
-            {Functions}
-            printf '%s\n' {string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i))))} | grep -vxF "$(pinned)"
-            """;
+        ShellScript.Text("unpinned-images", ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i))))));
 }

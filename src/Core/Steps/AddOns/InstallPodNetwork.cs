@@ -42,7 +42,7 @@ public sealed class InstallPodNetwork : IStep
             PlannedCommand.Read(
                 "applied",
                 NodeStepMessages.CheckPodNetwork,
-                $"{KubeadmText.Kubectl} get -f {manifest} >/dev/null && echo applied"
+                ShellScript.Text("pod-network-applied", ("KUBECTL", KubeadmText.Kubectl), ("MANIFEST", manifest))
             ),
         ];
     }
@@ -64,10 +64,7 @@ public sealed class InstallPodNetwork : IStep
     // In a new cluster, they can only conflict with kubeadm or an earlier attempt.
     private static string Apply(ClusterSpec spec, string manifest) =>
         spec.Version.IsAtLeast(1, 22)
-            ? $"""
-                {ShellScript.Text("apply-manifest-function", ("KUBECTL", KubeadmText.Kubectl))}
-                apply_manifest {manifest} kubectl true true
-                """
+            ? ShellScript.Text("apply-pod-network", ("MANIFEST", manifest), ("KUBECTL", KubeadmText.Kubectl))
             : $"{KubeadmText.Kubectl} apply -f {manifest}";
 
     // Few hosts have the command patch. The script fails if a line of the diff is not at its place in the file.

@@ -16,15 +16,7 @@ public sealed class ConfigureKubectl : IStep
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read(
-                "configured",
-                HostStepMessages.CheckKubectl,
-                """
-                cmp -s /etc/kubernetes/admin.conf /root/.kube/config || { echo "root's kubeconfig is not the admin kubeconfig"; exit 0; }
-                [ -s /etc/bash_completion.d/kubectl ] || { echo "completion is missing"; exit 0; }
-                echo right
-                """
-            ),
+            PlannedCommand.Read("configured", HostStepMessages.CheckKubectl, ShellScript.Text("kubectl-state")),
             PlannedCommand.Change("configure", HostStepMessages.ConfigureKubectlForRoot, ShellScript.Text("configure-kubectl")),
         ];
 

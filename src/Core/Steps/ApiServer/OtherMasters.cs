@@ -23,17 +23,11 @@ internal static class OtherMasters
     public static string Close(ClusterSpec spec, ClusterMember target)
     {
         var others = spec.ControlPlane.Where(m => m.HostId != target.HostId).Select(m => $"dst {m.Address}:{spec.ApiServerPort}");
-        return $$"""
-            changed=$(
-            {{HostsFile.InPods(target.Address, spec.ApiServerName)}}
-            )
-            # Programs can use the old address for five seconds after their hosts file has changed, and connect again within two.
-            age=$(($(date +%s) - $(stat -L -c %Y /etc/hosts)))
-            if [ "$changed" ] || [ "$age" -lt 0 ]; then age=0; fi
-            [ "$age" -ge 6 ] || sleep $((6 - age))
-            ss -K -tn state established '( {{string.Join(" or ", others)}} )' > /dev/null 2>&1 || :
-            sleep 2
-            """;
+        return ShellScript.Text(
+            "close-connections",
+            ("CHANGE_PODS", HostsFile.InPods(target.Address, spec.ApiServerName)),
+            ("OTHERS", string.Join(" or ", others))
+        );
     }
 
     /// <summary>The check, for plans.</summary>
@@ -45,13 +39,7 @@ internal static class OtherMasters
         return PlannedCommand.Read(
             Key,
             HostStepMessages.CheckConnections,
-            $$"""
-            all=$(ss -tnp state established) || exit 1
-            others=$(echo "$all" | awk '$4 ~ /^\[?(::ffff:)?({{others}})\]?:{{port}}$/ { print $4, $5 }' | sort | uniq -c | tr '\n' ';')
-            [ -z "$others" ] || { echo "still connected: $others"; exit 1; }
-            pods=$(grep -lE '^({{others}})[[:space:]]+{{name}}$' /var/lib/kubelet/pods/*/etc-hosts 2>/dev/null | wc -l)
-            [ "$pods" = 0 ] || { echo "the hosts files of $pods pods name another master"; exit 1; }
-            """
+            ShellScript.Text("no-other-masters", ("OTHERS", others), ("PORT", port), ("NAME", name))
         );
     }
 }

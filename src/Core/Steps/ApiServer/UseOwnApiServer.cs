@@ -24,20 +24,17 @@ public sealed class UseOwnApiServer : IStep
             PlannedCommand.Change(
                 "point-here",
                 NodeStepMessages.ResolveToOwnApiServer(input.Spec.ApiServerName),
-                $$"""
-                {{HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))}}
-                {{OtherMasters.Close(input.Spec, target)}}
-                """
+                $"{HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))}\n{OtherMasters.Close(input.Spec, target)}"
             ),
             PlannedCommand.Change(
                 "restart-kube-proxy",
                 NodeStepMessages.RestartClients,
-                $$"""
-                systemctl restart kubelet
-                {{HostsFile.InPods(target.Address, input.Spec.ApiServerName)}}
-                {{KubeadmText.Kubectl}} -n kube-system delete pod -l k8s-app=kube-proxy \
-                  --field-selector spec.nodeName={{target.NodeName}} --wait=false
-                """
+                ShellScript.Text(
+                    "restart-api-clients",
+                    ("CHANGE_PODS", HostsFile.InPods(target.Address, input.Spec.ApiServerName)),
+                    ("KUBECTL", KubeadmText.Kubectl),
+                    ("NODE", target.NodeName)
+                )
             ),
             OtherMasters.Command(input.Spec, target),
         ];

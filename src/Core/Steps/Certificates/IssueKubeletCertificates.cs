@@ -33,17 +33,11 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
             PlannedCommand.Read(
                 "served",
                 CertificateStepMessages.CheckKubeletCertificate,
-                $$"""
-                code=$(
-                  curl -s -o /dev/null -w '%{http_code}' --noproxy '*' --cacert /etc/kubernetes/pki/ca.crt \
-                    --connect-timeout 2 --max-time 5 https://{{target.Address}}:10250/healthz
+                ShellScript.Text(
+                    "kubelet-certificate-state",
+                    ("ADDRESS", target.Address),
+                    ("FOREIGN", CertificateStepMessages.ForeignCertificate.English)
                 )
-                case $? in
-                  0) echo {{Right}} ;;
-                  60) echo "{{CertificateStepMessages.ForeignCertificate.English}}" ;;
-                  *) echo "kubelet does not respond at {{target.Address}}:10250 ($code)" ;;
-                esac
-                """
             ),
             KubeletFiles.Authority,
             PlannedCommand.Read("current", CertificateStepMessages.ReadKubeletValidity, CertificateScript.Text),

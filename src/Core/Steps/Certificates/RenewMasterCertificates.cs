@@ -37,16 +37,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         [
             ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
             EtcdCommands.Command,
-            PlannedCommand.Read(
-                "files",
-                CertificateStepMessages.ReadMasterCertificates,
-                """
-                cd /etc/kubernetes || exit 1
-                set -- pki
-                for f in *.conf; do [ ! -e "$f" ] || set -- "$@" "$f"; done
-                tar -cf - "$@"
-                """
-            ),
+            PlannedCommand.Read("files", CertificateStepMessages.ReadMasterCertificates, ShellScript.Text("read-master-files")),
             .. arguments.NewSans ? [MasterFiles.Sans] : Array.Empty<PlannedCommand>(),
             .. selected.Count > 0 ? [Backup] : Array.Empty<PlannedCommand>(),
             .. selected.Select(Write),
@@ -66,21 +57,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         ];
 
     private static PlannedCommand Backup { get; } =
-        PlannedCommand.Change(
-            "backup",
-            CertificateStepMessages.BackUpFiles,
-            $$"""
-            umask 077
-            mkdir -p {{HostDirectories.Root}}/certificates
-            kept={{HostDirectories.Root}}/certificates/$(date -u +%Y%m%d-%H%M%S)
-            mkdir -p "$kept"
-            cp -Rp /etc/kubernetes/pki "$kept"/
-            for f in /etc/kubernetes/*.conf; do cp -p "$f" "$kept"/; done
-            find {{HostDirectories.Root}}/certificates -mindepth 1 -maxdepth 1 | sort -r | tail -n +4 |
-              while read -r old; do rm -rf "$old"; done
-            echo "The previous certificates are kept in $kept."
-            """
-        );
+        PlannedCommand.Change("backup", CertificateStepMessages.BackUpFiles, ShellScript.Text("back-up-certificates"));
 
     /// <inheritdoc/>
     public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
@@ -126,15 +103,10 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         return PlannedCommand.Change(
             Renew + certificate.Name,
             CertificateStepMessages.Renew(certificate),
-            $$"""
-            umask 077
-            new=/etc/kubernetes/renewed
-            rm -rf "$new"
-            mkdir "$new"
-            tar -C "$new" -xpf - --no-same-owner
-            {{string.Join('\n', files.Select(f => $"mv -f \"$new/{f[(f.LastIndexOf('/') + 1)..]}\" /etc/kubernetes/{f}"))}}
-            rmdir "$new"
-            """
+            ShellScript.Text(
+                "write-renewed-files",
+                ("MOVE_FILES", string.Join('\n', files.Select(f => $"mv -f \"$new/{f[(f.LastIndexOf('/') + 1)..]}\" /etc/kubernetes/{f}")))
+            )
         ) with
         {
             Input = certificate.IsKubeconfig ? CertificateStepMessages.KubeconfigAsArchive : CertificateStepMessages.CertificateAsArchive,

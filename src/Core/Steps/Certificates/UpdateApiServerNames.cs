@@ -33,14 +33,12 @@ public sealed class UpdateApiServerNames : IStep<IReadOnlyList<string>>
             PlannedCommand.Read(
                 "names",
                 CertificateStepMessages.CheckApiServerNames,
-                $$"""
-                names=$({{MasterFiles.Sans.Script}})
-                missing=$(printf '%s\n' {{ShellNames(names)}} | grep -vxF -e "$names" | head -n 1)
-                [ -z "$missing" ] || { echo "$missing is missing"; exit 0; }
-                left=$(printf '%s\n' {{ShellNames(removed)}} | grep -xF -e "$names" | head -n 1)
-                [ -z "$left" ] || { echo "$left is still there"; exit 0; }
-                echo {{Right}}
-                """
+                ShellScript.Text(
+                    "api-server-names-state",
+                    ("READ", MasterFiles.Sans.Script),
+                    ("WANTED", ShellNames(names)),
+                    ("GONE", ShellNames(removed))
+                )
             ),
             PlannedCommand.Change(
                 "write-names",

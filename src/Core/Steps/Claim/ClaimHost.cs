@@ -18,8 +18,7 @@ public sealed class ClaimHost : IStep
     public Message Title => HostStepMessages.ClaimHostTitle;
 
     /// <summary>Reads the fence's mark: panel, cluster and last writer, separated by blanks. Empty if there is none.</summary>
-    internal static PlannedCommand Owner =>
-        PlannedCommand.Read("owner", HostStepMessages.ReadOwner, $"cut -d ' ' -f 1,2,4 {HostDirectories.Root}/lease 2>/dev/null || :");
+    internal static PlannedCommand Owner => PlannedCommand.Read("owner", HostStepMessages.ReadOwner, ShellScript.Text("read-owner"));
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
@@ -28,11 +27,10 @@ public sealed class ClaimHost : IStep
             PlannedCommand.Read(
                 "leftover",
                 HostStepMessages.FindKubernetes,
-                $$"""
-                for f in {{string.Join(' ', HostFactsScript.LeftoverPaths.Prepend(HostFactsScript.InstalledPanel))}}; do
-                  if [ -e "$f" ]; then echo "$f"; exit 0; fi
-                done
-                """
+                ShellScript.Text(
+                    "find-kubernetes",
+                    ("PATHS", string.Join(' ', HostFactsScript.LeftoverPaths.Prepend(HostFactsScript.InstalledPanel)))
+                )
             ),
             PlannedCommand.Change(
                 "take-over",

@@ -159,9 +159,6 @@ internal static class HostSnapshot
 
     private static bool IsIn(string path, string folder) => path == folder || path.StartsWith(folder + "/", StringComparison.Ordinal);
 
-    /// <summary>The shell function <c>keep FILE...</c>, which saves files before their first change. Further calls do nothing.</summary>
-    public static string KeepFunction { get; } = ShellScript.Text("keep-function");
-
     /// <summary>A script that creates the record once.</summary>
     public static string Make { get; } =
         ShellScript.Text(
@@ -174,7 +171,7 @@ internal static class HostSnapshot
                 string.Join(
                     '\n',
                     ContainerRuntimes.All.Select(r =>
-                        $"command -v {r.Program} >/dev/null 2>&1 || trees=\"$trees {string.Join(' ', r.Trees)}\""
+                        ShellScript.Text("runtime-trees", ("PROGRAM", r.Program), ("TREES", string.Join(' ', r.Trees)))
                     )
                 )
             ),
@@ -186,26 +183,15 @@ internal static class HostSnapshot
     /// A script that prints the record as an archive for the panel's database. Contains the copies of files except programs, and the marks
     /// of what the panel has installed.
     /// </summary>
-    public const string Pack = $$"""
-        set -- before
-        [ ! -d {{HostDirectories.Root}}/installed ] || set -- before installed
-        tar -C {{HostDirectories.Root}} --exclude='before/files/*/bin' --exclude='before/files/*/sbin' --exclude=before/files/opt \
-          -czf - "$@"
-        """;
+    public static string Pack => ShellScript.Text("pack-record");
 
     /// <summary>Prints "there" or "missing". An incomplete record counts as missing.</summary>
     public static PlannedCommand Read { get; } =
-        PlannedCommand.Read(
-            "record",
-            HostStepMessages.CheckRecord,
-            $$"""
-            if [ -e {{Directory}}/done ]; then echo there; else echo missing; fi
-            """
-        );
+        PlannedCommand.Read("record", HostStepMessages.CheckRecord, ShellScript.Text("record-state"));
 
     /// <summary>Reads the machine ID, which changes when the host is reinstalled.</summary>
     public static PlannedCommand Machine { get; } =
-        PlannedCommand.Read("machine", HostStepMessages.ReadMachineId, "cat /etc/machine-id 2>/dev/null || :");
+        PlannedCommand.Read("machine", HostStepMessages.ReadMachineId, ShellScript.Text("machine-id"));
 
     /// <summary>Replaces the rest of a record on the host by the output of <see cref="Pack"/>.</summary>
     public static PlannedCommand Restore { get; } =

@@ -37,21 +37,7 @@ public sealed class CleanHost : IStep
             {
                 Timeout = TimeSpan.FromMinutes(2),
             },
-            PlannedCommand.Change(
-                "forget",
-                HostStepMessages.ReleaseHost,
-                $"""
-                {ShellScript.Text("undo-fixes")}
-                if [ "$(ls /var/lib/clusterpanel/fixes 2>/dev/null)" ]; then
-                  echo "a fix of the preflight checks could not be undone" >&2
-                  exit 1
-                fi
-                # If the owner has made it a link to another disk or a mount point, it stays, but empty.
-                find -H {HostDirectories.Root} -mindepth 1 -delete
-                rmdir {HostDirectories.Root} 2>/dev/null || :
-                systemctl reset-failed 'clusterpanel-*' 2>/dev/null || :
-                """
-            ),
+            PlannedCommand.Change("forget", HostStepMessages.ReleaseHost, ShellScript.Text("release-host")),
         ];
 
     /// <inheritdoc/>

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 
@@ -71,17 +72,7 @@ public sealed class DeleteNode : IStep
         PlannedCommand.Change(
             "forget-endpoint",
             NodeStepMessages.RemoveFromClusterStatus(target),
-            $$$"""
-            status=$({{{KubeadmText.Kubectl}}} -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterStatus}')
-            case "$status" in *"  {{{target.NodeName}}}:"*) ;; *) exit 0 ;; esac
-            # Removes the key of this node and the lines below it. The patch needs the text as a JSON string.
-            patch=$(echo "$status" | awk -v node='  {{{target.NodeName}}}:' '
-              /^  [^ ]/ { skip = ($0 == node) }
-              /^[^ ]/ { skip = 0 }
-              !skip { gsub(/["\\]/, "\\\\&"); printf "%s\\n", $0 }')
-            {{{KubeadmText.Kubectl}}} -n kube-system patch configmap kubeadm-config --type merge \
-              -p "{\"data\":{\"ClusterStatus\":\"$patch\"}}"
-            """
+            ShellScript.Text("forget-api-endpoint", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
         ) with
         {
             OnControlPlane = true,

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 
 namespace ClusterPanel.Core.Steps;
@@ -19,10 +20,7 @@ internal static class NodeTwin
                 PlannedCommand.Read(
                     Key,
                     NodeStepMessages.CheckOwnerOfNode(twin),
-                    $$"""
-                    {{KubeadmText.Kubectl}} get node {{target.NodeName}} --ignore-not-found \
-                      -o 'jsonpath={.status.addresses[?(@.type=="InternalIP")].address}'
-                    """
+                    ShellScript.Text("node-address", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
                 ) with
                 {
                     OnControlPlane = true,

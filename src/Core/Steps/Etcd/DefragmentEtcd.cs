@@ -28,22 +28,11 @@ public sealed class DefragmentEtcd : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             EtcdCommands.Command,
-            PlannedCommand.Read(
-                StatusKey,
-                EtcdStepMessages.ReadDatabaseSize,
-                $$"""
-                {{ShellScript.Text("environment")}}
-                {{EtcdText.Function}}
-                etcd endpoint status -w json
-                """
-            ),
+            PlannedCommand.Read(StatusKey, EtcdStepMessages.ReadDatabaseSize, ShellScript.Text("etcd-status")),
             PlannedCommand.Change(
                 DefragmentKey,
                 EtcdStepMessages.DefragmentMember,
-                $$"""
-                {{EtcdText.HandOver}}
-                (limit={{EtcdText.SnapshotMinutes}}m; etcd defrag)
-                """
+                ShellScript.Text("defragment-etcd", ("MINUTES", EtcdText.SnapshotMinutes))
             ) with
             {
                 Timeout = EtcdCommands.SnapshotTime,

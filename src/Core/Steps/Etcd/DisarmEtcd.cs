@@ -18,20 +18,7 @@ public sealed class DisarmEtcd : IStep
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
-        [
-            EtcdCommands.Alarms,
-            PlannedCommand.Change(
-                DisarmKey,
-                EtcdStepMessages.DisarmNoSpaceAlarm,
-                $$"""
-                {{EtcdText.Function}}
-                etcd alarm disarm
-                # If there is still no space, etcd rejects this write and raises the alarm again.
-                etcd put /clusterpanel/room free
-                etcd del /clusterpanel/room
-                """
-            ),
-        ];
+        [EtcdCommands.Alarms, PlannedCommand.Change(DisarmKey, EtcdStepMessages.DisarmNoSpaceAlarm, ShellScript.Text("disarm-etcd"))];
 
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken)

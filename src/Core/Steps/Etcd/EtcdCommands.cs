@@ -19,12 +19,7 @@ internal static class EtcdCommands
     private const string AlarmsKey = "alarms";
 
     /// <summary>Reads the active alarms, for plans.</summary>
-    public static PlannedCommand Alarms =>
-        PlannedCommand.Read(
-            AlarmsKey,
-            EtcdStepMessages.ReadAlarms,
-            $"{ShellScript.Text("environment")}\n{EtcdText.Function}\netcd alarm list"
-        );
+    public static PlannedCommand Alarms => PlannedCommand.Read(AlarmsKey, EtcdStepMessages.ReadAlarms, ShellScript.Text("etcd-alarms"));
 
     /// <summary>The active alarms, as a master's etcd reports them.</summary>
     /// <exception cref="CommandFailedException">etcd does not respond.</exception>

@@ -23,15 +23,7 @@ public sealed class SetEtcdQuota : IStep
         return
         [
             EtcdCommands.Command,
-            PlannedCommand.Read(
-                "quota",
-                EtcdStepMessages.CheckQuota,
-                $$"""
-                {{ShellScript.Text("environment")}}
-                grep -q -x -e ' *- {{argument}}' /etc/kubernetes/manifests/etcd.yaml || { echo "its manifest has another quota"; exit 0; }
-                if pgrep -a -x etcd | grep -q -e '{{argument}}'; then echo {{Right}}; else echo "it runs with another quota"; fi
-                """
-            ),
+            PlannedCommand.Read("quota", EtcdStepMessages.CheckQuota, ShellScript.Text("etcd-quota-state", ("ARGUMENT", argument))),
             PlannedCommand.Change("set-quota", EtcdStepMessages.WriteQuota(argument), EtcdText.SetQuota(argument)),
         ];
     }

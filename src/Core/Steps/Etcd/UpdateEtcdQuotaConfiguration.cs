@@ -28,15 +28,7 @@ public sealed class UpdateEtcdQuotaConfiguration : IStep
             PlannedCommand.Read(
                 "configuration",
                 EtcdStepMessages.CheckConfiguredQuota,
-                $$"""
-                {{rewrite}}
-                configuration=$({{Read}} 'jsonpath={.data.ClusterConfiguration}') || exit 1
-                if [ "$(printf '%s\n' "$configuration" | rewrite)" = "$configuration" ]; then
-                  echo {{Right}}
-                else
-                  echo "it has another quota"
-                fi
-                """
+                ShellScript.Text("quota-configuration-state", ("REWRITE", rewrite), ("READ", Read))
             ),
             PlannedCommand.Change(
                 "write-configuration",

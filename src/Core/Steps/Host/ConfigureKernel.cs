@@ -53,10 +53,7 @@ public sealed class ConfigureKernel : IStep
             PlannedCommand.Read(
                 "settings",
                 HostStepMessages.CheckKernel,
-                $$"""
-                {{string.Join('\n', values.Select(Check))}}
-                {{ShellScript.Text("kernel-settings-state")}}
-                """
+                ShellScript.Text("kernel-settings-state", ("CHECK_VALUES", string.Join('\n', values.Select(Check))))
             ),
             PlannedCommand.Change(
                 "apply-settings",
@@ -70,8 +67,7 @@ public sealed class ConfigureKernel : IStep
     private static string Check(string setting)
     {
         var parts = setting.Split(" = ");
-        return $"[ \"$(cat /proc/sys/{parts[0].Replace('.', '/')} 2>/dev/null)\" = {parts[1]} ] "
-            + $"|| {{ echo \"{parts[0]} is not {parts[1]}\"; exit 0; }}";
+        return ShellScript.Text("check-sysctl", ("FILE", parts[0].Replace('.', '/')), ("VALUE", parts[1]), ("NAME", parts[0]));
     }
 
     /// <inheritdoc/>

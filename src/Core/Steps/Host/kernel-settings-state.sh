@@ -1,3 +1,4 @@
+@CHECK_VALUES@
 [ "$(cat /proc/sys/fs/may_detach_mounts 2>/dev/null)" != 0 ] || { echo "fs.may_detach_mounts is not 1"; exit 0; }
 set -- /etc/modules-load.d/clusterpanel.conf /etc/sysctl.d/zz-clusterpanel.conf
 [ ! -d /etc/NetworkManager/conf.d ] || set -- "$@" /etc/NetworkManager/conf.d/zz-clusterpanel.conf

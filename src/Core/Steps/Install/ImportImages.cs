@@ -25,28 +25,25 @@ public sealed class ImportImages : IStep
             PlannedCommand.Read(
                 "images",
                 HostStepMessages.CheckImages(runtime),
-                $$"""
-                {{ShellScript.Text("environment")}}
-                {{runtime.MissingFunction(input.Package.Manifest)}}
-                first=$(missing)
-                [ -z "$first" ] || { echo "$first is missing"; exit 0; }
-                {{(pins ? ImagePins.Check(input.Package.Manifest) : "")}}
-                echo complete
-                """
+                ShellScript.Text(
+                    "images-state",
+                    ("MISSING_FUNCTION", runtime.MissingFunction(input.Package.Manifest)),
+                    ("CHECK_PINS", pins ? ImagePins.Check(input.Package.Manifest) : "")
+                )
             ),
             PlannedCommand.Background(
                 "import",
                 HostStepMessages.ImportPackageImages(input.Package.Manifest.Images.Count),
-                $$"""
-                # If the container runtime existed before, cleaning the host removes only the images that are imported now.
-                if [ ! -e {{HostDirectories.ImagesBefore}} ]; then
-                  mkdir -p {{HostSnapshot.Directory}}
-                  {{runtime.ListImages}} | sort > {{HostDirectories.ImagesBefore}}.new
-                  mv -f {{HostDirectories.ImagesBefore}}.new {{HostDirectories.ImagesBefore}}
-                fi
-                {{runtime.Import(input.Package.Manifest, $"{HostDirectories.Unpacked(input.Package)}/images/images.tar", target.Role)}}
-                {{(pins ? ImagePins.Pin(input.Package.Manifest) : "")}}
-                """,
+                ShellScript.Text(
+                    "import-package-images",
+                    ("IMAGES_BEFORE", HostDirectories.ImagesBefore),
+                    ("LIST_IMAGES", runtime.ListImages),
+                    (
+                        "IMPORT",
+                        runtime.Import(input.Package.Manifest, $"{HostDirectories.Unpacked(input.Package)}/images/images.tar", target.Role)
+                    ),
+                    ("PIN", pins ? ImagePins.Pin(input.Package.Manifest) : "")
+                ),
                 30
             ),
         ];

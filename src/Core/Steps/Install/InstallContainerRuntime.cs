@@ -30,26 +30,12 @@ public sealed class InstallContainerRuntime : IStep
             PlannedCommand.Read(
                 "runtime",
                 HostStepMessages.CheckRuntime(runtime),
-                $$"""
-                {{ShellScript.Text("environment")}}
-                command -v {{runtime.Program}} >/dev/null 2>&1 || { echo absent; exit 0; }
-                whose=foreign
-                [ ! -e {{runtime.Mark()}} ] || whose=ours
-                {{runtime.Judge(input)}}
-                echo right
-                """
+                ShellScript.Text("runtime-state", ("PROGRAM", runtime.Program), ("MARK", runtime.Mark()), ("JUDGE", runtime.Judge(input)))
             ),
             PlannedCommand.Change(
                 "install-runtime",
                 HostStepMessages.InstallRuntime(runtime, input),
-                $$"""
-                mkdir -p {{HostDirectories.Root}}/installed
-                {{HostSnapshot.KeepFunction}}
-                {{runtime.Install(input)}}
-                systemctl daemon-reload
-                systemctl enable -q {{runtime.Unit}}
-                systemctl restart {{runtime.Unit}}
-                """
+                ShellScript.Text("install-runtime", ("INSTALL", runtime.Install(input)), ("RUNTIME", runtime.Unit))
             ) with
             {
                 Timeout = TimeSpan.FromMinutes(3),
@@ -57,10 +43,7 @@ public sealed class InstallContainerRuntime : IStep
             PlannedCommand.Change(
                 "restart-runtime",
                 HostStepMessages.RestartRuntime(runtime),
-                $$"""
-                mkdir -p /etc/cni/net.d
-                systemctl restart {{runtime.Unit}}
-                """
+                ShellScript.Text("restart-runtime", ("RUNTIME", runtime.Unit))
             ),
         ];
     }

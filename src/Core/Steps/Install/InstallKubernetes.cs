@@ -15,14 +15,9 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 public sealed class InstallKubernetes : IStep
 {
-    // Sealos's installer, and the script that its unit runs before kubelet.
-    private const string Skip = "case \"$f\" in sealos | kubelet-pre-start.sh) continue ;; esac";
-
     // Before 1.22, kubelet asks the metadata service of EC2 for credentials at each start. Elsewhere, it waits 7 to 20 s for a response.
     private const int FirstMinorWithoutEc2 = 22;
-    private const string SkipEc2 =
-        "grep -qis amazon /sys/class/dmi/id/sys_vendor /sys/class/dmi/id/bios_version || "
-        + "echo 'Environment=\"AWS_EC2_METADATA_DISABLED=true\"'";
+    private static string SkipEc2 => ShellScript.Text("skip-ec2");
 
     /// <inheritdoc/>
     public string Key => "kubernetes-binaries";
@@ -51,20 +46,14 @@ public sealed class InstallKubernetes : IStep
         // Docker's archive has no CNI plugins.
         var missingPlugins =
             package.Runtime == RuntimeKind.Docker
-                ? "missing_plugins() { :; }"
+                ? ShellScript.Text("no-missing-plugins-function")
                 : ShellScript.Text("missing-plugins-function", ("RUNTIME_ARCHIVE", archive));
         return
         [
             PlannedCommand.Read(
                 "binaries",
                 HostStepMessages.CheckBinaries,
-                ShellScript.Text(
-                    "binaries-installed",
-                    ("UNIT_FUNCTIONS", texts),
-                    ("BIN", bin),
-                    ("SKIP", Skip),
-                    ("MISSING_PLUGINS", missingPlugins)
-                )
+                ShellScript.Text("binaries-installed", ("UNIT_FUNCTIONS", texts), ("BIN", bin), ("MISSING_PLUGINS", missingPlugins))
             ),
             PlannedCommand.Change(
                 "install-binaries",
@@ -75,7 +64,6 @@ public sealed class InstallKubernetes : IStep
                         "install-binaries",
                         ("UNIT_FUNCTIONS", texts),
                         ("BIN", bin),
-                        ("SKIP", Skip),
                         ("MISSING_PLUGINS", missingPlugins),
                         ("RUNTIME_ARCHIVE", archive)
                     )
@@ -102,15 +90,11 @@ public sealed class InstallKubernetes : IStep
     // The first packages with containerd have crictl only in its archive, which is not unpacked on hosts with their own containerd. kubeadm
     // does without it from 1.31 on, but the panel reaches the containers of the control plane with it.
     private static string Crictl(OfflinePackage package, string bin) =>
-        $$"""
-            if ! command -v crictl >/dev/null 2>&1; then
-              tar -xzOf {{ShellText.Quote($"{HostDirectories.Unpacked(package)}/{package.Manifest.RuntimeArchive}")}} \
-                --wildcards '*usr/local/bin/crictl' > {{bin}}/.crictl ||
-                { echo "the panel needs crictl, which neither this host nor the package has: install it" >&2; exit 1; }
-              mv -f {{bin}}/.crictl {{bin}}/crictl
-            fi
-
-            """;
+        ShellScript.Text(
+            "unpack-crictl",
+            ("RUNTIME_ARCHIVE", ShellText.Quote($"{HostDirectories.Unpacked(package)}/{package.Manifest.RuntimeArchive}")),
+            ("BIN", bin)
+        ) + "\n";
 
     // The load balancer calls it, and cannot report its errors. That of a package needs libraries that the host may lack.
     private static string TryTool(string bin, string tool) => ShellScript.Text("try-balancer-tool", ("BIN", bin), ("TOOL", tool)) + "\n";

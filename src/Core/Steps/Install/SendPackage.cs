@@ -32,9 +32,7 @@ public sealed class SendPackage : IStep<string>
             PlannedCommand.Read(
                 "unpacked",
                 HostStepMessages.CheckPackage,
-                $"""
-                if {HostDirectories.IsUnpacked(input.Package)}; then echo unpacked; else echo missing; fi
-                """
+                ShellScript.Text("package-state", ("IS_UNPACKED", HostDirectories.IsUnpacked(input.Package)))
             ),
             .. arguments.Length > 0 ? [Fetch(input.Package, arguments, archive)] : Array.Empty<PlannedCommand>(),
             new PlannedCommand(

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 
@@ -11,7 +12,7 @@ public sealed class StartNodeServices : IStep
     /// <summary>
     /// A command that succeeds on a host that has joined a cluster. A new master can have the first file before kubeadm writes the second.
     /// </summary>
-    internal const string HasJoined = "{ [ -e /etc/kubernetes/kubelet.conf ] && [ -e /var/lib/kubelet/config.yaml ]; }";
+    internal static string HasJoined => ShellScript.Text("has-joined");
 
     /// <inheritdoc/>
     public string Key => "node-services";
@@ -25,31 +26,23 @@ public sealed class StartNodeServices : IStep
             PlannedCommand.Read(
                 "services",
                 HostStepMessages.CheckServices(ContainerRuntimes.Of(input.Spec)),
-                $$"""
-                {{HasJoined}} || { echo "it has not joined"; exit 0; }
-                for unit in {{ContainerRuntimes.Of(input.Spec).Unit}}.service kubelet.service; do
-                  systemctl is-active -q "$unit" || { echo "$unit is $(systemctl is-active "$unit")"; exit 0; }
-                  systemctl is-enabled -q "$unit" || { echo "$unit is $(systemctl is-enabled "$unit" 2>/dev/null)"; exit 0; }
-                done
-                for manifest in {{HostDirectories.PutAside}}/*.yaml; do
-                  [ ! -e "$manifest" ] || { echo "${manifest##*/} is set aside for a removal"; exit 0; }
-                done
-                echo right
-                """
+                ShellScript.Text(
+                    "node-services-state",
+                    ("HAS_JOINED", HasJoined),
+                    ("RUNTIME", ContainerRuntimes.Of(input.Spec).Unit),
+                    ("PUT_ASIDE", HostDirectories.PutAside)
+                )
             ),
             PlannedCommand.Change(
                 "start-services",
                 HostStepMessages.StartServices,
-                $$"""
-                {{HasJoined}} || { echo "{{HostStepMessages.NotJoined.English}}" >&2; exit 1; }
-                for unit in {{ContainerRuntimes.Of(input.Spec).Unit}}.service kubelet.service; do
-                  systemctl enable -q "$unit"
-                  systemctl is-active -q "$unit" || { systemctl reset-failed "$unit" 2>/dev/null || :; systemctl restart "$unit"; }
-                done
-                for manifest in {{HostDirectories.PutAside}}/*.yaml; do
-                  [ ! -e "$manifest" ] || mv -f "$manifest" /etc/kubernetes/manifests/
-                done
-                """
+                ShellScript.Text(
+                    "start-node-services",
+                    ("HAS_JOINED", HasJoined),
+                    ("NOT_JOINED", HostStepMessages.NotJoined.English),
+                    ("RUNTIME", ContainerRuntimes.Of(input.Spec).Unit),
+                    ("PUT_ASIDE", HostDirectories.PutAside)
+                )
             ) with
             {
                 Timeout = TimeSpan.FromMinutes(3),

@@ -3,7 +3,8 @@
 . other-networks-function.sh
 cd @BIN@ || exit 1
 for f in *; do
-  @SKIP@
+  ## Sealos's installer, and the script that its unit runs before kubelet.
+  case "$f" in sealos | kubelet-pre-start.sh) continue ;; esac
   cmp -s "$f" "/usr/bin/$f" || { echo "/usr/bin/$f differs from the package's"; exit 0; }
 done
 [ -z "$(missing_plugins)" ] || { echo "CNI plugins of the package are missing in /opt/cni/bin"; exit 0; }

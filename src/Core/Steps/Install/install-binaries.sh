@@ -7,7 +7,8 @@ keep /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/1
   /etc/systemd/system/kubelet.service.d/containerd.conf
 cd @BIN@
 for f in *; do
-  @SKIP@
+  ## Sealos's installer, and the script that its unit runs before kubelet.
+  case "$f" in sealos | kubelet-pre-start.sh) continue ;; esac
   install_program "$f" /usr/bin/
 done
 plugins=$(missing_plugins)

@@ -11,11 +11,6 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Common parts of joining masters and workers.</summary>
 internal static partial class JoinCommands
 {
-    /// <summary>
-    /// The file with the join configuration, which contains the token. It is in the command's own directory and is deleted with it.
-    /// </summary>
-    public const string ConfigFile = "join.yaml";
-
     /// <summary>Reads the cluster's CA certificate on a healthy master.</summary>
     public static PlannedCommand CaCertificate =>
         PlannedCommand.Read("ca", NodeStepMessages.ReadCaCertificate, "cat /etc/kubernetes/pki/ca.crt") with
@@ -42,9 +37,7 @@ internal static partial class JoinCommands
             PlannedCommand.Read(
                 "cluster-info",
                 NodeStepMessages.ReadClusterInfo,
-                $$"""
-                {{KubeadmText.Kubectl}} -n kube-public get configmap cluster-info -o 'jsonpath={.data.kubeconfig}'
-                """
+                $"{KubeadmText.Kubectl} -n kube-public get configmap cluster-info -o 'jsonpath={{.data.kubeconfig}}'"
             ) with
             {
                 OnControlPlane = true,
@@ -88,29 +81,6 @@ internal static partial class JoinCommands
         await context.RunInBackgroundAsync("undo", cancellationToken);
         await context.ForgetBackgroundAsync("join", cancellationToken);
     }
-
-    /// <summary>Runs kubeadm. Without <c>--v=1</c>, it does not say for five minutes why it cannot reach the cluster.</summary>
-    public static string Kubeadm =>
-        $$"""
-            {{RejectedConfiguration.Function}}
-            {{ShellScript.Text("quiet-kubeadm")}}
-            watched kubeadm join --config {{ConfigFile}} --v=1
-            """;
-
-    /// <summary>
-    /// A script that reads the token and the CA's hash from standard input and writes the configuration. Deletes it at the end.
-    /// </summary>
-    public static string WriteConfiguration(ClusterSpec spec, ClusterMember target) =>
-        $$"""
-            read -r token
-            read -r ca_hash
-            mkdir -p {{HostDirectories.Root}}/kubeadm
-            trap 'rm -f {{ConfigFile}}; kill "$watcher" 2>/dev/null || :' EXIT
-            watcher=
-            (umask 077; cat > {{ConfigFile}}) <<KUBEADM
-            {{JoinConfiguration.Text(spec, target)}}
-            KUBEADM
-            """;
 
     /// <summary>
     /// Runs a join, and repeats it once if kubeadm fails. An unreachable master or an election in etcd is enough for kubeadm to stop early.

@@ -26,26 +26,12 @@ public sealed class JoinControlPlane : IStep
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read(
-                "state",
-                NodeStepMessages.CheckJoinOfMaster,
-                $$"""
-                {{ShellScript.Text("environment")}}
-                if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ] &&
-                  [ ! -e /etc/kubernetes/admin.conf ] && [ -z "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ] &&
-                  [ ! -e /var/lib/etcd/member ]; then echo absent; exit 0; fi
-                if [ -e {{HostDirectories.Root}}/kubeadm/joined ] && [ -e /etc/kubernetes/manifests/etcd.yaml ] &&
-                  [ -e /etc/kubernetes/kubelet.conf ]; then echo joined; exit 0; fi
-                echo partial
-                """
-            ),
+            PlannedCommand.Read("state", NodeStepMessages.CheckJoinOfMaster, ShellScript.Text("master-join-state")),
             .. JoinCommands.OnControlPlane(input.Spec),
             PlannedCommand.Read(
                 "pki",
                 NodeStepMessages.ReadKeysForMaster,
-                $$"""
-                tar -C /etc/kubernetes/pki -cf - {{string.Join(' ', JoinMaterial.PkiFiles)}}
-                """
+                $"tar -C /etc/kubernetes/pki -cf - {string.Join(' ', JoinMaterial.PkiFiles)}"
             ) with
             {
                 OnControlPlane = true,
@@ -77,11 +63,10 @@ public sealed class JoinControlPlane : IStep
             PlannedCommand.Change(
                 "point-elsewhere",
                 NodeStepMessages.ResolveToHealthyMaster(input.Spec.ApiServerName),
-                $$"""
-                read -r address
-                case "$address" in *[!0-9.]*|"") echo "no address was given" >&2; exit 1 ;; esac
-                {{HostsFile.Write(ConfigureApiServerName.Lines(input.Spec, target, "$address"))}}
-                """
+                ShellScript.Text(
+                    "point-to-other-master",
+                    ("WRITE_LINES", HostsFile.Write(ConfigureApiServerName.Lines(input.Spec, target, "$address")))
+                )
             ) with
             {
                 Input = NodeStepMessages.AddressOfHealthyMaster,
@@ -96,10 +81,11 @@ public sealed class JoinControlPlane : IStep
             PlannedCommand.Change(
                 "final-line",
                 NodeStepMessages.ResolveToOwnAddress(input.Spec.ApiServerName),
-                $$"""
-                {{HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))}}
-                {{HostsFile.InPods(target.Address, input.Spec.ApiServerName)}}
-                """
+                ShellScript.Text(
+                    "point-to-itself",
+                    ("WRITE_LINES", HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))),
+                    ("CHANGE_PODS", HostsFile.InPods(target.Address, input.Spec.ApiServerName))
+                )
             ),
         ];
 
@@ -258,11 +244,12 @@ public sealed class JoinControlPlane : IStep
     }
 
     private static string JoinText(ClusterSpec spec, ClusterMember target) =>
-        $$"""
-            {{JoinCommands.WriteConfiguration(spec, target)}}
-            rm -f {{HostDirectories.Root}}/kubeadm/joined
-            {{EtcdPatch.Write(spec)}}{{EtcdText.Watch(target.NodeName)}}
-            {{JoinCommands.Kubeadm}}{{EtcdPatch.Argument(spec)}}
-            : > {{HostDirectories.Root}}/kubeadm/joined
-            """;
+        ShellScript.Text(
+            "join-master",
+            ("WRITE_PATCH", EtcdPatch.Write(spec)),
+            ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
+            ("KUBEADM", ShellScript.Text("kubeadm-join")),
+            ("PATCH_ARGUMENT", EtcdPatch.Argument(spec)),
+            ("CONFIGURATION", JoinConfiguration.Text(spec, target))
+        );
 }

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Steps;
@@ -22,17 +23,7 @@ public sealed class JoinWorker : IStep
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read(
-                "state",
-                NodeStepMessages.CheckJoinOfWorker,
-                $$"""
-                if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ] &&
-                  [ ! -e /etc/kubernetes/pki/ca.crt ]; then echo absent; exit 0; fi
-                if [ -e {{HostDirectories.Root}}/kubeadm/joined ] && [ -e /etc/kubernetes/kubelet.conf ] &&
-                  systemctl is-active -q kubelet; then echo joined; exit 0; fi
-                echo partial
-                """
-            ),
+            PlannedCommand.Read("state", NodeStepMessages.CheckJoinOfWorker, ShellScript.Text("worker-join-state")),
             .. JoinCommands.OnControlPlane(input.Spec),
             .. JoinCommands.Undo(input.Spec, target),
             KubeletFiles.Authority,
@@ -43,12 +34,7 @@ public sealed class JoinWorker : IStep
             PlannedCommand.Background(
                 "join",
                 NodeStepMessages.RunJoinOfWorker,
-                $$"""
-                {{JoinCommands.WriteConfiguration(input.Spec, target)}}
-                rm -f {{HostDirectories.Root}}/kubeadm/joined
-                {{JoinCommands.Kubeadm}}
-                : > {{HostDirectories.Root}}/kubeadm/joined
-                """,
+                ShellScript.Text("join-worker", ("CONFIGURATION", JoinConfiguration.Text(input.Spec, target))),
                 15
             ) with
             {

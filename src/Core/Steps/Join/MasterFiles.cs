@@ -55,15 +55,7 @@ internal static class MasterFiles
         PlannedCommand.Read(
             SansKey,
             HostStepMessages.ReadSans,
-            $$"""
-            configuration=$(
-              {{KubeadmText.Kubectl}} -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
-            ) || exit 1
-            echo "$configuration" | awk '
-              /^  certSANs:/ { on = 1; next }
-              on && /^ *- / { gsub(/["'"'"']/, ""); print $2; next }
-              { on = 0 }'
-            """
+            ShellScript.Text("read-api-server-names", ("KUBECTL", KubeadmText.Kubectl))
         ) with
         {
             OnControlPlane = true,

@@ -41,13 +41,7 @@ public sealed class RegisterNode : IStep
         [
             ApiReady.Command(input.Spec.ApiServerPort),
             Node(target),
-            PlannedCommand.Change(
-                "restart-kubelet",
-                NodeStepMessages.RestartKubeletToRegister,
-                """
-                systemctl restart kubelet
-                """
-            ),
+            PlannedCommand.Change("restart-kubelet", NodeStepMessages.RestartKubeletToRegister, "systemctl restart kubelet"),
             .. target.Role == NodeRole.ControlPlane ? new[] { Labels(target), Mark(input.Spec, target) } : [],
             .. SocketAnnotation.Commands(input.Spec, [target]),
         ];

@@ -8,11 +8,8 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal static class RejectedConfiguration
 {
-    /// <summary>The exit code of <c>watched</c> in that case. It is none of kubeadm's.</summary>
+    /// <summary>The exit code of <c>watched-function.sh</c>, which stops kubeadm in that case. It is none of kubeadm's.</summary>
     public const int ExitCode = 78;
-
-    /// <summary>Defines the shell function <c>watched</c>, which runs kubeadm and stops it in that case.</summary>
-    public static string Function => ShellScript.Text("watched-function");
 
     /// <summary>Awaits a watched init or join, and undoes it if the configuration was rejected.</summary>
     /// <exception cref="CommandFailedException">kubeadm failed or was stopped.</exception>

@@ -15,7 +15,6 @@ public sealed class RunKubeadmInit : IStep
 {
     private const string Mark = HostDirectories.Root + "/kubeadm/initialised";
     private const string Done = "done";
-    private const string ConfigFile = HostDirectories.Root + "/kubeadm/init.yaml";
 
     /// <inheritdoc/>
     public string Key => "kubeadm-init";
@@ -40,18 +39,14 @@ public sealed class RunKubeadmInit : IStep
             PlannedCommand.Background(
                 "init",
                 NodeStepMessages.RunInit,
-                $$"""
-                mkdir -p {{HostDirectories.Root}}/kubeadm
-                cat > {{ConfigFile}} <<'KUBEADM'
-                {{InitConfiguration.Text(input.Spec, target, input.Package.Manifest)}}
-                KUBEADM
-                {{EtcdPatch.Write(input.Spec)}}{{EtcdText.Watch(target.NodeName)}}
-                trap 'kill "$watcher" 2>/dev/null || :' EXIT
-                {{RejectedConfiguration.Function}}
-                watched kubeadm init --config {{ConfigFile}}{{EtcdPatch.Argument(input.Spec)}} \
-                  --skip-token-print --skip-certificate-key-print
-                : > {{Mark}}
-                """,
+                ShellScript.Text(
+                    "kubeadm-init",
+                    ("CONFIGURATION", InitConfiguration.Text(input.Spec, target, input.Package.Manifest)),
+                    ("WRITE_PATCH", EtcdPatch.Write(input.Spec)),
+                    ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
+                    ("PATCH_ARGUMENT", EtcdPatch.Argument(input.Spec)),
+                    ("MARK", Mark)
+                ),
                 15
             ),
             ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),

@@ -54,11 +54,11 @@ public sealed class InstallLoadBalancer : IStep
         PlannedCommand.Read(
             "program",
             HostStepMessages.CheckBalancerProgram,
-            $"""
-            program={ApiLoadBalancer.ProgramPath}
-            if [ -x "$program" ]; then version=$("$program" --version 2>/dev/null); else version=$(cat "$program" 2>/dev/null); fi
-            if [ "$version" = {ApiLoadBalancer.ProgramVersion} ]; then echo right; else uname -m; fi
-            """
+            ShellScript.Text(
+                "balancer-program-state",
+                ("PROGRAM", ApiLoadBalancer.ProgramPath),
+                ("VERSION", ApiLoadBalancer.ProgramVersion)
+            )
         ),
         PlannedCommand.Change(
             "start-program",
@@ -87,16 +87,7 @@ public sealed class InstallLoadBalancer : IStep
         PlannedCommand.Read(
             "vip-ready",
             HostStepMessages.CheckVip(spec),
-            $$"""
-            code=$(
-              curl -s -o /dev/null -w '%{http_code}' --noproxy '*' --cacert {{ApiLoadBalancer.CaPath}} --connect-timeout 2 --max-time 5 \
-                https://{{spec.VirtualIp}}:{{spec.ApiServerPort}}/readyz
-            ) || :
-            case $code in
-              200 | 401 | 403) ;;
-              *) echo "/readyz through the VIP returns $code"; exit 1 ;;
-            esac
-            """
+            ShellScript.Text("vip-ready", ("CA", ApiLoadBalancer.CaPath), ("VIP", spec.VirtualIp), ("PORT", spec.ApiServerPort))
         ) with
         {
             Timeout = TimeSpan.FromSeconds(15),

@@ -71,11 +71,7 @@ public sealed class DrainNode : IStep<DrainOptions>
         PlannedCommand.Read(
             "budgets",
             NodeStepMessages.ReadBlockingBudgets,
-            $$"""
-            name='{.metadata.namespace}{"/"}{.metadata.name}{" "}'
-            numbers='{.status.disruptionsAllowed}{" "}{.status.currentHealthy}{" "}{.status.desiredHealthy}{"\n"}'
-            {{KubeadmText.Kubectl}} get poddisruptionbudgets --all-namespaces -o "jsonpath={range .items[*]}$name$numbers{end}"
-            """
+            ShellScript.Text("disruption-budgets", ("KUBECTL", KubeadmText.Kubectl))
         ) with
         {
             OnControlPlane = true,

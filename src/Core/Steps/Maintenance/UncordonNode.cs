@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 
 namespace ClusterPanel.Core.Steps;
@@ -27,15 +28,12 @@ public sealed class UncordonNode : IStep
             PlannedCommand.Read(
                 StateKey,
                 MaintenanceStepMessages.CheckCordon,
-                $$"""
-                fields='{.spec.unschedulable}|{.metadata.annotations.{{EnterMaintenance.Mark}}}'
-                state=$({{KubeadmText.Kubectl}} get node {{target.NodeName}} -o "jsonpath=$fields") || exit 1
-                case $state in
-                  *'|true') echo {{Marked}} ;;
-                  'true|') echo cordoned ;;
-                  *) echo {{Schedulable}} ;;
-                esac
-                """
+                ShellScript.Text(
+                    "cordon-state",
+                    ("MARK", EnterMaintenance.Mark),
+                    ("KUBECTL", KubeadmText.Kubectl),
+                    ("NODE", target.NodeName)
+                )
             ) with
             {
                 OnControlPlane = true,
@@ -43,10 +41,12 @@ public sealed class UncordonNode : IStep
             PlannedCommand.Change(
                 "uncordon",
                 MaintenanceStepMessages.UncordonNode(target),
-                $"""
-                {KubeadmText.Kubectl} uncordon {target.NodeName}
-                {KubeadmText.Kubectl} annotate node {target.NodeName} {EnterMaintenance.Mark}-
-                """
+                ShellScript.Text(
+                    "uncordon-node",
+                    ("KUBECTL", KubeadmText.Kubectl),
+                    ("NODE", target.NodeName),
+                    ("MARK", EnterMaintenance.Mark)
+                )
             ) with
             {
                 OnControlPlane = true,

@@ -25,16 +25,8 @@ internal static class SocketAnnotation
             ("NODES", string.Join(' ', members.Select(m => m.NodeName)))
         );
         var annotation = "kubeadm.alpha.kubernetes.io/cri-socket=" + ContainerRuntimes.Of(spec).Socket(spec.Version);
-        var check = $$"""
-            {{find}}
-            echo "${nodes:+the annotation is missing on $nodes}"
-            """;
-        var change = $"""
-            {find}
-            for node in $nodes; do
-              {KubeadmText.Kubectl} annotate --overwrite node "$node" {annotation}
-            done
-            """;
+        var check = ShellScript.Text("socket-annotation-state", ("FIND", find));
+        var change = ShellScript.Text("annotate-socket", ("FIND", find), ("KUBECTL", KubeadmText.Kubectl), ("ANNOTATION", annotation));
         return
         [
             PlannedCommand.Read(CheckKey, NodeStepMessages.CheckSocket, check) with

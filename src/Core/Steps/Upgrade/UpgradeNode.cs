@@ -45,10 +45,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
             PlannedCommand.Read(
                 VersionKey,
                 UpgradeStepMessages.CheckNodeVersion,
-                $$"""
-                {{KubeadmText.Kubectl}} get node {{target.NodeName}} \
-                  -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}'
-                """
+                ShellScript.Text("kubelet-version", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
             ) with
             {
                 OnControlPlane = true,

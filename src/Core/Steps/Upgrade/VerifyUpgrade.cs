@@ -43,8 +43,7 @@ public sealed class VerifyUpgrade : IStep
             PlannedCommand.Read(
                 AddOnsKey,
                 UpgradeStepMessages.CheckAddOns,
-                ShellScript.Text("old-add-ons-function", ("KUBECTL", KubeadmText.Kubectl), ("VERSION", input.Spec.Version))
-                    + "\nold_add_ons || :"
+                ShellScript.Text("old-add-ons", ("KUBECTL", KubeadmText.Kubectl), ("VERSION", input.Spec.Version))
             ),
             PlannedCommand.Read(
                 ExecKey,

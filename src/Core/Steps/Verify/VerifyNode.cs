@@ -37,10 +37,7 @@ public sealed class VerifyNode : IStep
             PlannedCommand.Read(
                 "node",
                 NodeStepMessages.ReadNodeState,
-                $$"""
-                {{KubeadmText.Kubectl}} -n kube-node-lease get node/{{target.NodeName}} lease/{{target.NodeName}} \
-                  -o 'jsonpath={.items[0].status.conditions[?(@.type=="Ready")].status} {.items[1].spec.renewTime}'
-                """
+                ShellScript.Text("node-readiness", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
             ) with
             {
                 OnControlPlane = true,
@@ -51,13 +48,7 @@ public sealed class VerifyNode : IStep
                 :
                 [
                     PlannedCommand.Read("etcd", NodeStepMessages.CheckOwnEtcd, EtcdText.State(target.NodeName)),
-                    PlannedCommand.Change(
-                        "restart-kubelet",
-                        NodeStepMessages.RestartKubeletForEtcd,
-                        """
-                        systemctl restart kubelet
-                        """
-                    ),
+                    PlannedCommand.Change("restart-kubelet", NodeStepMessages.RestartKubeletForEtcd, "systemctl restart kubelet"),
                     OtherMasters.Command(input.Spec, target),
                     PlannedCommand.Read(LogsKey, NodeStepMessages.ReadPodLog, KubeletAccess.ReadLog(target)),
                     PlannedCommand.Change(AllowLogsKey, NodeStepMessages.AllowPodLogs, KubeletAccess.Grant),
@@ -156,14 +147,7 @@ public sealed class VerifyNode : IStep
         PlannedCommand.Read(
             OwnNetworkKey,
             NodeStepMessages.CheckOwnPodNetwork,
-            $$"""
-            if {{KubeadmText.Kubectl}} get nodes -o 'jsonpath={.items[*].status.conditions[?(@.type=="Ready")].status}' | grep -q True; then
-              echo there
-              exit 0
-            fi
-            why=$({{KubeadmText.Kubectl}} get node {{target.NodeName}} -o 'jsonpath={.status.conditions[?(@.type=="Ready")].message}')
-            case $why in *NetworkReady=false*) echo missing;; *) echo "$why";; esac
-            """
+            ShellScript.Text("own-network-state", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
         ) with
         {
             OnControlPlane = true,

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Infrastructure.Ssh;
@@ -19,38 +18,15 @@ internal sealed class UploadScripts(string remotePath, string sha256)
     public string Check => Text("upload-check");
 
     /// <summary>Appends standard input to the partial file if that has the expected length.</summary>
-    public string Append(long offset) =>
-        Names
-        + (offset == 0 ? "rm -f \"$p\"; umask 077; : >\"$p\"\n" : "")
-        + string.Create(
-            CultureInfo.InvariantCulture,
-            $$"""
-            [ "$(($(wc -c <"$p")))" = {{offset}} ] || { echo {{Stopped}}; exit {{Moved}}; }
-            sh -c 'echo $$ >"$1.pid"; exec cat >>"$1"' sh "$p" || { r=$?; echo {{Stopped}}; exit "$r"; }
-
-            """
-        );
+    public string Append(long offset) => Text("upload-append", ("OFFSET", offset), ("STOPPED", Stopped), ("MOVED", Moved));
 
     /// <summary>Prints "done" if the content is correct and in place, or "different" after removing wrong content.</summary>
-    public string Finish =>
-        Names
-        + """
-            rm -f "$p.pid"
-            if [ "$(sha256sum <"$p")" != "$s  -" ]; then rm -f "$p"; echo different; exit 0; fi
-            chmod 600 "$p"
-            mv -f "$p" "$t"
-            echo done
+    public string Finish => Text("upload-finish");
 
-            """;
-
-    private string Names => Text("upload-names");
-
-    private string Text(string name) =>
+    private string Text(string name, params (string, object)[] arguments) =>
         ShellScript.Text(
             typeof(UploadScripts).Assembly,
             name,
-            ("SHA256", sha256),
-            ("PATH", RootShell.Quote(remotePath)),
-            ("PART", sha256[..12])
+            [("SHA256", sha256), ("PATH", RootShell.Quote(remotePath)), ("PART", sha256[..12]), .. arguments]
         ) + "\n";
 }

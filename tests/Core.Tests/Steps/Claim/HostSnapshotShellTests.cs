@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
 
@@ -111,7 +112,7 @@ public sealed class HostSnapshotShellTests : IDisposable
         _box.Folder.Write("etc/crictl.yaml", "mine\n");
         _box.Folder.Write("usr/bin/crictl", "large\n");
         Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
-        await _box.RunAsync($"{HostSnapshot.KeepFunction}\nkeep /etc/crictl.yaml /usr/bin/crictl");
+        await _box.RunAsync($"{ShellScript.Text("keep-function")}\nkeep /etc/crictl.yaml /usr/bin/crictl");
         _box.Folder.Write("var/lib/clusterpanel/installed/containerd", "");
 
         var later = await _box.RunPlannedAsync("verify-node", "h1", "read-record");

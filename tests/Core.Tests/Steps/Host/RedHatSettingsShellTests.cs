@@ -59,5 +59,6 @@ public sealed class RedHatSettingsShellTests : IDisposable
 
     private async Task<string> ApplyAsync() => (await _box.RunPlannedAsync("kernel-settings", "h1", "apply-settings")).Output;
 
-    private async Task<string> CheckAsync() => _box.Globalize((await _box.RunAsync(ShellScript.Text("kernel-settings-state"))).Output);
+    private async Task<string> CheckAsync() =>
+        _box.Globalize((await _box.RunAsync(ShellScript.Text("kernel-settings-state", ("CHECK_VALUES", "")))).Output);
 }

@@ -109,7 +109,7 @@ public sealed class RejectedConfigurationShellTests : IDisposable
             $"touch -r mark watching\nfor old in $(cut -f 2 starts); do rm -f $old; done\necho '{Flag}' > {Logs}/$$.log\n"
         );
 
-        var result = await _box.RunAsync($"set -eu\n{RejectedConfiguration.Function}\nwatched kubeadm");
+        var result = await _box.RunAsync($"set -eu\n{ShellScript.Text("watched-function")}\nwatched kubeadm");
 
         Assert.Equal((RejectedConfiguration.ExitCode, $"{Verdict}{Flag}\n"), (result.ExitCode, result.Error));
     }

@@ -1,0 +1,1 @@
+(umask 077; mkdir -p ~/.ssh; printf '\n%s\n' @LINE@ >> ~/.ssh/authorized_keys)

@@ -1,0 +1,1 @@
+@OTHERS@ | sed -e '/ #clusterpanel#$/d' -e 's/^#clusterpanel# //'

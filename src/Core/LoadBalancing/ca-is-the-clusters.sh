@@ -1,0 +1,1 @@
+{ [ ! -e /etc/kubernetes/pki/ca.crt ] || cmp -s @CA@ /etc/kubernetes/pki/ca.crt; }

@@ -1,0 +1,3 @@
+if
+  @ACCESS_IS_MISSING@
+then echo "logs forbidden"; fi

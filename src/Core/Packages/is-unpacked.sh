@@ -1,0 +1,1 @@
+[ "$(cat @FOLDER@/unpacked 2>/dev/null)" = @SHA256@ ]

@@ -1,0 +1,1 @@
+docker info 2>/dev/null | sed -n 's/^ *Cgroup Driver: /--cgroup-driver=/p'

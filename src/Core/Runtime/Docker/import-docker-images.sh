@@ -1,0 +1,3 @@
+printf '%s\n' @IMAGES@ |
+  sort | comm -13 @IMAGES_BEFORE@ - > @IMPORTED@
+docker load -q -i @ARCHIVE@

@@ -1,0 +1,5 @@
+missing() {
+  for i in @IMAGES@; do
+    docker image inspect "$i" >/dev/null 2>&1 || { echo "$i"; break; }
+  done
+}

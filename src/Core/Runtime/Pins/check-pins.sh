@@ -1,0 +1,1 @@
+@UNPINNED@ | sed 's/$/ @NOT_PINNED@/' | grep -m 1 . && exit 0

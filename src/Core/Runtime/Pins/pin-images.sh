@@ -1,0 +1,1 @@
+@UNPINNED@ | set_pins pinned

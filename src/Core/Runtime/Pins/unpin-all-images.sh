@@ -1,0 +1,2 @@
+. pin-functions.sh
+our_pins | set_pins '' || :

@@ -1,0 +1,2 @@
+. pin-functions.sh
+set_pins ''

@@ -1,0 +1,2 @@
+. pin-functions.sh
+printf '%s\n' @IMAGES@ | grep -vxF "$(pinned)"

@@ -1,0 +1,1 @@
+@LIST_IMAGES@ | sort | comm -23 - @IMAGES_BEFORE@

@@ -1,0 +1,2 @@
+. apply-manifest-function.sh
+apply_manifest @MANIFEST@ kubectl true true

@@ -1,0 +1,1 @@
+@KUBECTL@ get -f @MANIFEST@ >/dev/null && echo applied

@@ -1,0 +1,5 @@
+all=$(ss -tnp state established) || exit 1
+others=$(echo "$all" | awk '$4 ~ /^\[?(::ffff:)?(@OTHERS@)\]?:@PORT@$/ { print $4, $5 }' | sort | uniq -c | tr '\n' ';')
+[ -z "$others" ] || { echo "still connected: $others"; exit 1; }
+pods=$(grep -lE '^(@OTHERS@)[[:space:]]+@NAME@$' /var/lib/kubelet/pods/*/etc-hosts 2>/dev/null | wc -l)
+[ "$pods" = 0 ] || { echo "the hosts files of $pods pods name another master"; exit 1; }

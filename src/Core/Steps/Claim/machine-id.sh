@@ -1,0 +1,1 @@
+cat /etc/machine-id 2>/dev/null || :

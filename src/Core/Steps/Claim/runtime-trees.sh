@@ -1,0 +1,1 @@
+command -v @PROGRAM@ >/dev/null 2>&1 || trees="$trees @TREES@"

@@ -1,0 +1,2 @@
+@KUBECTL@ get node @NODE@ --ignore-not-found \
+  -o 'jsonpath={.status.addresses[?(@.type=="InternalIP")].address}'

@@ -1,0 +1,2 @@
+. hand-over-etcd.sh
+(limit=@MINUTES@m; etcd defrag)

@@ -1,0 +1,3 @@
+. environment.sh
+. etcd-function.sh
+etcd endpoint status -w json

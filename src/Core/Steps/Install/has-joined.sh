@@ -1,0 +1,1 @@
+{ [ -e /etc/kubernetes/kubelet.conf ] && [ -e /var/lib/kubelet/config.yaml ]; }

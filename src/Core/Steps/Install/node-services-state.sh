@@ -1,0 +1,9 @@
+@HAS_JOINED@ || { echo "it has not joined"; exit 0; }
+for unit in @RUNTIME@.service kubelet.service; do
+  systemctl is-active -q "$unit" || { echo "$unit is $(systemctl is-active "$unit")"; exit 0; }
+  systemctl is-enabled -q "$unit" || { echo "$unit is $(systemctl is-enabled "$unit" 2>/dev/null)"; exit 0; }
+done
+for manifest in @PUT_ASIDE@/*.yaml; do
+  [ ! -e "$manifest" ] || { echo "${manifest##*/} is set aside for a removal"; exit 0; }
+done
+echo right

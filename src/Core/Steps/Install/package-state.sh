@@ -1,0 +1,1 @@
+if @IS_UNPACKED@; then echo unpacked; else echo missing; fi

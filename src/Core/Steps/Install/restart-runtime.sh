@@ -1,0 +1,2 @@
+mkdir -p /etc/cni/net.d
+systemctl restart @RUNTIME@

@@ -1,0 +1,2 @@
+@KUBECTL@ uncordon @NODE@
+@KUBECTL@ annotate node @NODE@ @MARK@-

@@ -1,0 +1,4 @@
+@FIND@
+for node in $nodes; do
+  @KUBECTL@ annotate --overwrite node "$node" @ANNOTATION@
+done

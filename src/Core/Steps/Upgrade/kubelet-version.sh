@@ -1,0 +1,2 @@
+@KUBECTL@ get node @NODE@ \
+  -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}'

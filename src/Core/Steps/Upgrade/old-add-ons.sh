@@ -1,0 +1,2 @@
+. old-add-ons-function.sh
+old_add_ons || :

@@ -1,0 +1,2 @@
+@FIND@
+echo "${nodes:+the annotation is missing on $nodes}"

@@ -1,0 +1,2 @@
+@KUBECTL@ -n kube-node-lease get node/@NODE@ lease/@NODE@ \
+  -o 'jsonpath={.items[0].status.conditions[?(@.type=="Ready")].status} {.items[1].spec.renewTime}'
