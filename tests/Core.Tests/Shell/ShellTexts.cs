@@ -22,6 +22,8 @@ internal static class ShellTexts
 
     private static Dictionary<string, string> Collect()
     {
+        var withoutCrictl = Samples.OtherPackage(Samples.OldVersion, m => m with { Binaries = ["kubeadm", "kubectl", "kubelet"] });
+        var twin = Samples.Member(5, NodeRole.Worker) with { NodeName = "h4" };
         var texts = new Dictionary<string, string>
         {
             ["fence"] = Samples.Fence.Guard("echo the script"),
@@ -50,15 +52,15 @@ internal static class ShellTexts
                 .Script,
             ["mounted-paths"] = MountedPathsScript.For(["/etc/kubernetes/audit.yaml", "/srv/a b"]).Script,
             ["install-conntrack"] = Samples.Fence.Guard(
-                new InstallKubernetes()
-                    .Commands(
-                        new PlanInput(Samples.ClusterId, Samples.Spec(), Samples.Package(Samples.OldVersion, "conntrack")),
-                        Samples.Member(4, NodeRole.Worker, LoadBalancerKind.Nftables)
-                    )
-                    .Single(c => c.Key == "install-binaries")
-                    .Script
+                Planned(new InstallKubernetes(), "install-binaries", Samples.Spec(), Samples.Package(Samples.OldVersion, "conntrack"))
             ),
             ["install-public-key"] = PublicKeyService.InstallScript,
+            ["install-public-key-manually"] = new SshPublicKey("ssh-ed25519 AAAA panel", "").InstallCommand,
+            ["install-crictl"] = Samples.Fence.Guard(Planned(new InstallKubernetes(), "install-binaries", Samples.Spec(), withoutCrictl)),
+            ["install-pod-network"] = Samples.Fence.Guard(Planned(new InstallPodNetwork(), "apply", Samples.Spec(Samples.NewVersion))),
+            ["node-own-network"] = Planned(new VerifyNode(), "own-network", Samples.Spec() with { CniManifest = ClusterSpec.OwnNetwork }),
+            ["node-twin"] = Planned(new DeleteNode(), "whose", Samples.Spec() with { Members = [twin] }),
+            ["evidence-full-disks"] = FullDisk.Script,
         };
         var (containerd, docker) = (ContainerRuntimes.Of(RuntimeKind.Containerd), ContainerRuntimes.Of(RuntimeKind.Docker));
         foreach (
@@ -89,5 +91,12 @@ internal static class ShellTexts
         }
 
         return texts;
+    }
+
+    // A command that the sample plan lacks, for the worker h4.
+    private static string Planned(IStep step, string key, ClusterSpec spec, OfflinePackage? package = null)
+    {
+        var input = new PlanInput(Samples.ClusterId, spec, package ?? Samples.Package());
+        return step.Commands(input, Samples.Member(4, NodeRole.Worker, LoadBalancerKind.Nftables)).Single(c => c.Key == key).Script;
     }
 }

@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Engine;
 internal static class FullDisk
 {
     // Less than 1 MiB free where a step, kubeadm or a container writes. Output seldom mentions it, because it could not be written either.
-    private static string Script => ShellScript.Text("full-disks");
+    public static string Script => ShellScript.Text("full-disks");
 
     // The script checks ten paths.
     private const int MaximumDisks = 10;
