@@ -13,6 +13,6 @@ public static class Explained
     extension(Exception exception)
     {
         /// <summary>The panel's message, or else the text of .NET or a library.</summary>
-        public Message Reason => exception is IExplained explained ? explained.Reason : exception.Reason;
+        public Message Reason => exception is IExplained explained ? explained.Reason : exception.Message;
     }
 }
