@@ -11,7 +11,7 @@ using static ClusterPanel.Core.Plans.PlanStages;
 namespace ClusterPanel.Core.Plans;
 
 /// <summary>
-/// Upgrades a cluster, over several minor versions if necessary. For each version, it checks the gates, sends package and images to all
+/// Upgrades a cluster, over several minor versions if necessary. For each version, it runs the checks, sends package and images to all
 /// hosts while nothing changes, and saves snapshots of etcd. Then it upgrades one master after the other, each removed from the workers'
 /// load balancers in the meantime, and the workers in a wave. The next version starts only after this one was verified.
 /// </summary>

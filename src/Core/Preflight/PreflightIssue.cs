@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>A warning, a failure or a choice that several hosts share, and that has one fix.</summary>

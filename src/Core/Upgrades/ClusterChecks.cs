@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
@@ -9,8 +10,8 @@ using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Upgrades;
 
-/// <summary>The gates that a cluster must pass before an upgrade, read through one of its masters.</summary>
-internal static class ClusterGates
+/// <summary>The checks that a cluster must pass before an upgrade, read through one of its masters.</summary>
+internal static class ClusterChecks
 {
     private const string NodesKey = "nodes",
         EtcdKey = "etcd",
@@ -67,7 +68,7 @@ internal static class ClusterGates
         ];
     }
 
-    /// <summary>Reads the cluster and checks every gate.</summary>
+    /// <summary>Reads the cluster and runs every check.</summary>
     /// <param name="input">The cluster in its new version, and its package.</param>
     /// <param name="members">The members that are upgraded.</param>
     /// <param name="master">The master that runs the commands.</param>
@@ -76,13 +77,13 @@ internal static class ClusterGates
     /// <param name="read">Runs a command on the master.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="HostException">The master does not respond, or its output is invalid.</exception>
-    public static async Task<IReadOnlyList<GateFinding>> CheckAsync(
+    public static async Task<IReadOnlyList<Finding>> CheckAsync(
         PlanInput input,
         IReadOnlyList<ClusterMember> members,
         ClusterMember master,
         IReadOnlyList<PlannedCommand> commands,
         EtcdUpdate? update,
-        GateReader read,
+        CheckReader read,
         CancellationToken cancellationToken
     )
     {
@@ -90,25 +91,25 @@ internal static class ClusterGates
         var nodes = NodeVersions.Parse(master.HostName, await ReadAsync(NodesKey));
         var etcd = await ReadTextAsync(EtcdKey, UpgradesMessages.EtcdState, EtcdHealthScript.Parse);
         var configuration = await ReadTextAsync(ConfigurationKey, UpgradesMessages.ClusterConfiguration, output =>
-            ConfigurationGates.Of(spec.Version, output)
+            ConfigurationChecks.Of(spec.Version, output)
         );
-        var pods = await ReadTextAsync(PodsKey, UpgradesMessages.PodList, output => PodGates.OfPods(spec, output));
+        var pods = await ReadTextAsync(PodsKey, UpgradesMessages.PodList, output => PodChecks.OfPods(spec, output));
         var objects = commands.Any(c => c.Key == ObjectsKey)
-            ? await ReadTextAsync(ObjectsKey, UpgradesMessages.ObjectList, output => PodGates.OfObjects(spec.Version, output))
-            : new GateFinding(Gates.Objects, UpgradesMessages.NoneRemoved);
+            ? await ReadTextAsync(ObjectsKey, UpgradesMessages.ObjectList, output => PodChecks.OfObjects(spec.Version, output))
+            : UpgradeChecks.Objects.Found(UpgradesMessages.None);
         // Plans from earlier versions do not have these commands.
         var wasRestored = commands.Any(c => c.Key == RestoredKey) && (await ReadAsync(RestoredKey)).Output.Trim() == "yes";
-        GateFinding[] network = commands.Any(c => c.Key == NetworkKey)
-            ? [PodGates.OfNetwork(input, await ReadTextAsync(NetworkKey, PodNetworkMessages.Running, RunningPodNetwork.Parse))]
+        Finding[] network = commands.Any(c => c.Key == NetworkKey)
+            ? [PodChecks.OfNetwork(input, await ReadTextAsync(NetworkKey, PodNetworkMessages.Running, RunningPodNetwork.Parse))]
             : [];
         return
         [
             OfPackage(input.Package),
             OfNodes(members, nodes),
             OfVersions(spec.Version, nodes),
-            EtcdGates.OfMembers(spec, etcd),
-            EtcdGates.OfAlarms(etcd),
-            EtcdGates.OfVersion(spec, etcd, wasRestored, update),
+            EtcdChecks.OfMembers(spec, etcd),
+            EtcdChecks.OfAlarms(etcd),
+            EtcdChecks.OfVersion(spec, etcd, wasRestored, update),
             .. configuration,
             objects,
             pods,
@@ -129,48 +130,40 @@ internal static class ClusterGates
             HostAnswer.Read(master.HostName, what, (await ReadAsync(key)).Output, parse);
     }
 
-    private static GateFinding OfPackage(OfflinePackage package)
+    private static Finding OfPackage(OfflinePackage package)
     {
         var manifest = package.Manifest;
         var missing = PackageImages.Missing(manifest.Version, manifest.Images, manifest.IsSimulator);
-        var found = new GateFinding(Gates.Package, package.FileName);
-        return package.Obstacle is { } obstacle ? found with { Blocks = true, Fix = obstacle }
-            : missing.Count > 0 ? found with { Blocks = true, Fix = UpgradesMessages.ImagesMissing, Items = missing }
+        var found = UpgradeChecks.Package.Found(package.FileName);
+        return package.Obstacle is { } obstacle ? found.Fails(obstacle)
+            : missing.Count > 0 ? found.Fails(UpgradesMessages.ImagesMissing).Affects(missing)
             : found;
     }
 
     // A worker that is down can be skipped while the deployment runs.
-    private static GateFinding OfNodes(IReadOnlyList<ClusterMember> members, IReadOnlyList<NodeVersion> nodes)
+    private static Finding OfNodes(IReadOnlyList<ClusterMember> members, IReadOnlyList<NodeVersion> nodes)
     {
         var notReady = members.Where(m => !nodes.Any(n => n.Name == m.NodeName && n.Ready)).ToList();
-        var found = new GateFinding(Gates.Nodes, UpgradesMessages.NodesReady(members.Count - notReady.Count, members.Count));
+        var found = UpgradeChecks.Nodes.Found(UpgradesMessages.NodesReady(members.Count - notReady.Count, members.Count));
         return notReady.Count == 0
             ? found
-            : found with
-            {
-                Blocks = notReady.Any(m => m.Role == NodeRole.ControlPlane),
-                Fix = UpgradesMessages.RepairNodes,
-                Items = [.. notReady.Select(m => m.NodeName)],
-            };
+            : found
+                .FailsOrWarns(notReady.Any(m => m.Role == NodeRole.ControlPlane), UpgradesMessages.RepairNodes)
+                .Affects(notReady.Select(m => m.NodeName));
     }
 
     // Also nodes that were skipped, because kubeadm checks all.
-    private static GateFinding OfVersions(KubernetesVersion version, IReadOnlyList<NodeVersion> nodes)
+    private static Finding OfVersions(KubernetesVersion version, IReadOnlyList<NodeVersion> nodes)
     {
         var oldest = version.Minor - (version.IsAtLeast(1, MinorOfWiderSkew) ? 3 : 1);
         var known = nodes.Where(n => n.Version is not null).ToList();
         var wrong = known.Where(n => n.Version! > version || n.Version!.Minor < oldest).ToList();
-        var found = new GateFinding(Gates.Versions, string.Join(", ", known.Select(n => n.Version!).Distinct().Order()))
-        {
-            Limit = UpgradesMessages.VersionRange(oldest, version),
-        };
+        var found = UpgradeChecks.Versions.Found(
+            string.Join(", ", known.Select(n => n.Version!).Distinct().Order()),
+            UpgradesMessages.VersionRange(oldest, version)
+        );
         return wrong.Count == 0
             ? found
-            : found with
-            {
-                Blocks = true,
-                Fix = UpgradesMessages.UpgradeNodesFirst,
-                Items = [.. wrong.Select(n => $"{n.Name} {n.Version}")],
-            };
+            : found.Fails(UpgradesMessages.UpgradeNodesFirst).Affects(wrong.Select(n => $"{n.Name} {n.Version}"));
     }
 }

@@ -1,11 +1,12 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Upgrades;
 
-/// <summary>The gates of an upgrade that concern the cluster's configurations, which kubeadm and its components read.</summary>
-internal static class ConfigurationGates
+/// <summary>The upgrade checks that concern the cluster's configurations, which kubeadm and its components read.</summary>
+internal static class ConfigurationChecks
 {
     /// <summary>The kind of objects that ends with Kubernetes 1.25.</summary>
     public const string PodSecurityPolicy = "PodSecurityPolicy";
@@ -22,9 +23,9 @@ internal static class ConfigurationGates
 
     private static readonly string[] Components = ["apiServer", "controllerManager", "scheduler"];
 
-    /// <summary>Both gates, from the YAML documents that a master prints. If they are no YAML, exceptions have several types.</summary>
+    /// <summary>Both findings, from the YAML documents that a master prints. If they are no YAML, exceptions have several types.</summary>
     /// <exception cref="FormatException">The text is too long, or a name is impossible.</exception>
-    public static IReadOnlyList<GateFinding> Of(KubernetesVersion version, string output)
+    public static IReadOnlyList<Finding> Of(KubernetesVersion version, string output)
     {
         var documents = ConfigurationText.Read(
             output.Length <= MaximumLength ? output : throw new MalformedException(HostsMessages.AnswerTooLong(MaximumLength))
@@ -33,16 +34,16 @@ internal static class ConfigurationGates
     }
 
     /// <summary>The new kubeadm can read the version of the configuration.</summary>
-    public static GateFinding OfApi(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
+    public static Finding OfApi(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
     {
-        var api = Find(documents, ConfigurationFields.Cluster)?.Find("apiVersion")?.Value ?? "none";
-        HostAnswer.Text("apiVersion", api, MaximumNameLength);
-        var found = new GateFinding(Gates.Configuration, api) { Limit = KubeadmApi.For(version) };
-        return version.Release.HasRemovedApi(api) ? found with { Blocks = true, Fix = UpgradesMessages.MigrateConfiguration } : found;
+        var api = Find(documents, ConfigurationFields.Cluster)?.Find("apiVersion")?.Value;
+        HostAnswer.Text("apiVersion", api ?? "", MaximumNameLength);
+        var found = UpgradeChecks.Configuration.Found(api ?? UpgradesMessages.None, KubeadmApi.For(version));
+        return api is not null && version.Release.HasRemovedApi(api) ? found.Fails(UpgradesMessages.MigrateConfiguration) : found;
     }
 
     /// <summary>The configurations have no flag, feature gate or plugin with which a component of the new version does not start.</summary>
-    public static GateFinding OfSettings(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
+    public static Finding OfSettings(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
     {
         var cluster = Find(documents, ConfigurationFields.Cluster);
         List<string> removed =
@@ -58,13 +59,11 @@ internal static class ConfigurationGates
             ),
         ];
         return removed.Count == 0
-            ? new(Gates.Settings, UpgradesMessages.NoneRemoved)
-            : new(Gates.Settings, UpgradesMessages.Removed(removed.Count))
-            {
-                Blocks = true,
-                Fix = UpgradesMessages.RemoveSettings(version),
-                Items = HostAnswer.List("extraArgs", removed, MaximumItems),
-            };
+            ? UpgradeChecks.Settings.Found(UpgradesMessages.None)
+            : UpgradeChecks
+                .Settings.Found(UpgradesMessages.Removed(removed.Count))
+                .Fails(UpgradesMessages.RemoveSettings(version))
+                .Affects(HostAnswer.List("extraArgs", removed, MaximumItems));
     }
 
     private static IEnumerable<string> Removed(KubernetesVersion version, string component, string name, string value)

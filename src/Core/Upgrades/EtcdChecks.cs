@@ -1,11 +1,12 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Upgrades;
 
-/// <summary>The gates of an upgrade that concern etcd.</summary>
-internal static class EtcdGates
+/// <summary>The upgrade checks that concern etcd.</summary>
+internal static class EtcdChecks
 {
     // Kubernetes 1.34 has etcd 3.6, which reads its members from the database. Earlier versions only write them there, and can have kept
     // former members, and masters without the vote that they got after joining. 3.5.24 corrects the votes, and 3.5.26 the members, but
@@ -20,39 +21,24 @@ internal static class EtcdGates
     public static readonly Version RecommendedBefore37 = new(3, 6, 11);
 
     /// <summary>All members have started, vote, are healthy and belong to a master.</summary>
-    public static GateFinding OfMembers(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
+    public static Finding OfMembers(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
     {
         List<Message> wrong =
         [
             .. members.Select(m => WhyWrong(spec, m)).OfType<Message>(),
             .. spec.ControlPlane.Where(c => !members.Any(m => m.Member.Serves(c.Address))).Select(UpgradesMessages.MasterWithoutMember),
         ];
-        var found = new GateFinding(
-            Gates.EtcdMembers,
-            UpgradesMessages.MembersHealthy(members.Count(m => m.Member.Healthy), members.Count)
-        );
-        return wrong.Count == 0
-            ? found
-            : found with
-            {
-                Blocks = true,
-                Fix = UpgradesMessages.RepairEtcd,
-                Items = [.. wrong.Select(m => m.English)],
-            };
+        var found = UpgradeChecks.EtcdMembers.Found(UpgradesMessages.MembersHealthy(members.Count(m => m.Member.Healthy), members.Count));
+        return wrong.Count == 0 ? found : found.Fails(UpgradesMessages.RepairEtcd).Affects(wrong);
     }
 
     /// <summary>No alarm is active.</summary>
-    public static GateFinding OfAlarms(IReadOnlyList<EtcdMemberState> members)
+    public static Finding OfAlarms(IReadOnlyList<EtcdMemberState> members)
     {
         List<string> alarms = [.. members.SelectMany(m => m.Member.Alarms).Select(a => a.Name).Distinct()];
         return alarms.Count == 0
-            ? new(Gates.EtcdAlarms, "none")
-            : new(Gates.EtcdAlarms, string.Join(", ", alarms))
-            {
-                Blocks = true,
-                Fix = UpgradesMessages.EndAlarms,
-                Items = alarms,
-            };
+            ? UpgradeChecks.EtcdAlarms.Found(UpgradesMessages.None)
+            : UpgradeChecks.EtcdAlarms.Found(string.Join(", ", alarms)).Fails(UpgradesMessages.EndAlarms).Affects(alarms);
     }
 
     /// <summary>All members have the same version, from which the next one can be reached.</summary>
@@ -60,7 +46,7 @@ internal static class EtcdGates
     /// <param name="members">The members.</param>
     /// <param name="wasRestored">True if etcd is known to have been restored.</param>
     /// <param name="update">The patch that the upgrade installs first, or null.</param>
-    public static GateFinding OfVersion(
+    public static Finding OfVersion(
         ClusterSpec spec,
         IReadOnlyList<EtcdMemberState> members,
         bool wasRestored = false,
@@ -77,7 +63,7 @@ internal static class EtcdGates
             spec.Version.IsAtLeast(1, 37) ? RecommendedBefore37
             : spec.Version.IsAtLeast(1, 34) ? CorrectsMembers
             : null;
-        var found = new GateFinding(Gates.EtcdVersion, string.Join(", ", versions)) { Limit = recommended?.ToString() };
+        var found = UpgradeChecks.EtcdVersion.Found(string.Join(", ", versions), recommended?.ToString());
         // The members can differ, after an upgrade that was stopped.
         if (update is not null && !IsBefore(new(update.Needed.Major, update.Needed.Minor)))
         {
@@ -88,39 +74,28 @@ internal static class EtcdGates
         // If a member already has the next version, an earlier upgrade was stopped, and this one completes it.
         if (versions.Count > 1 && !versions.Any(v => Version.TryParse(v, out var own) && own >= new Version(next.Major, next.Minor)))
         {
-            return found with
-            {
-                Blocks = true,
-                Fix = UpgradesMessages.CompleteEtcdUpgrade,
-                Items = [.. members.Select(m => $"{m.Member.Name} {m.Version}")],
-            };
+            return found.Fails(UpgradesMessages.CompleteEtcdUpgrade).Affects(members.Select(m => $"{m.Member.Name} {m.Version}"));
         }
 
         // Without a record, a master that has left may have been lost in a recovery.
         if (RevivesMembers(spec.Version, versions) && (wasRestored || !spec.HasKeptMasters))
         {
-            return found with { Blocks = wasRestored, Fix = UpgradesMessages.FormerMembersReturn(spec.Version, wasRestored) };
+            return found.FailsOrWarns(wasRestored, UpgradesMessages.FormerMembersReturn(spec.Version, wasRestored));
         }
 
         if (oldest is not null && IsBefore(oldest))
         {
-            return found with
+            return found.Fails(
+                EtcdUpdate.For(spec.Version) is { } missing && !IsBefore(new(oldest.Major, oldest.Minor))
+                    ? UpgradesMessages.EtcdUpdateMissing(missing)
+                    : UpgradesMessages.UpgradeEtcdFirst(oldest)
+            ) with
             {
-                Blocks = true,
                 Limit = oldest.ToString(),
-                Fix =
-                    EtcdUpdate.For(spec.Version) is { } missing && !IsBefore(new(oldest.Major, oldest.Minor))
-                        ? UpgradesMessages.EtcdUpdateMissing(missing)
-                        : UpgradesMessages.UpgradeEtcdFirst(oldest),
             };
         }
 
-        return recommended is not null && IsBefore(recommended)
-            ? found with
-            {
-                Fix = UpgradesMessages.EtcdRecommended(recommended),
-            }
-            : found;
+        return recommended is not null && IsBefore(recommended) ? found.Warns(UpgradesMessages.EtcdRecommended(recommended)) : found;
 
         bool IsBefore(Version limit) => versions.Any(v => Version.TryParse(v, out var own) && own < limit);
     }

@@ -15,8 +15,8 @@ public sealed record EtcdUpdate(string Image, Version Needed)
     public static EtcdUpdate? For(KubernetesVersion version) =>
         version.Minor switch
         {
-            34 => new("registry.k8s.io/etcd:3.5.32-0", EtcdGates.CorrectsMembers),
-            37 => new("registry.k8s.io/etcd:3.6.16-0", EtcdGates.RecommendedBefore37),
+            34 => new("registry.k8s.io/etcd:3.5.32-0", EtcdChecks.CorrectsMembers),
+            37 => new("registry.k8s.io/etcd:3.6.16-0", EtcdChecks.RecommendedBefore37),
             _ => null,
         };
 

@@ -13,14 +13,7 @@ internal static class NodeVersions
 
     /// <summary>The command, for plans.</summary>
     public static PlannedCommand Command(string key) =>
-        PlannedCommand.Read(
-            key,
-            UpgradesMessages.ReadNodes,
-            $$"""
-            fields='{.metadata.name}{" "}{.status.nodeInfo.kubeletVersion}{" "}{.status.conditions[?(@.type=="Ready")].status}{"\n"}'
-            {{KubeadmText.Kubectl}} get nodes -o "jsonpath={range .items[*]}$fields{end}"
-            """
-        );
+        PlannedCommand.Read(key, UpgradesMessages.ReadNodes, ShellScript.Text("node-versions", ("KUBECTL", KubeadmText.Kubectl)));
 
     /// <summary>Parses the output of <see cref="Command"/>.</summary>
     /// <exception cref="HostAnswerException">The output is invalid.</exception>

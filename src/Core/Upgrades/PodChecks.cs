@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
@@ -5,8 +6,8 @@ using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Upgrades;
 
-/// <summary>The gates of an upgrade that concern what users run in the cluster.</summary>
-internal static class PodGates
+/// <summary>The upgrade checks that concern what users run in the cluster.</summary>
+internal static class PodChecks
 {
     private const int MaximumItems = 10_000;
     private const int ShownItems = 100;
@@ -18,12 +19,12 @@ internal static class PodGates
     /// A drain can move all pods. Parses lines <c>alone POD</c>, <c>local POD</c> and <c>budget NAME ALLOWED DESIRED EXPECTED</c>.
     /// </summary>
     /// <exception cref="FormatException">A value is impossible.</exception>
-    public static GateFinding OfPods(ClusterSpec spec, string output)
+    public static Finding OfPods(ClusterSpec spec, string output)
     {
         // The only node is not drained.
         if (spec.Members.Count == 1)
         {
-            return new(Gates.Pods, UpgradesMessages.NotDrained) { IsChecked = false };
+            return UpgradeChecks.Pods.Skipped(UpgradesMessages.NotDrained);
         }
 
         var lines = Lines(output);
@@ -36,50 +37,47 @@ internal static class PodGates
             busy = [.. budgets.Where(w => !IsStrict(w)).Select(w => w[1])];
         var count = alone.Count + local.Count + budgets.Count;
         return count == 0
-            ? new(Gates.Pods, "none")
-            : new(Gates.Pods, UpgradesMessages.ImmovablePods(count))
-            {
-                Blocks = alone.Count + strict.Count > 0,
-                Fix = UpgradesMessages.MovePods(alone.Count > 0, strict.Count > 0, busy.Count > 0, local.Count > 0),
-                Items =
-                [
-                    .. alone
+            ? UpgradeChecks.Pods.Found(UpgradesMessages.None)
+            : UpgradeChecks
+                .Pods.Found(UpgradesMessages.ImmovablePods(count))
+                .FailsOrWarns(
+                    alone.Count + strict.Count > 0,
+                    UpgradesMessages.MovePods(alone.Count > 0, strict.Count > 0, busy.Count > 0, local.Count > 0)
+                )
+                .Affects(
+                    alone
                         .Select(UpgradesMessages.PodAlone)
                         .Concat(strict.Select(UpgradesMessages.BudgetStrict))
                         .Concat(busy.Select(UpgradesMessages.BudgetBusy))
                         .Concat(local.Select(UpgradesMessages.PodLocal))
                         .Take(ShownItems)
-                        .Select(m => m.English),
-                ],
-            };
+                );
     }
 
     /// <summary>No client uses an object with an API version that the upgrade removes. Parses lines <c>API KIND NAME</c>.</summary>
     /// <exception cref="FormatException">A name is impossible.</exception>
-    public static GateFinding OfObjects(KubernetesVersion version, string output)
+    public static Finding OfObjects(KubernetesVersion version, string output)
     {
         var objects = Lines(output).Where(w => w.Length == 3).ToList();
-        var policies = objects.Count(w => w[1] == ConfigurationGates.PodSecurityPolicy);
+        var policies = objects.Count(w => w[1] == ConfigurationChecks.PodSecurityPolicy);
         return objects.Count == 0
-            ? new(Gates.Objects, UpgradesMessages.NoneRemoved)
-            : new(Gates.Objects, UpgradesMessages.Removed(objects.Count))
-            {
-                Fix = UpgradesMessages.ApplyObjects(version, objects.Count > policies, policies > 0),
-                Items = [.. objects.Take(ShownItems).Select(w => $"{w[1]} {w[2].TrimStart('/')} ({w[0]})")],
-            };
+            ? UpgradeChecks.Objects.Found(UpgradesMessages.None)
+            : UpgradeChecks
+                .Objects.Found(UpgradesMessages.Removed(objects.Count))
+                .Warns(UpgradesMessages.ApplyObjects(version, objects.Count > policies, policies > 0))
+                .Affects(objects.Take(ShownItems).Select(w => $"{w[1]} {w[2].TrimStart('/')} ({w[0]})"));
     }
 
     /// <summary>The pod network keeps working, also on new nodes. Only a warning, because hosts may have a registry.</summary>
-    public static GateFinding OfNetwork(PlanInput input, RunningPodNetwork network)
+    public static Finding OfNetwork(PlanInput input, RunningPodNetwork network)
     {
         var missing = network.MissingIn(input);
         var images = missing.Count > 0 ? PodNetworkMessages.ImagesMissing : null;
         var token = network.KeepsFirstToken && Calico.TokensExpireIn(input.Spec.Version) ? PodNetworkMessages.TokenExpires : null;
-        return new(Gates.PodNetwork, UpgradesMessages.NetworkImages(missing.Count))
-        {
-            Fix = (images ?? token) is null ? null : Message.Join(" ", new[] { images, token }.OfType<Message>()),
-            Items = missing,
-        };
+        var found = UpgradeChecks.PodNetwork.Found(UpgradesMessages.NetworkImages(missing.Count));
+        return (images ?? token) is null
+            ? found
+            : found.Warns(Message.Join(" ", new[] { images, token }.OfType<Message>())).Affects(missing);
     }
 
     private static IReadOnlyList<string[]> Lines(string output) =>

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -9,7 +10,7 @@ namespace ClusterPanel.Core.Upgrades;
 /// Finds the flags and volumes of a master's static pods that an upgrade loses: those that the master's own kubeadm does not write from
 /// the cluster's configuration. Findings contain no values of flags, which can be secret.
 /// </summary>
-internal static class StaticPodGate
+internal static class StaticPodCheck
 {
     private const string Key = "manifests";
     private const string Encryption = "encryption-provider-config";
@@ -30,9 +31,9 @@ internal static class StaticPodGate
             ShellScript.Text("render-manifests", [("KUBECTL", KubeadmText.Kubectl), .. MasterConfiguration.Arguments(spec, master)])
         );
 
-    /// <summary>Reads a master and checks the gate.</summary>
+    /// <summary>Reads a master and runs the check.</summary>
     /// <exception cref="HostException">The master does not respond, or its output is invalid.</exception>
-    public static async Task<GateFinding> CheckAsync(ClusterMember master, GateReader read, CancellationToken cancellationToken) =>
+    public static async Task<Finding> CheckAsync(ClusterMember master, CheckReader read, CancellationToken cancellationToken) =>
         await read(Key, cancellationToken) is var result && result.Succeeded
             ? HostAnswer.Read(master.HostName, UpgradesMessages.Manifests, result.Output, Of)
             : throw new CommandFailedException(
@@ -42,8 +43,8 @@ internal static class StaticPodGate
                 (result with { Output = "" }).FailureLines
             );
 
-    /// <summary>The gate, from the output of <see cref="Command"/>. If it is invalid, exceptions have several types.</summary>
-    internal static GateFinding Of(string output)
+    /// <summary>The finding, from the output of <see cref="Command"/>. If it is invalid, exceptions have several types.</summary>
+    internal static Finding Of(string output)
     {
         if (output.Length > MaximumLength)
         {
@@ -56,7 +57,7 @@ internal static class StaticPodGate
             return NotCompared(string.Concat(reason.Split('\n')[0].Replace('\t', ' ').Take(MaximumItemLength)));
         }
 
-        List<(string Item, bool Decrypts)> lost = [];
+        List<(Message Item, bool Decrypts)> lost = [];
         foreach (var component in new[] { "kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd" })
         {
             try
@@ -67,41 +68,40 @@ internal static class StaticPodGate
             catch (FormatException e)
             {
                 // kubelet accepts aliases, and keys that occur twice.
-                return NotCompared($"{component}.yaml: {e.Message}");
+                return NotCompared($"{component}.yaml: " + e.Reason);
             }
         }
 
         var blocks = lost.Exists(l => l.Decrypts);
         return lost.Count == 0
-            ? new(Gates.StaticPods, UpgradesMessages.NoEdits)
-            : new(Gates.StaticPods, UpgradesMessages.EditsLost(lost.Distinct().Count()))
-            {
-                Blocks = blocks,
-                Fix = blocks ? UpgradesMessages.KeepEncryption : UpgradesMessages.KeepEdits,
-                Items = [.. lost.Distinct().OrderByDescending(l => l.Decrypts).Take(ShownItems).Select(l => Item(l.Item))],
-            };
+            ? UpgradeChecks.StaticPods.Found(UpgradesMessages.None)
+            : UpgradeChecks
+                .StaticPods.Found(UpgradesMessages.EditsLost(lost.Distinct().Count()))
+                .FailsOrWarns(blocks, blocks ? UpgradesMessages.KeepEncryption : UpgradesMessages.KeepEdits)
+                .Affects(lost.Distinct().OrderByDescending(l => l.Decrypts).Take(ShownItems).Select(l => Item(l.Item)));
 
-        GateFinding NotCompared(string why) =>
-            new(Gates.StaticPods, UpgradesMessages.NotCompared)
-            {
-                Blocks = sections["host kube-apiserver"].Any(m => m.Replace('_', '-').Contains(Encryption, StringComparison.Ordinal)),
-                Fix = UpgradesMessages.CompareAgain,
-                Items = [Item(why)],
-            };
+        Finding NotCompared(Message why) =>
+            UpgradeChecks
+                .StaticPods.Found(UpgradesMessages.NotCompared)
+                .FailsOrWarns(
+                    sections["host kube-apiserver"].Any(m => m.Replace('_', '-').Contains(Encryption, StringComparison.Ordinal)),
+                    UpgradesMessages.CompareAgain
+                )
+                .Affects([Item(why)]);
     }
 
-    private static IEnumerable<(string Item, bool Decrypts)> Lost(string component, StaticPod pod, List<StaticPod> written)
+    private static IEnumerable<(Message Item, bool Decrypts)> Lost(string component, StaticPod pod, List<StaticPod> written)
     {
         var kept = written.SelectMany(p => p.Flags).Select(f => (Stable(f.Name), f.Value)).ToHashSet();
         var keys = pod.Flags.LastOrDefault(f => Stable(f.Name) == Encryption).Value;
         return pod
             .Flags.Where(f => !OfFirstStart.Contains(f.Name) && !kept.Contains((Stable(f.Name), f.Value)))
-            .Select(f => ($"{component} --{f.Name}", Stable(f.Name) == Encryption))
+            .Select(f => ((Message)$"{component} --{f.Name}", Stable(f.Name) == Encryption))
             .Concat(
                 pod.Volumes.Except(written.SelectMany(p => p.Volumes))
                     .Select(v =>
                         (
-                            UpgradesMessages.Volume(component, v.Source, v.Path).English,
+                            UpgradesMessages.Volume(component, v.Source, v.Path),
                             Holds(v.Path, keys) && !written.Exists(p => OnHost(p, keys) == OnHost(pod, keys))
                         )
                     )
@@ -121,5 +121,6 @@ internal static class StaticPodGate
     // Flags lose this prefix, and the configuration gets the new name before the manifests do.
     private static string Stable(string flag) => flag.Replace("experimental-", "", StringComparison.Ordinal);
 
-    private static string Item(string text) => HostAnswer.Text(UpgradesMessages.ManifestItem, text, MaximumItemLength);
+    private static Message Item(Message item) =>
+        item.WithText(HostAnswer.Text(UpgradesMessages.ManifestItem, item.English, MaximumItemLength));
 }

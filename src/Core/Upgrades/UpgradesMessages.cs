@@ -1,33 +1,19 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Upgrades;
 
-/// <summary>What the gates of an upgrade say, and the commands that read them.</summary>
+/// <summary>What the upgrade checks say, and the commands that read them.</summary>
 internal static class UpgradesMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(UpgradesMessages));
 
-    public static Message WhyPackage => Texts.Get();
-    public static Message WhyNodes => Texts.Get();
-    public static Message WhyVersions => Texts.Get();
-    public static Message WhyEtcdMembers => Texts.Get();
-    public static Message WhyEtcdAlarms => Texts.Get();
-    public static Message WhyEtcdVersion => Texts.Get();
-    public static Message WhyConfiguration => Texts.Get();
-    public static Message WhySettings => Texts.Get();
-    public static Message EditedStaticPods => Texts.Get();
-    public static Message WhyStaticPods => Texts.Get();
-    public static Message WhyObjects => Texts.Get();
-    public static Message WhyPods => Texts.Get();
-    public static Message WhyPodNetwork => Texts.Get();
-    public static Message WhyKernel => Texts.Get();
-    public static Message WhyCgroup => Texts.Get();
-    public static Message WhyRuntime => Texts.Get();
-    public static Message WhyKubeletFlags => Texts.Get();
-    public static Message WhyDisk => Texts.Get();
-    public static Message WhyCertificates => Texts.Get();
+    public static Message CheckTitle(string key) => Texts.Variant(key);
+
+    public static Message CheckReason(string key) => Texts.Variant(key);
+
     public static Message ReadNodes => Texts.Get();
     public static Message Nodes => Texts.Get();
     public static Message NodeList => Texts.Get();
@@ -60,9 +46,9 @@ internal static class UpgradesMessages
     public static Message UsedDisk => Texts.Get();
 
     /// <summary>A finding with something to do, in one line.</summary>
-    public static Message Finding(GateFinding finding) =>
+    public static Message Finding(Finding finding) =>
         Texts.Get([
-            finding.Gate.Title,
+            finding.Check.Title,
             finding.Measured,
             finding.Fix,
             finding.Items.Count == 0 ? "" : Texts.Variant("Affected", [finding.Items]),
@@ -110,7 +96,6 @@ internal static class UpgradesMessages
     public static Message ReadManifests => Texts.Get();
     public static Message Manifests => Texts.Get();
     public static Message ManifestItem => Texts.Get();
-    public static Message NoEdits => Texts.Get();
     public static Message NotCompared => Texts.Get();
 
     public static Message EditsLost(int count) => Texts.Get([count]);
@@ -121,7 +106,7 @@ internal static class UpgradesMessages
     public static Message KeepEncryption => Texts.Get([KeepEdits]);
 
     public static Message CompareAgain => Texts.Get();
-    public static Message NoneRemoved => Texts.Get();
+    public static Message None => Texts.Get();
 
     public static Message Removed(int count) => Texts.Get([count]);
 

@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.PodNetworks;
@@ -153,7 +154,7 @@ internal static class PackageCheck
     // Hosts get the panel's own unit. These flags and feature gates affect only users who install kubelet from the package by hand.
     private static IEnumerable<Message> OldFlags(PackageLayout layout, KubernetesVersion version) =>
         from unit in layout.KubeletUnits
-        let flags = KubeletFlags.Unknown(unit.Value, version)
+        let flags = KubeletFlags.Removed(unit.Value, version)
         where flags.Count > 0
         select PackageFileMessages.KubeletFlagsRemoved(unit.Key, flags, version);
 }

@@ -38,7 +38,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
     public IReadOnlyList<string> CniManifests => Files.Keys.Where(IsCniManifest).DefaultIfEmpty(OldCni).Where(Files.ContainsKey).ToList();
 
     /// <summary>Kubelet's units and their texts.</summary>
-    public IEnumerable<KeyValuePair<string, string>> KubeletUnits => _texts.Where(t => KubeletFlags.IsUnit(t.Key));
+    public IEnumerable<KeyValuePair<string, string>> KubeletUnits => _texts.Where(t => IsKubeletUnit(t.Key));
 
     /// <summary>True for the archive of a container runtime.</summary>
     public static bool IsRuntime(string file) =>
@@ -137,7 +137,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
 
                 break;
             case "Metadata" or "manifest.json" or "conf/kubeadm.yaml":
-            case var unit when KubeletFlags.IsUnit(unit):
+            case var unit when IsKubeletUnit(unit):
                 AddText();
                 break;
         }
@@ -163,4 +163,15 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
             throw new PackageProblemException(PackageFileMessages.InnerFileDamaged(Root, file));
         }
     }
+
+    /// <summary>True for kubelet's unit, its drop-ins, and the files from which they take arguments.</summary>
+    public static bool IsKubeletUnit(string file) =>
+        file
+            is "conf/kubelet.service"
+                or "conf/10-kubeadm.conf"
+                or "conf/kubeadm-flags.env"
+                or "conf/kubelet.env"
+                or "conf/sysconfig/kubelet"
+                or "conf/default/kubelet"
+        || (file.StartsWith("conf/kubelet.service.d/", StringComparison.Ordinal) && file.EndsWith(".conf", StringComparison.Ordinal));
 }

@@ -99,7 +99,7 @@ public sealed class ServiceAccessTests
         ["ClusterChangeService.StartAsync"] = Role.Operator,
         ["UpgradeService.TargetsAsync"] = Role.Operator,
         ["UpgradeService.MissingAsync"] = Role.Operator,
-        ["UpgradeService.GatesAsync"] = Role.Operator,
+        ["UpgradeService.CheckAsync"] = Role.Operator,
         ["HostLeftovers.ListAsync"] = Role.Operator,
     };
 

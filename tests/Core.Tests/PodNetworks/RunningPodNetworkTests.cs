@@ -30,11 +30,11 @@ public sealed class RunningPodNetworkTests
     [InlineData("v1.20.7", "image calico/node:v3.19.1\ntoken copied\n", null)]
     [InlineData("v1.21.2", "image calico/node:v3.19.1\ntoken copied\n", "PodNetwork.TokenExpires")]
     [InlineData("v1.21.2", "image calico/node:v3.8.2\n", "PodNetwork.ImagesMissing")]
-    public void Gate_NetworkWouldFailLater_IsAWarning(string version, string output, string? fix)
+    public void Check_NetworkWouldFailLater_IsAWarning(string version, string output, string? fix)
     {
         var package = Samples.OtherPackage(version, m => m with { Images = ["docker.io/calico/node:v3.19.1"] });
 
-        var found = PodGates.OfNetwork(new PlanInput(Samples.ClusterId, Samples.Spec(version), package), RunningPodNetwork.Parse(output));
+        var found = PodChecks.OfNetwork(new PlanInput(Samples.ClusterId, Samples.Spec(version), package), RunningPodNetwork.Parse(output));
 
         Assert.Equal((false, fix), (found.Blocks, found.Fix?.Code));
     }

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Preflight;
 
 namespace ClusterPanel.Core.Tests.Preflight;

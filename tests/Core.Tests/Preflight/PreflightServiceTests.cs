@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;

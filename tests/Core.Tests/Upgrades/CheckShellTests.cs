@@ -4,8 +4,8 @@ using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests.Upgrades;
 
-/// <summary>Runs the scripts that read a cluster for the gates, with the output of a kubectl of the test.</summary>
-public sealed class GateShellTests : IDisposable
+/// <summary>Runs the scripts that read a cluster for the checks, with the output of a kubectl of the test.</summary>
+public sealed class CheckShellTests : IDisposable
 {
     private readonly Sandbox _box = new();
 
@@ -73,13 +73,13 @@ public sealed class GateShellTests : IDisposable
         Assert.Equal("alone default/shell\nlocal default/cache\n", await RunAsync("pods", "get pods", Pods));
     }
 
-    // Runs a command of the gates. Requests with these words get the answer, and others an empty one.
+    // Runs a command of the checks. Requests with these words get the answer, and others an empty one.
     private async Task<string> RunAsync(string key, string request, string answer, string version = "v1.22.17")
     {
         var file = _box.Folder.Write("answer", answer);
         _box.Folder.Program("kubectl", $"case \"$*\" in *\"{request}\"*) cat {file} ;; esac\n");
         var next = KubernetesVersion.Parse(version);
-        var script = ClusterGates.Commands(next, next.Minor - 1).Single(c => c.Key == key).Script;
+        var script = ClusterChecks.Commands(next, next.Minor - 1).Single(c => c.Key == key).Script;
 
         var result = await _box.RunAsync(script);
 

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubeadm;
@@ -8,7 +9,7 @@ using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests.Upgrades;
 
-public sealed class ClusterGatesTests
+public sealed class ClusterChecksTests
 {
     private const string Nodes = "h1 v1.20.2 True\nh2 v1.20.2 True\nh3 v1.20.2 True\nh4 v1.20.2 True\nh5 v1.20.2 True\n";
 
@@ -19,7 +20,7 @@ public sealed class ClusterGatesTests
     private static readonly ClusterSpec Spec = Samples.Spec();
 
     [Fact]
-    public async Task CheckAsync_SuitableCluster_OpensEveryGate()
+    public async Task CheckAsync_SuitableCluster_PassesEveryCheck()
     {
         var findings = await CheckAsync(Nodes);
 
@@ -37,7 +38,7 @@ public sealed class ClusterGatesTests
                 "drain",
                 "pod-network",
             ],
-            findings.Select(f => f.Gate.Key)
+            findings.Select(f => f.Check.Key)
         );
         Assert.All(findings, f => Assert.Null(f.Fix));
     }
@@ -46,7 +47,10 @@ public sealed class ClusterGatesTests
     [InlineData("v1.28.0", true)]
     [InlineData("v1.29.0", false)]
     public async Task CheckAsync_WorkerOf126_IsAcceptedFromKubeadm129On(string version, bool blocks) =>
-        Assert.Equal(blocks, (await CheckAsync("h4 v1.26.0 True\n", version: version)).Single(f => f.Gate == Gates.Versions).Blocks);
+        Assert.Equal(
+            blocks,
+            (await CheckAsync("h4 v1.26.0 True\n", version: version)).Single(f => f.Check == UpgradeChecks.Versions).Blocks
+        );
 
     [Theory]
     [InlineData("yes\n", true)]
@@ -54,7 +58,7 @@ public sealed class ClusterGatesTests
     public async Task CheckAsync_MasterReportsARestore_RefusesEtcd350(string restored, bool blocks) =>
         Assert.Equal(
             blocks,
-            (await CheckAsync(Nodes, version: "v1.22.4", restored: restored)).Single(f => f.Gate == Gates.EtcdVersion).Blocks
+            (await CheckAsync(Nodes, version: "v1.22.4", restored: restored)).Single(f => f.Check == UpgradeChecks.EtcdVersion).Blocks
         );
 
     [Theory]
@@ -76,7 +80,7 @@ public sealed class ClusterGatesTests
     {
         var spec = Samples.Spec(version) with { HasKeptMasters = kept };
 
-        var found = EtcdGates.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })], restored);
+        var found = EtcdChecks.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })], restored);
 
         Assert.Equal((blocks, hasFix), (found.Blocks, found.Fix is not null));
     }
@@ -89,11 +93,11 @@ public sealed class ClusterGatesTests
     [InlineData("h4 v1.20.2 True", "h4 v1.19.16 True", "versions", true, "h4 v1.19.16")]
     [InlineData("h5 v1.20.2 True\n", "h5 v1.20.2 True\nleft v1.19.16 False\n", "versions", true, "left v1.19.16")]
     [InlineData("h4 v1.20.2 True", "h4 v1.22.0 True", "versions", true, "h4 v1.22.0")]
-    public async Task CheckAsync_NodeDoesNotFit_NamesIt(string right, string wrong, string gate, bool blocks, string item)
+    public async Task CheckAsync_NodeDoesNotFit_NamesIt(string right, string wrong, string check, bool blocks, string item)
     {
         var found = (await CheckAsync(Nodes.Replace(right, wrong, StringComparison.Ordinal))).Single(f => f.Fix is not null);
 
-        Assert.Equal((gate, blocks), (found.Gate.Key, found.Blocks));
+        Assert.Equal((check, blocks), (found.Check.Key, found.Blocks));
         Assert.Equal([item], found.Items);
     }
 
@@ -103,17 +107,17 @@ public sealed class ClusterGatesTests
         var findings = await CheckAsync(Nodes, m => Complete(m) with { Images = [.. Complete(m).Images.SkipLast(1)] });
 
         var found = findings.Single(f => f.Fix is not null);
-        Assert.Equal(("package", true), (found.Gate.Key, found.Blocks));
+        Assert.Equal(("package", true), (found.Check.Key, found.Blocks));
         Assert.Equal(["k8s.gcr.io/pause:3.4.1"], found.Items);
     }
 
     [Fact]
     public void Commands_MinorWithRemovedApis_SearchForThem()
     {
-        Assert.DoesNotContain(ClusterGates.Commands(KubernetesVersion.Parse("v1.21.2"), 20), c => c.Key == "objects");
+        Assert.DoesNotContain(ClusterChecks.Commands(KubernetesVersion.Parse("v1.21.2"), 20), c => c.Key == "objects");
         Assert.Contains(
             "batch/v1beta1",
-            ClusterGates.Commands(KubernetesVersion.Parse("v1.25.0"), 24).Single(c => c.Key == "objects").Script,
+            ClusterChecks.Commands(KubernetesVersion.Parse("v1.25.0"), 24).Single(c => c.Key == "objects").Script,
             StringComparison.Ordinal
         );
     }
@@ -134,7 +138,7 @@ public sealed class ClusterGatesTests
     {
         var spec = Samples.Spec(version) with { HasKeptMasters = keptMasters };
 
-        var found = EtcdGates.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })]);
+        var found = EtcdChecks.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })]);
 
         Assert.Equal((etcd, blocks, hasFix), (found.Measured, found.Blocks, found.Fix is not null));
     }
@@ -146,7 +150,7 @@ public sealed class ClusterGatesTests
     {
         var spec = Samples.Spec("v1.34.0") with { HasKeptMasters = true };
 
-        Assert.Equal(limit, EtcdGates.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })]).Limit);
+        Assert.Equal(limit, EtcdChecks.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })]).Limit);
     }
 
     [Fact]
@@ -155,7 +159,7 @@ public sealed class ClusterGatesTests
         var members = Members();
         members[1] = members[1] with { Version = "3.5.29" };
 
-        Assert.Equal(["h1 3.5.30", "h2 3.5.29", "h3 3.5.30"], EtcdGates.OfVersion(Samples.Spec("v1.34.0"), members).Items);
+        Assert.Equal(["h1 3.5.30", "h2 3.5.29", "h3 3.5.30"], EtcdChecks.OfVersion(Samples.Spec("v1.34.0"), members).Items);
     }
 
     // Somebody starts a stopped upgrade again.
@@ -167,7 +171,7 @@ public sealed class ClusterGatesTests
     {
         var members = Members().Select((m, i) => m with { Version = i == 0 ? next : old });
 
-        Assert.Equal(blocks, EtcdGates.OfVersion(Samples.Spec(version), [.. members]).Blocks);
+        Assert.Equal(blocks, EtcdChecks.OfVersion(Samples.Spec(version), [.. members]).Blocks);
     }
 
     [Fact]
@@ -179,7 +183,7 @@ public sealed class ClusterGatesTests
         members[2] = members[2] with { Member = members[2].Member with { PeerUrl = "https://10.0.0.99:2380" } };
         members.Add(members[0] with { Member = new EtcdMember("9a", "", "https://10.0.0.98:2380", false) });
 
-        var found = EtcdGates.OfMembers(Spec, members);
+        var found = EtcdChecks.OfMembers(Spec, members);
 
         Assert.True(found.Blocks);
         Assert.Equal(
@@ -199,8 +203,8 @@ public sealed class ClusterGatesTests
     {
         var full = Samples.Etcd(Spec.Members[0], false, new EtcdAlarm(EtcdAlarm.NoSpace, ""));
 
-        Assert.Equal(["NOSPACE"], EtcdGates.OfAlarms([full, .. Members().Skip(1)]).Items);
-        Assert.False(EtcdGates.OfAlarms(Members()).Blocks);
+        Assert.Equal(["NOSPACE"], EtcdChecks.OfAlarms([full, .. Members().Skip(1)]).Items);
+        Assert.False(EtcdChecks.OfAlarms(Members()).Blocks);
     }
 
     [Theory]
@@ -211,7 +215,7 @@ public sealed class ClusterGatesTests
     public void Configuration_FormatThatKubeadmNoLongerReads_IsRefused(string version, string api, bool blocks) =>
         Assert.Equal(
             blocks,
-            ConfigurationGates.OfApi(KubernetesVersion.Parse(version), Read($"apiVersion: {api}\nkind: ClusterConfiguration\n")).Blocks
+            ConfigurationChecks.OfApi(KubernetesVersion.Parse(version), Read($"apiVersion: {api}\nkind: ClusterConfiguration\n")).Blocks
         );
 
     // The old name of cluster-signing-duration is replaced during the upgrade.
@@ -245,9 +249,9 @@ public sealed class ClusterGatesTests
                 "ClusterConfiguration: featureGates.IPv6DualStack",
                 "KubeletConfiguration: featureGates.RuntimeClass",
             ],
-            ConfigurationGates.OfSettings(KubernetesVersion.Parse("v1.25.0"), Read(Text)).Items
+            ConfigurationChecks.OfSettings(KubernetesVersion.Parse("v1.25.0"), Read(Text)).Items
         );
-        Assert.Empty(ConfigurationGates.OfSettings(KubernetesVersion.Parse("v1.23.0"), Read(Text)).Items);
+        Assert.Empty(ConfigurationChecks.OfSettings(KubernetesVersion.Parse("v1.23.0"), Read(Text)).Items);
     }
 
     // From v1beta4 on, arguments are a list.
@@ -266,7 +270,7 @@ public sealed class ClusterGatesTests
             kind: ClusterConfiguration
             """;
 
-        Assert.Equal(blocks, ConfigurationGates.OfSettings(KubernetesVersion.Parse(version), Read(Text)).Blocks);
+        Assert.Equal(blocks, ConfigurationChecks.OfSettings(KubernetesVersion.Parse(version), Read(Text)).Blocks);
     }
 
     [Theory]
@@ -279,7 +283,7 @@ public sealed class ClusterGatesTests
     [InlineData("budget default/unused 0 0 0\n", false, 0)]
     public void Pods_ThatADrainCannotMove_AreRefused(string output, bool blocks, int items)
     {
-        var found = PodGates.OfPods(Spec, output);
+        var found = PodChecks.OfPods(Spec, output);
 
         Assert.Equal((blocks, items), (found.Blocks, found.Items.Count));
         Assert.Equal(items > 0, found.Fix is not null);
@@ -287,12 +291,12 @@ public sealed class ClusterGatesTests
 
     [Fact]
     public void Pods_OfTheOnlyNode_DoNotMatter() =>
-        Assert.Null(PodGates.OfPods(Samples.Spec(masters: 1, workers: 0), "alone default/shell\n").Fix);
+        Assert.Null(PodChecks.OfPods(Samples.Spec(masters: 1, workers: 0), "alone default/shell\n").Fix);
 
     [Fact]
     public void Objects_AppliedWithARemovedApi_AreAWarning()
     {
-        var found = PodGates.OfObjects(KubernetesVersion.Parse("v1.25.0"), "batch/v1beta1 CronJob default/report\n");
+        var found = PodChecks.OfObjects(KubernetesVersion.Parse("v1.25.0"), "batch/v1beta1 CronJob default/report\n");
 
         Assert.False(found.Blocks);
         Assert.Equal(["CronJob default/report (batch/v1beta1)"], found.Items);
@@ -304,7 +308,7 @@ public sealed class ClusterGatesTests
     [InlineData("batch/v1beta1 CronJob default/report\npolicy/v1beta1 PodSecurityPolicy /restricted\n", true, true)]
     public void Objects_OfAKindThatEnds_GetAdviceOfTheirOwn(string output, bool hasOldVersions, bool hasPolicies)
     {
-        var fix = PodGates.OfObjects(KubernetesVersion.Parse("v1.25.0"), output).Fix!;
+        var fix = PodChecks.OfObjects(KubernetesVersion.Parse("v1.25.0"), output).Fix!;
 
         Assert.Equal(hasOldVersions, fix.English.Contains("Change apiVersion", StringComparison.Ordinal));
         Assert.Equal(hasPolicies, fix.English.Contains("Pod Security admission", StringComparison.Ordinal));
@@ -327,7 +331,7 @@ public sealed class ClusterGatesTests
             ],
         };
 
-    private static Task<IReadOnlyList<GateFinding>> CheckAsync(
+    private static Task<IReadOnlyList<Finding>> CheckAsync(
         string nodes,
         Func<PackageManifest, PackageManifest>? manifest = null,
         string version = "v1.21.2",
@@ -336,11 +340,11 @@ public sealed class ClusterGatesTests
     {
         var package = Samples.OtherPackage(version, manifest ?? Complete);
         var input = new PlanInput(Samples.ClusterId, Spec with { Version = package.Manifest.Version }, package);
-        return ClusterGates.CheckAsync(
+        return ClusterChecks.CheckAsync(
             input,
             Spec.Members,
             Spec.Members[0],
-            ClusterGates.Commands(input.Spec.Version, Spec.Version.Minor),
+            ClusterChecks.Commands(input.Spec.Version, Spec.Version.Minor),
             null,
             (key, _) =>
                 Task.FromResult(

@@ -24,26 +24,26 @@ public sealed class EtcdUpdateTests
     [InlineData("v1.34.0", "3.4.13", "3.4.13", true, false)]
     [InlineData("v1.37.0", "3.6.8", "3.6.8", false, true)]
     [InlineData("v1.37.0", "3.5.32", "3.5.32", true, false)]
-    public void Gate_PackageHasTheUpdate_PassesFromItsMinorVersionOn(string version, string first, string others, bool blocks, bool names)
+    public void Check_PackageHasTheUpdate_PassesFromItsMinorVersionOn(string version, string first, string others, bool blocks, bool names)
     {
         var spec = Samples.Spec(version);
         var update = EtcdUpdate.For(spec.Version)!;
         var members = spec.ControlPlane.Select((m, i) => Samples.Etcd(m) with { Version = i == 0 ? first : others });
 
-        var found = EtcdGates.OfVersion(spec, [.. members], wasRestored: true, update);
+        var found = EtcdChecks.OfVersion(spec, [.. members], wasRestored: true, update);
 
         Assert.Equal((blocks, blocks), (found.Blocks, found.Fix is not null));
         Assert.Equal(names, found.Measured.English.Contains(update.Image, StringComparison.Ordinal));
     }
 
     [Fact]
-    public void Gate_PackageLacksTheUpdate_NamesTheImage()
+    public void Check_PackageLacksTheUpdate_NamesTheImage()
     {
         var spec = Samples.Spec("v1.34.0");
 
         Assert.Contains(
             "etcd:3.5.32-0",
-            EtcdGates.OfVersion(spec, [Samples.Etcd(spec.Members[0]) with { Version = "3.5.21" }]).Fix?.English
+            EtcdChecks.OfVersion(spec, [Samples.Etcd(spec.Members[0]) with { Version = "3.5.21" }]).Fix?.English
         );
     }
 }

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
@@ -5,7 +6,7 @@ using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests.Upgrades;
 
-public sealed class HostGatesTests
+public sealed class HostChecksTests
 {
     /// <summary>The facts of a node that can be upgraded.</summary>
     internal const string Facts = """
@@ -29,11 +30,11 @@ public sealed class HostGatesTests
     private static readonly string[] None = [];
 
     [Fact]
-    public async Task CheckAsync_SuitableHost_OpensEveryGate()
+    public async Task CheckAsync_SuitableHost_PassesEveryCheck()
     {
         var findings = await CheckAsync("v1.31.0", Facts);
 
-        Assert.Equal(["cgroup", "container-runtime", "kubelet-flags", "disk", "certificates"], findings.Select(f => f.Gate.Key));
+        Assert.Equal(["cgroup", "container-runtime", "kubelet-flags", "disk", "certificates"], findings.Select(f => f.Check.Key));
         Assert.All(findings, f => Assert.Equal((false, (string?)null), (f.Blocks, f.Fix)));
         Assert.Equal(["v2", "containerd 1.7.24", "none", "57.2 GiB free", "none"], findings.Select(f => f.Measured));
     }
@@ -48,7 +49,7 @@ public sealed class HostGatesTests
     {
         var findings = await CheckAsync(version, $"kernel {kernel}\n{Facts}");
 
-        Assert.Equal(warns, findings.Any(f => f is { Gate.Key: "kernel", Fix: not null }));
+        Assert.Equal(warns, findings.Any(f => f is { Check.Key: "kernel", Fix: not null }));
         Assert.DoesNotContain(findings, f => f.Blocks);
     }
 
@@ -113,7 +114,7 @@ public sealed class HostGatesTests
         var found = Find("kubelet-flags", await CheckAsync(version, Facts, $"runtime ours\nflag /etc/default/kubelet {flag}\n"));
 
         Assert.Equal(named is not null, found.Blocks);
-        Assert.Equal(named is null ? None : [named], found.Items);
+        Assert.Equal(named is null ? None : [named], found.Items.Select(i => i.English));
     }
 
     // The host controls the names of the files.
@@ -199,9 +200,9 @@ public sealed class HostGatesTests
         Assert.Equal("until 2036-01-02", found.Measured);
     }
 
-    private static GateFinding Find(string gate, IReadOnlyList<GateFinding> findings) => findings.Single(f => f.Gate.Key == gate);
+    private static Finding Find(string check, IReadOnlyList<Finding> findings) => findings.Single(f => f.Check.Key == check);
 
-    private static async Task<IReadOnlyList<GateFinding>> CheckAsync(
+    private static async Task<IReadOnlyList<Finding>> CheckAsync(
         string version,
         string facts,
         string flags = "runtime ours\n",
@@ -225,7 +226,7 @@ public sealed class HostGatesTests
             },
             Samples.OtherPackage(version, m => m with { ContainerdVersion = containerd, Files = files })
         );
-        return await HostGates.CheckAsync(
+        return await HostChecks.CheckAsync(
             input,
             input.Spec.Members[3],
             (key, _) =>

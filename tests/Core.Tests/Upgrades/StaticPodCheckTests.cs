@@ -5,7 +5,7 @@ using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests.Upgrades;
 
-public sealed class StaticPodGateTests
+public sealed class StaticPodCheckTests
 {
     private const string Step = "upgrade-check-static-pods";
     private const string Encrypts = "--encryption-provider-config=/etc/keys/a.yaml";
@@ -20,21 +20,21 @@ public sealed class StaticPodGateTests
     [InlineData("--experimental-cluster-signing-duration=1h", "--cluster-signing-duration=1h", "")]
     public void Flags_OnlyInTheManifest_AreAWarning(string host, string kubeadm, string lost)
     {
-        var found = StaticPodGate.Of(Pod("host", host) + Pod("kubeadm", kubeadm));
+        var found = StaticPodCheck.Of(Pod("host", host) + Pod("kubeadm", kubeadm));
 
         Assert.Equal(lost.Length == 0 ? [] : [$"kube-apiserver {lost}"], found.Items);
         Assert.Equal((false, lost.Length > 0), (found.Blocks, found.Fix is not null));
     }
 
     [Fact]
-    public void Flags_OfTheNewKubeadm_AreNoEdits() =>
-        Assert.Null(StaticPodGate.Of(Pod("host", "--new=1") + Pod("kubeadm", "--old=1") + Pod("kubeadm", "--new=1")).Fix);
+    public void Flags_OfTheNewKubeadm_AreNone() =>
+        Assert.Null(StaticPodCheck.Of(Pod("host", "--new=1") + Pod("kubeadm", "--old=1") + Pod("kubeadm", "--new=1")).Fix);
 
     [Fact]
     public void Volume_OnlyInTheManifest_IsNamed() =>
         Assert.Equal(
             ["kube-apiserver volume /var/audit at /var/audit"],
-            StaticPodGate.Of(Pod("host", "--a", "/var/audit/") + Pod("kubeadm", "--a")).Items
+            StaticPodCheck.Of(Pod("host", "--a", "/var/audit/") + Pod("kubeadm", "--a")).Items
         );
 
     [Theory]
@@ -44,7 +44,7 @@ public sealed class StaticPodGateTests
     [InlineData(Encrypts, "/etc/keys", false)]
     [InlineData(Encrypts, "/etc/keys/a.yaml", false)]
     public void Encryption_FlagOrFileWouldBeLost_Blocks(string flags, string volume, bool blocks) =>
-        Assert.Equal(blocks, StaticPodGate.Of(Pod("host", Encrypts) + Pod("kubeadm", flags, volume)).Blocks);
+        Assert.Equal(blocks, StaticPodCheck.Of(Pod("host", Encrypts) + Pod("kubeadm", flags, volume)).Blocks);
 
     [Theory]
     [InlineData("--a=1", "# failed\nno kubeadm\n", false)]
@@ -52,7 +52,7 @@ public sealed class StaticPodGateTests
     [InlineData("--a=1", "spec: twice\n", false)]
     public void Manifests_CannotBeCompared_BlockOnlyWithEncryption(string flags, string rest, bool blocks)
     {
-        var found = StaticPodGate.Of(Pod("host", flags) + rest);
+        var found = StaticPodCheck.Of(Pod("host", flags) + rest);
 
         Assert.Equal((blocks, UpgradesMessages.NotCompared), (found.Blocks, found.Measured));
     }
@@ -96,7 +96,7 @@ public sealed class StaticPodGateTests
 
         var result = await box.RunPlannedAsync(Step, "h1", "manifests");
 
-        Assert.Equal(["mount: permission denied"], StaticPodGate.Of(result.Output).Items);
+        Assert.Equal(["mount: permission denied"], StaticPodCheck.Of(result.Output).Items);
         Assert.Single(Directory.GetFiles(box.Folder["etc/kubernetes/manifests"]));
     }
 

@@ -1,8 +1,8 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;

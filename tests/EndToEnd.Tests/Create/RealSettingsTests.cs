@@ -1,6 +1,6 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -141,8 +141,8 @@ public sealed class RealSettingsTests
         await ConfigureAsync("s/PodNodeSelector/NoSuchPlugin/");
         await FailsAsync(scenario, await scenario.StartAsync(new AddNodes(id, [hosts[1].Id], [])), "rejects apiServer", "NoSuchPlugin");
 
-        async Task<UpgradeGate> EditsAsync() =>
-            (await scenario.Backend.Upgrades.GatesAsync(id, next.Id, false, None)).Single(g => g.Key == "edited-static-pods");
+        async Task<Finding> EditsAsync() =>
+            (await scenario.Backend.Upgrades.CheckAsync(id, next.Id, false, None)).Single(f => f.Check.Key == "edited-static-pods");
 
         Task ConfigureAsync(string edit) =>
             scenario.Lab.RunAsync(
@@ -169,9 +169,9 @@ public sealed class RealSettingsTests
         await scenario.DoAsync(new AddNodes(id, [hosts[1].Id], []), Limit);
 
         var spec = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec;
-        var gates = await scenario.Backend.Upgrades.GatesAsync(id, spec.PackageId, false, None);
+        var findings = await scenario.Backend.Upgrades.CheckAsync(id, spec.PackageId, false, None);
 
-        Assert.Empty(gates.Single(g => g.Key == "edited-static-pods").Items);
+        Assert.Empty(findings.Single(f => f.Check.Key == "edited-static-pods").Items);
     }
 
     private static async Task FailsAsync(Scenario scenario, Deployment deployment, params string[] words)

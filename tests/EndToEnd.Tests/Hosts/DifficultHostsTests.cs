@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;

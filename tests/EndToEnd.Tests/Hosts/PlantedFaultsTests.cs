@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 

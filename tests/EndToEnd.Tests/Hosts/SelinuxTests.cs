@@ -1,7 +1,7 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;

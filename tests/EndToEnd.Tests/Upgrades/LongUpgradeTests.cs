@@ -34,8 +34,8 @@ public sealed class LongUpgradeTests
 
         // Created without kubectl apply, and its kind ends with 1.25.
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create -f -", Policy);
-        var gates = await scenario.Backend.Upgrades.GatesAsync(id, packages.Single(p => p.Manifest.Version.Minor == 25).Id, false, None);
-        Assert.Equal(["PodSecurityPolicy restricted (policy/v1beta1)"], gates.Single(g => g.Key == "removed-apis").Items);
+        var findings = await scenario.Backend.Upgrades.CheckAsync(id, packages.Single(p => p.Manifest.Version.Minor == 25).Id, false, None);
+        Assert.Equal(["PodSecurityPolicy restricted (policy/v1beta1)"], findings.Single(f => f.Check.Key == "removed-apis").Items);
 
         var target = (await scenario.Backend.Upgrades.TargetsAsync(id, None)).Single(t => t.PackageId == packages[^1].Id);
         // Lab hosts have the cgroup of their machine.

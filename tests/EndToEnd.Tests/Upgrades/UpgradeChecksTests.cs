@@ -5,24 +5,24 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>Gates that only hosts can close.</summary>
-public sealed class UpgradeGatesTests
+/// <summary>Upgrade checks that only hosts can make fail.</summary>
+public sealed class UpgradeChecksTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     [Fact]
-    public async Task Gates_ObstaclesOnHosts_AreNamedUntilTheyAreRemoved()
+    public async Task Checks_ObstaclesOnHosts_AreNamedUntilTheyAreRemoved()
     {
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await LabPackage.SimulatorAsync("1.33.0"));
         var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync("1.34.0"));
-        Assert.Empty(await UpgradeLab.ClosedAsync(scenario, id, next));
+        Assert.Empty(await UpgradeLab.FailedChecksAsync(scenario, id, next));
 
         await scenario.Lab.SetFaultAsync("h1", "etcdctl: version=3.5.21");
         await scenario.Lab.RunAsync("h2", "echo 'KUBELET_EXTRA_ARGS=\"--register-schedulable=true\"' > /etc/default/kubelet");
-        var closed = await UpgradeLab.ClosedAsync(scenario, id, next);
+        var failed = await UpgradeLab.FailedChecksAsync(scenario, id, next);
         if (Browser.Missing is null)
         {
             await PagesAsync(scenario, id, next.Manifest.Version.ToString());
@@ -32,12 +32,12 @@ public sealed class UpgradeGatesTests
         await scenario.EndsAsync(started, DeploymentStatus.Failed, 5 * Minute);
         var attempts = await scenario.Backend.Journal.ListAttemptsAsync(started.Id, None);
 
-        Assert.Equal(["etcd-version", "kubelet-flags"], closed.Select(g => g.Key).Order(StringComparer.Ordinal));
-        Assert.Contains("h2", Assert.Single(closed, g => g.Key == "kubelet-flags").Items[0], StringComparison.Ordinal);
+        Assert.Equal(["etcd-version", "kubelet-flags"], failed.Select(f => f.Check.Key).Order(StringComparer.Ordinal));
+        Assert.Contains("h2", Assert.Single(failed, f => f.Check.Key == "kubelet-flags").Items[0].English, StringComparison.Ordinal);
         Assert.All(attempts, a => Assert.StartsWith("upgrade-check-", a.Stage, StringComparison.Ordinal));
         await scenario.Lab.RunAsync("h1", "rm /etc/simulator/faults");
         await scenario.Lab.RunAsync("h2", "rm /etc/default/kubelet");
-        Assert.Empty(await UpgradeLab.ClosedAsync(scenario, id, next));
+        Assert.Empty(await UpgradeLab.FailedChecksAsync(scenario, id, next));
     }
 
     // CanaryTests opens every page, but these two are nearly empty there: one without a newer package, the other without a plan.
@@ -49,8 +49,8 @@ public sealed class UpgradeGatesTests
 
         await page.GotoAsync($"/clusters/{cluster}/upgrade");
         await page.GetByLabel(version).CheckAsync();
-        await Assertions.Expect(page.GetByText("2 gates prevent the upgrade.")).ToBeVisibleAsync();
-        await browser.ShootInBothThemesAsync("upgrade-gates", CheckAsync);
+        await Assertions.Expect(page.GetByText("2 checks prevent the upgrade.")).ToBeVisibleAsync();
+        await browser.ShootInBothThemesAsync("upgrade-checks", CheckAsync);
 
         await page.GotoAsync($"/clusters/{cluster}/nodes/maintain");
         await page.GetByLabel("All nodes").CheckAsync();

@@ -8,7 +8,7 @@ public sealed class PreflightReportTests
     [Fact]
     public void Report_HostCanBeFixed_ListsTheCommandsAndWhatCanBeUndone()
     {
-        var result = new Core.Preflight.CheckResult(Core.Preflight.Verdict.Failed, "containerd without CRI", "Change it.")
+        var result = new Core.Preflight.CheckResult(Core.Checks.Verdict.Failed, "containerd without CRI", "Change it.")
         {
             Commands = [new HostFix("change", "restore", "Reconfigure it"), new HostFix("move", "return", "Replace it")],
         };
@@ -25,9 +25,9 @@ public sealed class PreflightReportTests
     {
         Core.Preflight.CheckResult[] results =
         [
-            new(Core.Preflight.Verdict.Warning, "1.2 s behind", "Set up time synchronization."),
-            new(Core.Preflight.Verdict.Warning, "not checked"),
-            new(Core.Preflight.Verdict.Ok, "containerd 1.7.24", "The deployment uses it."),
+            new(Core.Checks.Verdict.Warning, "1.2 s behind", "Set up time synchronization."),
+            new(Core.Checks.Verdict.Warning, "not checked"),
+            new(Core.Checks.Verdict.Ok, "containerd 1.7.24", "The deployment uses it."),
         ];
 
         var report = new Core.Preflight.PreflightReport(["Clock", "Swap", "Runtime"], [new(Guid.Empty, "h1", results)]);

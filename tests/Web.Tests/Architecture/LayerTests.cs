@@ -17,6 +17,7 @@ public sealed class LayerTests
             "Kubernetes",
             "Packages",
             "Hosts",
+            "Checks",
             "Builds",
             "Clusters",
             "Pki",

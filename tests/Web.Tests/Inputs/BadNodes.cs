@@ -195,9 +195,11 @@ internal static class BadNodes
             Upgrade.At("/clusters/{half}/upgrade").Refused("upgrade: of a cluster that is not ready", 409),
             Upgrade.At($"/clusters/{Guid.Empty}/upgrade").Refused("upgrade: of no cluster", 404),
             ApiRequest.Get("/clusters/{half}/upgrades").Refused("possible upgrades: of a cluster that is not ready", 409),
-            ApiRequest.Get($"/clusters/{{prod}}/upgrades/{Guid.Empty}/gates").Refused("gates: of no package", 404),
-            ApiRequest.Get("/clusters/{prod}/upgrades/v1.21.2/gates").Refused("gates: of a version", 404),
-            ApiRequest.Get("/clusters/{prod}/upgrades/{package}/gates?allowCgroupV1=maybe").Bad("gates, cgroup v1: maybe", "allowCgroupV1"),
+            ApiRequest.Get($"/clusters/{{prod}}/upgrades/{Guid.Empty}/gates").Refused("upgrade checks: of no package", 404),
+            ApiRequest.Get("/clusters/{prod}/upgrades/v1.21.2/gates").Refused("upgrade checks: of a version", 404),
+            ApiRequest
+                .Get("/clusters/{prod}/upgrades/{package}/gates?allowCgroupV1=maybe")
+                .Bad("upgrade checks, cgroup v1: maybe", "allowCgroupV1"),
         ];
 
     private static IEnumerable<BadInput> Hosts() =>

@@ -1,16 +1,16 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Changes;
 
-/// <summary>Finds the versions to which a cluster can be upgraded, and checks the gates of an upgrade.</summary>
+/// <summary>Finds the versions to which a cluster can be upgraded, and runs the upgrade checks.</summary>
 public sealed class UpgradeService(
     IAccess access,
     IClusterStore clusters,
@@ -23,7 +23,12 @@ public sealed class UpgradeService(
 )
 {
     // They depend on the version before the upgrade, which another one changes first.
-    private static readonly IReadOnlyList<Gate> OfNextVersion = [Gates.Versions, Gates.EtcdVersion, Gates.Configuration];
+    private static readonly IReadOnlyList<Check> OfNextVersion =
+    [
+        UpgradeChecks.Versions,
+        UpgradeChecks.EtcdVersion,
+        UpgradeChecks.Configuration,
+    ];
 
     private readonly RunningCluster _running = new(api, health);
     private readonly UpgradePath _path = new(hosts, packages);
@@ -49,7 +54,7 @@ public sealed class UpgradeService(
     }
 
     /// <summary>
-    /// The gates of an upgrade to a package, failed ones first. Reads hosts and cluster, and changes nothing. The deployment checks the
+    /// The checks of an upgrade to a package, failed ones first. Reads hosts and cluster, and changes nothing. The deployment checks the
     /// same again before each hop.
     /// </summary>
     /// <param name="clusterId">ID of the cluster.</param>
@@ -59,7 +64,7 @@ public sealed class UpgradeService(
     /// <exception cref="InvalidInputException">The package is not registered.</exception>
     /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
-    public async Task<IReadOnlyList<UpgradeGate>> GatesAsync(
+    public async Task<IReadOnlyList<Finding>> CheckAsync(
         Guid clusterId,
         Guid packageId,
         bool allowCgroupV1,
@@ -80,56 +85,49 @@ public sealed class UpgradeService(
         var input = new PlanInput(cluster.Id, next, package);
         var clusterCheck = CheckClusterAsync(input, current.Version, cancellationToken);
         var ofHosts = await CheckHostsAsync(input, cancellationToken);
-        var findings = (await clusterCheck).Select(f => (Host: (string?)null, Finding: f)).Concat(ofHosts).ToLookup(f => f.Finding.Gate);
-        return [.. Gates.All.Where(findings.Contains).Select(g => Combine(g, [.. findings[g]])).OrderByDescending(g => g.Verdict)];
+        var findings = (await clusterCheck).Concat(ofHosts).ToLookup(f => f.Check);
+        return [.. UpgradeChecks.All.Where(findings.Contains).Select(c => Worst(findings[c])).OrderByDescending(f => f.Verdict)];
+
+        static Finding Worst(IEnumerable<Finding> same) => same.MaxBy(f => f.Verdict)!.Affects(same.SelectMany(f => f.Items));
     }
 
-    private async Task<IReadOnlyList<(string? Host, GateFinding Finding)>> CheckHostsAsync(
-        PlanInput input,
-        CancellationToken cancellationToken
-    )
+    private async Task<IReadOnlyList<Finding>> CheckHostsAsync(PlanInput input, CancellationToken cancellationToken)
     {
-        var commands = HostGates.Commands(input);
+        var commands = HostChecks.Commands(input);
         var results = await sessions.ReadAllAsync(
             hosts,
             input.Spec.Members,
-            (member, session) => CheckAsync(session, [.. commands, StaticPodGate.Command(input.Spec, member)], async read =>
+            (member, session) => ReadAsync(session, [.. commands, StaticPodCheck.Command(input.Spec, member)], async read =>
                 {
-                    var findings = await HostGates.CheckAsync(input, member, read, time.GetUtcNow(), cancellationToken);
+                    var findings = await HostChecks.CheckAsync(input, member, read, time.GetUtcNow(), cancellationToken);
                     return member.Role == NodeRole.ControlPlane
-                        ? [.. findings, await StaticPodGate.CheckAsync(member, read, cancellationToken)]
+                        ? [.. findings, await StaticPodCheck.CheckAsync(member, read, cancellationToken)]
                         : findings;
                 }),
             cancellationToken
         );
         return
         [
-            .. results.SelectMany(r =>
-                (
-                    r.Answer
-                    ??
-                    [
-                        new(Gates.Nodes, ChangesMessages.HostUnreadable)
-                        {
-                            Blocks = r.Member.Role == NodeRole.ControlPlane,
-                            Fix = r.Error!.Reason,
-                        },
-                    ]
-                ).Select(f => (Host: (string?)r.Member.HostName, Finding: f))
-            ),
+            .. results.SelectMany(r => (r.Answer ?? [Unreadable(r.Member, r.Error!.Reason)]).Select(f => OnHost(r.Member.HostName, f))),
         ];
+
+        static Finding Unreadable(ClusterMember member, Message why) =>
+            UpgradeChecks.Nodes.Found(ChangesMessages.HostUnreadable).FailsOrWarns(member.Role == NodeRole.ControlPlane, why);
+
+        static Finding OnHost(string host, Finding found) =>
+            found.Verdict == Verdict.Ok ? found : found.Affects(found.Items.Select(i => $"{host}: " + i).DefaultIfEmpty((Message)host));
     }
 
     // Through the first master that responds.
-    private async Task<IReadOnlyList<GateFinding>> CheckClusterAsync(
+    private async Task<IReadOnlyList<Finding>> CheckClusterAsync(
         PlanInput input,
         KubernetesVersion current,
         CancellationToken cancellationToken
     )
     {
-        var commands = ClusterGates.Commands(input.Spec.Version, current.Minor);
+        var commands = ClusterChecks.Commands(input.Spec.Version, current.Minor);
         var update = EtcdUpdate.In(input.Package.Manifest);
-        var errors = new List<string>();
+        var errors = new List<Message>();
         foreach (var master in input.Spec.ControlPlane)
         {
             var (_, findings, error) = (
@@ -137,8 +135,8 @@ public sealed class UpgradeService(
                     hosts,
                     [master],
                     (_, session) =>
-                        CheckAsync(session, commands, read =>
-                            ClusterGates.CheckAsync(input, input.Spec.Members, master, commands, update, read, cancellationToken)
+                        ReadAsync(session, commands, read =>
+                            ClusterChecks.CheckAsync(input, input.Spec.Members, master, commands, update, read, cancellationToken)
                         ),
                     cancellationToken
                 )
@@ -147,24 +145,19 @@ public sealed class UpgradeService(
             {
                 return input.Spec.Version.Minor <= current.Minor + 1
                     ? findings
-                    :
-                    [
-                        .. findings.Select(f =>
-                            OfNextVersion.Contains(f.Gate) ? new(f.Gate, UpgradesMessages.CheckedLater) { IsChecked = false } : f
-                        ),
-                    ];
+                    : [.. findings.Select(f => OfNextVersion.Contains(f.Check) ? f.Check.Skipped(UpgradesMessages.CheckedLater) : f)];
             }
 
-            errors.Add(error!.Message);
+            errors.Add(error!.Reason);
         }
 
-        throw new ConflictException(string.Join(" ", errors));
+        throw new ConflictException(Message.Join(" ", errors));
     }
 
-    private static async Task<IReadOnlyList<GateFinding>> CheckAsync(
+    private static async Task<IReadOnlyList<Finding>> ReadAsync(
         IHostSession session,
         IReadOnlyList<PlannedCommand> commands,
-        Func<GateReader, Task<IReadOnlyList<GateFinding>>> check
+        Func<CheckReader, Task<IReadOnlyList<Finding>>> check
     )
     {
         var redactor = Redactor.OfShapes;
@@ -179,36 +172,4 @@ public sealed class UpgradeService(
         );
         return [.. findings.Select(f => f.Clean(redactor))];
     }
-
-    // The worst finding counts. Those of hosts name the host.
-    private static UpgradeGate Combine(Gate gate, IReadOnlyList<(string? Host, GateFinding Finding)> findings)
-    {
-        var worst = findings.MaxBy(f => VerdictOf(f.Finding)).Finding;
-        return new(
-            gate.Key,
-            gate.Title,
-            VerdictOf(worst),
-            worst.Measured,
-            worst.Limit,
-            gate.Why,
-            worst.Fix,
-            [
-                .. findings
-                    .Where(f => f.Finding.Fix is not null)
-                    .SelectMany(f =>
-                        f.Host is null ? f.Finding.Items
-                        : f.Finding.Items.Count == 0 ? [f.Host]
-                        : f.Finding.Items.Select(i => $"{f.Host}: {i}")
-                    ),
-            ]
-        )
-        {
-            IsChecked = worst.IsChecked,
-        };
-    }
-
-    private static Verdict VerdictOf(GateFinding finding) =>
-        finding.Blocks ? Verdict.Failed
-        : finding.Fix is null ? Verdict.Ok
-        : Verdict.Warning;
 }

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the clocks agree. A host whose clock is behind would reject new certificates.</summary>

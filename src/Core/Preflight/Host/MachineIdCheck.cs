@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the host is not a clone of another one, and was not added twice.</summary>

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that systemd supports transient units with custom names, and that kubeadm accepts the kernel.</summary>

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Announces that the deployment adds a route to Services on a host without a default route.</summary>

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Checks;
 
 namespace ClusterPanel.Core.Preflight;
 

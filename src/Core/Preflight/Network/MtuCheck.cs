@@ -1,4 +1,5 @@
 using System.Globalization;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Preflight;

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the cluster's names will resolve to the addresses that the panel writes to <c>/etc/hosts</c>.</summary>

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Preflight;

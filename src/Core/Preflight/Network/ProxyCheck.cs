@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Checks;
+
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>

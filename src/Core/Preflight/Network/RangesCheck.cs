@@ -1,4 +1,5 @@
 using System.Net;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Networking;
 

@@ -4,7 +4,7 @@ using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Checks the gates of an upgrade that concern the whole cluster, on one master. Changes nothing.</summary>
+/// <summary>Runs the upgrade checks that concern the whole cluster, on one master. Changes nothing.</summary>
 public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
 {
     /// <inheritdoc/>
@@ -18,13 +18,13 @@ public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
 
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ClusterCheck arguments) =>
-        ClusterGates.Commands(input.Spec.Version, input.Spec.Version.Minor - 1);
+        ClusterChecks.Commands(input.Spec.Version, input.Spec.Version.Minor - 1);
 
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
         await UpgradeFindings.ReportAsync(
             context,
-            await ClusterGates.CheckAsync(
+            await ClusterChecks.CheckAsync(
                 context.Input,
                 [.. context.Members],
                 context.Target,

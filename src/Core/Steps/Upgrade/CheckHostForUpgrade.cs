@@ -4,7 +4,7 @@ using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Checks the gates of an upgrade on a host. Changes nothing.</summary>
+/// <summary>Runs the upgrade checks on a host. Changes nothing.</summary>
 public sealed class CheckHostForUpgrade : IStep
 {
     /// <inheritdoc/>
@@ -14,13 +14,13 @@ public sealed class CheckHostForUpgrade : IStep
     public Message Title => UpgradeStepMessages.CheckHostForUpgradeTitle;
 
     /// <inheritdoc/>
-    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => HostGates.Commands(input);
+    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => HostChecks.Commands(input);
 
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
         await UpgradeFindings.ReportAsync(
             context,
-            await HostGates.CheckAsync(
+            await HostChecks.CheckAsync(
                 context.Input,
                 context.Target,
                 (key, token) => context.TryReadAsync(key, token),

@@ -14,13 +14,13 @@ public sealed class CheckStaticPodsForUpgrade : IStep
     public Message Title => UpgradeStepMessages.CheckStaticPodsForUpgradeTitle;
 
     /// <inheritdoc/>
-    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => [StaticPodGate.Command(input.Spec, target)];
+    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => [StaticPodCheck.Command(input.Spec, target)];
 
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
         await UpgradeFindings.ReportAsync(
             context,
-            [await StaticPodGate.CheckAsync(context.Target, (key, token) => context.TryReadAsync(key, token), cancellationToken)],
+            [await StaticPodCheck.CheckAsync(context.Target, (key, token) => context.TryReadAsync(key, token), cancellationToken)],
             cancellationToken
         );
 }

@@ -1,36 +1,37 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Reports what the gates of an upgrade have found to the deployment's log.</summary>
+/// <summary>Reports what the upgrade checks have found to the deployment's log.</summary>
 internal static class UpgradeFindings
 {
-    /// <summary>Logs warnings, and fails if a gate prevents the upgrade.</summary>
-    /// <exception cref="CommandFailedException">A gate prevents the upgrade. The exception contains all that do.</exception>
-    public static async Task ReportAsync(StepContext context, IReadOnlyList<GateFinding> findings, CancellationToken cancellationToken)
+    /// <summary>Logs warnings, and fails if a check prevents the upgrade.</summary>
+    /// <exception cref="CommandFailedException">A check prevents the upgrade. The exception contains all that do.</exception>
+    public static async Task ReportAsync(StepContext context, IReadOnlyList<Finding> findings, CancellationToken cancellationToken)
     {
-        foreach (var warning in findings.Where(f => f is { Blocks: false, Fix: not null }))
+        foreach (var warning in findings.Where(f => f.Verdict == Verdict.Warning))
         {
             await context.SayAsync(UpgradesMessages.Finding(warning), cancellationToken);
         }
 
-        var closed = findings.Where(f => f.Blocks).ToList();
-        if (closed.Count > 0)
+        var failed = findings.Where(f => f.Blocks).ToList();
+        if (failed.Count > 0)
         {
             throw new CommandFailedException(
                 context.Target.HostName,
-                UpgradeStepMessages.GateClosed,
+                UpgradeStepMessages.CheckFailed,
                 1,
-                Message.Join(" ", closed.Select(UpgradesMessages.Finding)),
+                Message.Join(" ", failed.Select(UpgradesMessages.Finding)),
                 // The disk had space when the upgrade was planned. The panel waits for it, as in all other stages.
-                closed.All(f => f.Gate == Gates.Disk)
+                failed.All(f => f.Check == UpgradeChecks.Disk)
                     ? FailureKind.Busy
                     : FailureKind.Configuration
             );
         }
 
-        await context.SayAsync(UpgradeStepMessages.GatesOpen(findings.Count), cancellationToken);
+        await context.SayAsync(UpgradeStepMessages.ChecksPassed(findings.Count), cancellationToken);
     }
 }

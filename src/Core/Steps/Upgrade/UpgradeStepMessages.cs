@@ -88,9 +88,9 @@ internal static class UpgradeStepMessages
 
     public static Message UpgradeComplete(KubernetesVersion version, int nodes) => Texts.Get([nodes, version]);
 
-    public static Message GatesOpen(int count) => count == 1 ? Texts.Variant("One") : Texts.Get([count]);
+    public static Message ChecksPassed(int count) => count == 1 ? Texts.Variant("One") : Texts.Get([count]);
 
-    public static Message GateClosed => Texts.Get();
+    public static Message CheckFailed => Texts.Get();
     public static Message CheckClusterForUpgradeTitle => Texts.Get();
     public static Message CheckHostForUpgradeTitle => Texts.Get();
     public static Message CheckStaticPodsForUpgradeTitle => Texts.Get();

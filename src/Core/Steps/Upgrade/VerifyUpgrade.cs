@@ -135,8 +135,8 @@ public sealed class VerifyUpgrade : IStep
         }
 
         var members = HostAnswer.Read(context.Target.HostName, EtcdStepMessages.MemberList, result.Output, EtcdHealthScript.Parse);
-        var found = EtcdGates.OfMembers(context.Spec, members);
-        return found.Blocks ? string.Join(", ", found.Items)
+        var found = EtcdChecks.OfMembers(context.Spec, members);
+        return found.Blocks ? Message.Join(", ", found.Items)
             : members.Select(m => m.Version).Distinct().Count() > 1
                 ? UpgradeStepMessages.EtcdVersionsDiffer(members.Select(m => $"{m.Member.Name} {m.Version}"))
             : null;

@@ -44,7 +44,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
             .WithSummary("List the versions to which the cluster can be upgraded")
             .WithMetadata(new NeedsRole(Role.Operator));
         group
-            .MapGet("/upgrades/{packageId:guid}/gates", GatesAsync)
+            .MapGet("/upgrades/{packageId:guid}/gates", CheckAsync)
             .WithSummary("Check what an upgrade to a package requires; changes nothing")
             .WithMetadata(new NeedsRole(Role.Operator));
         group
@@ -76,7 +76,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
         return [.. (await upgrades.MissingAsync(id, stop)).Select(MissingPackagesAnswer.Of)];
     }
 
-    private static async Task<IReadOnlyList<UpgradeGateAnswer>> GatesAsync(
+    private static async Task<IReadOnlyList<UpgradeGateAnswer>> CheckAsync(
         Guid id,
         Guid packageId,
         bool? allowCgroupV1,
@@ -88,7 +88,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
     {
         await ClustersApi.RequireAsync(id, clusters, stop);
         var package = await packages.FindAsync(packageId, stop) ?? throw new NotFoundException(ApiMessages.PackageNotFound);
-        return [.. (await upgrades.GatesAsync(id, package.Id, allowCgroupV1 == true, stop)).Select(UpgradeGateAnswer.Of)];
+        return [.. (await upgrades.CheckAsync(id, package.Id, allowCgroupV1 == true, stop)).Select(UpgradeGateAnswer.Of)];
     }
 
     private static async Task<PlanOrDeployment> UpgradeAsync(

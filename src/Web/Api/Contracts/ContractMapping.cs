@@ -58,7 +58,7 @@ internal static partial class ContractMapping
 
     public static partial BalancedState ToContract(this Core.Monitoring.BalancedState state);
 
-    public static partial Verdict ToContract(this Core.Preflight.Verdict verdict);
+    public static partial Verdict ToContract(this Core.Checks.Verdict verdict);
 
     public static partial RuntimeKind ToContract(this Core.Packages.RuntimeKind runtime);
 

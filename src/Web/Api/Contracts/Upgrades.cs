@@ -11,7 +11,7 @@ internal sealed record UpgradeTargetAnswer(Guid PackageId, string Version, IRead
 /// <param name="Key">Its key, such as "etcd-version".</param>
 /// <param name="Title">What is checked.</param>
 /// <param name="Verdict">Ok, Warning or Failed. Failed stops the upgrade.</param>
-/// <param name="IsChecked">False if the gate is only checked later, or does not apply. Measured says which.</param>
+/// <param name="IsChecked">False if the check only runs later, or does not apply. Measured says which.</param>
 /// <param name="Measured">What was found.</param>
 /// <param name="Limit">The limit for it, or null.</param>
 /// <param name="Why">Why the upgrade needs it.</param>
@@ -29,16 +29,17 @@ internal sealed record UpgradeGateAnswer(
     IReadOnlyList<string> Items
 )
 {
-    public static UpgradeGateAnswer Of(Core.Changes.UpgradeGate gate) =>
+    // The name of this type is that of its schema in the OpenAPI document.
+    public static UpgradeGateAnswer Of(Core.Checks.Finding finding) =>
         new(
-            gate.Key,
-            gate.Title.English,
-            gate.Verdict.ToContract(),
-            gate.IsChecked,
-            gate.Measured.English,
-            gate.Limit?.English,
-            gate.Why.English,
-            gate.Fix?.English,
-            gate.Items
+            finding.Check.Key,
+            finding.Check.Title.English,
+            finding.Verdict.ToContract(),
+            finding.IsChecked,
+            finding.Measured.English,
+            finding.Limit?.English,
+            finding.Check.Why.English,
+            finding.Fix?.English,
+            [.. finding.Items.Select(i => i.English)]
         );
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -63,7 +64,7 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
     public static StatusStyle Of(CheckResult result) =>
         result.IsChecked ? Of(result.Verdict) : NotChecked with { Text = result.Measured.ToString() };
 
-    public static StatusStyle Of(UpgradeGate gate) => gate.IsChecked ? Of(gate.Verdict) : NotChecked;
+    public static StatusStyle Of(Finding finding) => finding.IsChecked ? Of(finding.Verdict) : NotChecked;
 
     /// <summary>An incomplete cluster has the style of its newest deployment.</summary>
     public static StatusStyle Of(Cluster cluster, Deployment? newest) =>

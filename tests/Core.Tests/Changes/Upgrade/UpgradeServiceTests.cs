@@ -1,7 +1,7 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Tests.Steps;
 using ClusterPanel.Core.Tests.Upgrades;
 using ClusterPanel.Core.Upgrades;
@@ -49,71 +49,69 @@ public sealed class UpgradeServiceTests
     }
 
     [Fact]
-    public async Task GatesAsync_SuitableCluster_OpensAllAndChangesNothing()
+    public async Task CheckAsync_SuitableCluster_PassesAllAndChangesNothing()
     {
-        var gates = await GatesAsync("v1.21.2");
+        var findings = await CheckAsync("v1.21.2");
 
-        Assert.Equal(Gates.All.Except([Gates.Kernel]).Select(g => g.Key), gates.Select(g => g.Key));
-        Assert.All(gates, g => Assert.Equal((Verdict.Ok, (string?)null), (g.Verdict, g.Fix)));
-        Assert.All(gates, g => Assert.Empty(g.Items));
+        Assert.Equal(UpgradeChecks.All.Except([UpgradeChecks.Kernel]).Select(c => c.Key), findings.Select(f => f.Check.Key));
+        Assert.All(findings, f => Assert.Equal((Verdict.Ok, (string?)null), (f.Verdict, f.Fix)));
+        Assert.All(findings, f => Assert.Empty(f.Items));
         Assert.DoesNotContain(_bench.Sessions.Ran, r => r.Command.Script.Contains("flock -w", StringComparison.Ordinal));
     }
 
     [Fact]
-    public async Task GatesAsync_WorkerIsUnreachable_WarnsAndNamesIt()
+    public async Task CheckAsync_WorkerIsUnreachable_WarnsAndNamesIt()
     {
         _bench.SwitchOff("h5");
 
-        var gate = (await GatesAsync("v1.21.2"))[0];
+        var finding = (await CheckAsync("v1.21.2"))[0];
 
-        Assert.Equal(("nodes", Verdict.Warning), (gate.Key, gate.Verdict));
-        Assert.Equal(["h5"], gate.Items);
+        Assert.Equal(("nodes", Verdict.Warning), (finding.Check.Key, finding.Verdict));
+        Assert.Equal(["h5"], finding.Items);
     }
 
     [Fact]
-    public async Task GatesAsync_FirstMasterIsUnreachable_ReadsTheClusterThroughAnother()
+    public async Task CheckAsync_FirstMasterIsUnreachable_ReadsTheClusterThroughAnother()
     {
         _bench.SwitchOff("h1");
 
-        var gate = (await GatesAsync("v1.21.2"))[0];
+        var finding = (await CheckAsync("v1.21.2"))[0];
 
-        Assert.Equal(("nodes", Verdict.Failed), (gate.Key, gate.Verdict));
+        Assert.Equal(("nodes", Verdict.Failed), (finding.Check.Key, finding.Verdict));
         Assert.Contains(_bench.Sessions.Ran, r => r.Host == "h2" && r.Command.Summary == UpgradesMessages.ReadNodes);
     }
 
     [Fact]
-    public async Task GatesAsync_NoMasterIsReachable_SaysWhy()
+    public async Task CheckAsync_NoMasterIsReachable_SaysWhy()
     {
         _bench.Sessions.OnOpen = host => throw new HostUnreachableException(host.Name, "no route");
 
-        var e = await Assert.ThrowsAsync<ConflictException>(() => GatesAsync("v1.21.2"));
+        var e = await Assert.ThrowsAsync<ConflictException>(() => CheckAsync("v1.21.2"));
 
         Assert.Contains("no route", e.Message, StringComparison.Ordinal);
     }
 
-    // The versions between them come first, and change what these gates read.
+    // The versions between them come first, and change what these checks read.
     [Fact]
-    public async Task GatesAsync_SeveralVersionsAhead_LeavesSomeForLater()
+    public async Task CheckAsync_SeveralVersionsAhead_LeavesSomeForLater()
     {
-        var later = (await GatesAsync("v1.23.17")).Where(g => !g.IsChecked).ToList();
+        var later = (await CheckAsync("v1.23.17")).Where(f => !f.IsChecked).ToList();
 
-        Assert.Equal(["versions", "etcd-version", "kubeadm-configuration"], later.Select(g => g.Key));
-        Assert.All(later, g => Assert.Equal(UpgradesMessages.CheckedLater, g.Measured));
+        Assert.Equal(["versions", "etcd-version", "kubeadm-configuration"], later.Select(f => f.Check.Key));
+        Assert.All(later, f => Assert.Equal(UpgradesMessages.CheckedLater, f.Measured));
     }
 
     [Theory]
     [InlineData(false, Verdict.Failed)]
     [InlineData(true, Verdict.Warning)]
-    public async Task GatesAsync_HostsWithCgroupV1_PassIfTheUpgradeAllowsThem(bool allowCgroupV1, Verdict verdict)
+    public async Task CheckAsync_HostsWithCgroupV1_PassIfTheUpgradeAllowsThem(bool allowCgroupV1, Verdict verdict)
     {
         _bench.Sessions.Respond = (host, command, _) =>
-            Task.FromResult(
-                FakeSessions.Ok(Answer(host.Name, command.Summary).Replace("cgroup2fs", "tmpfs", StringComparison.Ordinal))
-            );
+            Task.FromResult(FakeSessions.Ok(Answer(host.Name, command.Summary).Replace("cgroup2fs", "tmpfs", StringComparison.Ordinal)));
 
-        var gates = await GatesAsync("v1.35.0", allowCgroupV1);
+        var findings = await CheckAsync("v1.35.0", allowCgroupV1);
 
-        Assert.Equal(verdict, gates.Single(g => g.Key == "cgroup").Verdict);
+        Assert.Equal(verdict, findings.Single(f => f.Check.Key == "cgroup").Verdict);
     }
 
     private static string Answer(string host, Message summary) =>
@@ -123,17 +121,17 @@ public sealed class UpgradeServiceTests
             "Upgrades.ReadEtcd" => Etcdctl.Running(("h1", "3.4.13"), ("h2", "3.4.13"), ("h3", "3.4.13")),
             "Upgrades.ReadConfiguration" => "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n",
             "Upgrades.ReadKubeletFlags" => "runtime ours\n",
-            _ when summary == HostFactsScript.Command.Summary => HostGatesTests.Facts.Replace("h4", host, StringComparison.Ordinal),
+            _ when summary == HostFactsScript.Command.Summary => HostChecksTests.Facts.Replace("h4", host, StringComparison.Ordinal),
             _ => "",
         };
 
     private void Register(params string[] versions) =>
-        _bench.Packages.Packages.AddRange(versions.Select(v => Samples.OtherPackage(v, ClusterGatesTests.Complete)));
+        _bench.Packages.Packages.AddRange(versions.Select(v => Samples.OtherPackage(v, ClusterChecksTests.Complete)));
 
-    private async Task<IReadOnlyList<UpgradeGate>> GatesAsync(string version, bool allowCgroupV1 = false)
+    private async Task<IReadOnlyList<Finding>> CheckAsync(string version, bool allowCgroupV1 = false)
     {
         Register(version);
-        return await _bench.Upgrades.GatesAsync(Samples.ClusterId, _bench.Packages.Packages[^1].Id, allowCgroupV1, Stop);
+        return await _bench.Upgrades.CheckAsync(Samples.ClusterId, _bench.Packages.Packages[^1].Id, allowCgroupV1, Stop);
     }
 
     // "VERSION: " and the versions on the way, or the obstacle.

@@ -235,8 +235,8 @@ public sealed class HostAnswerFuzzTests
             ["alone default/shell\nlocal default/cache\nbudget default/web 0 2 2\nbatch/v1beta1 CronJob default/report\n"],
             answer => new
             {
-                Pods = HostAnswer.Read("h1", "The list of pods", answer, output => PodGates.OfPods(Spec, output)),
-                Objects = HostAnswer.Read("h1", "The list of objects", answer, output => PodGates.OfObjects(Spec.Version, output)),
+                Pods = HostAnswer.Read("h1", "The list of pods", answer, output => PodChecks.OfPods(Spec, output)),
+                Objects = HostAnswer.Read("h1", "The list of objects", answer, output => PodChecks.OfObjects(Spec.Version, output)),
             }
         );
 
@@ -247,17 +247,17 @@ public sealed class HostAnswerFuzzTests
                 "apiVersion: kubeadm.k8s.io/v1beta2\netcd:\n  local:\n    extraArgs:\n      experimental-a: \"1\"\n"
                     + "kind: ClusterConfiguration\n\n---\nfeatureGates:\n  RuntimeClass: true\nkind: KubeletConfiguration\n\n---\n",
             ],
-            answer => HostAnswer.Read("h1", "The configuration", answer, output => ConfigurationGates.Of(new(1, 37, 0), output))
+            answer => HostAnswer.Read("h1", "The configuration", answer, output => ConfigurationChecks.Of(new(1, 37, 0), output))
         );
 
     [Fact]
     public void ManifestsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
         Mutations.Check(
             [
-                Upgrades.StaticPodGateTests.Pod("host", "--a=1 --b", "/audit") + Upgrades.StaticPodGateTests.Pod("kubeadm", "--a=2"),
+                Upgrades.StaticPodCheckTests.Pod("host", "--a=1 --b", "/audit") + Upgrades.StaticPodCheckTests.Pod("kubeadm", "--a=2"),
                 "# failed\nno kubeadm\n",
             ],
-            answer => HostAnswer.Read("h1", "The list of manifests", answer, StaticPodGate.Of)
+            answer => HostAnswer.Read("h1", "The list of manifests", answer, StaticPodCheck.Of)
         );
 
     [Fact]
@@ -281,7 +281,7 @@ public sealed class HostAnswerFuzzTests
             ],
             answer =>
                 HostAnswer.Read("h1", "The list of flags", answer, output =>
-                    HostGates.OfFlags(new(1, 37, 0), HostAnswer.Lines(output)["flag"])
+                    HostChecks.OfFlags(new(1, 37, 0), HostAnswer.Lines(output)["flag"])
                 )
         );
 
@@ -289,9 +289,9 @@ public sealed class HostAnswerFuzzTests
     public void DiskBeforeAnUpgrade_AnyAnswer_IsReadOrRefused()
     {
         var input = Samples.Input();
-        var facts = HostFactsScript.Parse("h1", FakeSessions.Ok(Upgrades.HostGatesTests.Facts), Samples.Now);
+        var facts = HostFactsScript.Parse("h1", FakeSessions.Ok(Upgrades.HostChecksTests.Facts), Samples.Now);
         Mutations.Check(["package unpacked\nimages imported\netcd 512000\ncopies 1024\nthreshold 90\n"], answer =>
-            HostAnswer.Read("h1", "The used disk", answer, output => HostGates.OfDisk(input, facts, HostAnswer.Lines(output)))
+            HostAnswer.Read("h1", "The used disk", answer, output => DiskSpaceCheck.Of(input, facts, HostAnswer.Lines(output)))
         );
     }
 

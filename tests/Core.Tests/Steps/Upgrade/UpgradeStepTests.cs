@@ -144,26 +144,26 @@ public sealed class UpgradeStepTests
     }
 
     [Fact]
-    public void HostGates_AllAreOpen_Succeeds()
+    public void HostChecks_AllPass_Succeeds()
     {
         var bench = new StepBench("upgrade-check-host", "h4")
-            .On("h4", "facts", Upgrades.HostGatesTests.Facts)
+            .On("h4", "facts", Upgrades.HostChecksTests.Facts)
             .On("h4", "kubelet-flags", "runtime ours\n")
             .On("h4", "certificates", "")
             .On("h4", "used-disk", "");
 
         bench.Run();
 
-        Assert.Contains("All 5 gates passed.", bench.Store.LogTexts);
+        Assert.Contains("All 5 upgrade checks passed.", bench.Store.LogTexts);
     }
 
-    // The panel waits for disk space, as in all other stages. Other gates need a user.
+    // The panel waits for disk space, as in all other stages. Other checks need a user.
     [Theory]
     [InlineData("runtime containerd", FailureKind.Busy)]
     [InlineData("no-runtime", FailureKind.Configuration)]
-    public void HostGates_DiskIsFull_StopsTheUpgradeBeforeItsFirstChange(string runtime, FailureKind kind)
+    public void HostChecks_DiskIsFull_StopsTheUpgradeBeforeItsFirstChange(string runtime, FailureKind kind)
     {
-        var facts = Upgrades.HostGatesTests.Facts.Replace("runtime containerd", runtime, StringComparison.Ordinal);
+        var facts = Upgrades.HostChecksTests.Facts.Replace("runtime containerd", runtime, StringComparison.Ordinal);
         var e = new StepBench("upgrade-check-host", "h4")
             .On("h4", "facts", facts.Replace("60000000", "60000", StringComparison.Ordinal))
             .On("h4", "kubelet-flags", "runtime ours\n")
@@ -176,7 +176,7 @@ public sealed class UpgradeStepTests
     }
 
     [Fact]
-    public void ClusterGates_WorkerIsDown_IsOnlyAWarning()
+    public void ClusterChecks_WorkerIsDown_IsOnlyAWarning()
     {
         var bench = new StepBench("upgrade-check-cluster", "h1")
             .Without("restored")

@@ -1,8 +1,8 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Preflight;
 
 namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 
@@ -21,9 +21,9 @@ internal static class UpgradeLab
         return created.ClusterId;
     }
 
-    /// <summary>The gates that prevent the upgrade.</summary>
-    public static async Task<IReadOnlyList<UpgradeGate>> ClosedAsync(Scenario scenario, Guid id, OfflinePackage package) =>
-        [.. (await scenario.Backend.Upgrades.GatesAsync(id, package.Id, false, None)).Where(g => g.Verdict == Verdict.Failed)];
+    /// <summary>The checks that prevent the upgrade.</summary>
+    public static async Task<IReadOnlyList<Finding>> FailedChecksAsync(Scenario scenario, Guid id, OfflinePackage package) =>
+        [.. (await scenario.Backend.Upgrades.CheckAsync(id, package.Id, false, None)).Where(f => f.Blocks)];
 
     /// <summary>The panel knows the new version, all nodes run it, and containerd uses its pause image.</summary>
     public static async Task RunsAsync(Scenario scenario, Guid id, OfflinePackage package, int nodes, string master = "h1")

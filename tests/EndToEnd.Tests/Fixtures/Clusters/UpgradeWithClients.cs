@@ -41,7 +41,7 @@ internal static class UpgradeWithClients
         var target = Assert.Single(await scenario.Backend.Upgrades.TargetsAsync(id, None));
         Assert.Null(target.Obstacle);
         Assert.Equal([next.Id], target.Hops);
-        Assert.Empty(await UpgradeLab.ClosedAsync(scenario, id, next));
+        Assert.Empty(await UpgradeLab.FailedChecksAsync(scenario, id, next));
 
         // Their measurements with the simulator do not count.
         var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", Vip, real ? 10 : 2);

@@ -1,4 +1,5 @@
 using Bunit;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Components.Pages.Clusters.Create;
 

@@ -1,5 +1,6 @@
 using Bunit;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
@@ -69,7 +70,7 @@ public sealed class UpgradePageTests : WebTestContext
 
     // Kubernetes 1.22 removes an API that 1.21 still has.
     [Fact]
-    public async Task Choose_VersionAfterTheNext_ShowsTheGatesOfBoth()
+    public async Task Choose_VersionAfterTheNext_ShowsTheChecksOfBoth()
     {
         var page = await OpenAsync("v1.21.2", "v1.22.17");
         await UntilAsync(() =>
@@ -81,13 +82,14 @@ public sealed class UpgradePageTests : WebTestContext
         await UntilAsync(() =>
             Assert.Contains(
                 "Ingress default/web (extensions/v1beta1)",
-                page.Find("table[aria-label=Gates]").TextContent,
+                page.Find("table[aria-label='Upgrade checks']").TextContent,
                 StringComparison.Ordinal
             )
         );
-        Assert.Single(page.FindAll("table[aria-label=Gates] strong"), s => s.TextContent == "Removed APIs");
+        Assert.Single(page.FindAll("table[aria-label='Upgrade checks'] strong"), s => s.TextContent == "Removed APIs");
         // It passes for the first version, and is checked for the second one after that upgrade.
-        var skew = page.FindAll("table[aria-label=Gates] tbody tr").Single(r => r.QuerySelector("strong")!.TextContent == "Version skew");
+        var skew = page.FindAll("table[aria-label='Upgrade checks'] tbody tr")
+            .Single(r => r.QuerySelector("strong")!.TextContent == "Version skew");
         Assert.Equal("Not checked", skew.QuerySelector(".status")!.TextContent.Trim());
     }
 
@@ -103,37 +105,33 @@ public sealed class UpgradePageTests : WebTestContext
 
         await UntilAsync(() => page.Find("input[name=target]"));
         await page.InvokeAsync(() => page.Find("input[name=target]").Change(true));
-        await UntilAsync(() => Assert.Contains("Failed", CgroupGate(), StringComparison.Ordinal));
+        await UntilAsync(() => Assert.Contains("Failed", CgroupCheck(), StringComparison.Ordinal));
 
         await page.InvokeAsync(() => Field(page, "Hosts with cgroup v1").Change(bool.TrueString));
 
-        await UntilAsync(() => Assert.Contains("The cluster allows cgroup v1", CgroupGate(), StringComparison.Ordinal));
+        await UntilAsync(() => Assert.Contains("The cluster allows cgroup v1", CgroupCheck(), StringComparison.Ordinal));
 
-        string CgroupGate() =>
-            page.FindAll("table[aria-label=Gates] tbody tr").Single(r => r.QuerySelector("strong")!.TextContent == "cgroup").TextContent;
+        string CgroupCheck() =>
+            page.FindAll("table[aria-label='Upgrade checks'] tbody tr")
+                .Single(r => r.QuerySelector("strong")!.TextContent == "cgroup")
+                .TextContent;
     }
 
     [Fact]
-    public void Gates_OneFailed_ShowValueLimitReasonAndWayOut()
+    public void Checks_OneFailed_ShowValueLimitReasonAndWayOut()
     {
-        IReadOnlyList<UpgradeGate> gates =
+        IReadOnlyList<Finding> findings =
         [
-            new(
-                "removed-apis",
-                "Removed APIs",
-                Verdict.Failed,
-                "7 objects",
-                "0 objects",
-                "They would be lost.",
-                "Delete them.",
-                [.. Enumerable.Range(1, 7).Select(i => $"PodSecurityPolicy policy{i}")]
-            ),
-            new("etcd-members", "etcd members", Verdict.Ok, "3 healthy", null, "etcd needs a majority.", null, []),
+            new Check("removed-apis", "Removed APIs", "They would be lost.").Found("7 objects", "0 objects").Fails("Delete them.") with
+            {
+                Items = [.. Enumerable.Range(1, 7).Select(i => $"PodSecurityPolicy policy{i}")],
+            },
+            new Check("etcd-members", "etcd members", "etcd needs a majority.").Found("3 healthy"),
         ];
 
-        var table = Render<UpgradeGates>(p => p.Add(c => c.Gates, gates));
+        var table = Render<UpgradeChecksTable>(p => p.Add(c => c.Findings, findings));
 
-        Assert.Contains("One gate prevents the upgrade.", table.Markup, StringComparison.Ordinal);
+        Assert.Contains("One check prevents the upgrade.", table.Markup, StringComparison.Ordinal);
         var rows = table.FindAll("tbody tr").Select(r => r.TextContent).ToList();
         string[] shown = ["Removed APIs", "They would be lost.", "Failed", "7 objects", "0 objects", "Delete them.", "policy5", "2 more"];
         Assert.All(shown, text => Assert.Contains(text, rows[0], StringComparison.Ordinal));
@@ -142,28 +140,25 @@ public sealed class UpgradePageTests : WebTestContext
     }
 
     [Fact]
-    public void Gates_CheckedLater_HaveNotPassed()
+    public void Checks_CheckedLater_HaveNotPassed()
     {
-        IReadOnlyList<UpgradeGate> gates =
-        [
-            new("etcd-version", "etcd version", Verdict.Ok, "later", null, "etcd skips no version.", null, []) { IsChecked = false },
-        ];
+        IReadOnlyList<Finding> findings = [new Check("etcd-version", "etcd version", "etcd skips no version.").Skipped("later")];
 
-        var table = Render<UpgradeGates>(p => p.Add(c => c.Gates, gates));
+        var table = Render<UpgradeChecksTable>(p => p.Add(c => c.Findings, findings));
 
         Assert.Equal("Not checked", table.Find(".status").TextContent.Trim());
         Assert.Contains("tone-idle", table.Find(".status").ClassName, StringComparison.Ordinal);
     }
 
     [Fact]
-    public void Gates_OnlyWarnings_DoNotPreventTheUpgrade()
+    public void Checks_OnlyWarnings_DoNotPreventTheUpgrade()
     {
-        IReadOnlyList<UpgradeGate> gates =
+        IReadOnlyList<Finding> findings =
         [
-            new("disk", "Free disk space", Verdict.Warning, "9 GB", "10 GB", "Images need it.", "Free some.", []),
+            new Check("disk", "Free disk space", "Images need it.").Found("9 GB", "10 GB").Warns("Free some."),
         ];
 
-        var table = Render<UpgradeGates>(p => p.Add(c => c.Gates, gates));
+        var table = Render<UpgradeChecksTable>(p => p.Add(c => c.Findings, findings));
 
         Assert.Contains("The upgrade can start.", table.Markup, StringComparison.Ordinal);
     }

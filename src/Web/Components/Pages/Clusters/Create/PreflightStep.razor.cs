@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Preflight;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;

@@ -1,9 +1,9 @@
 using System.Globalization;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
@@ -25,7 +25,7 @@ public sealed partial class UpgradePage
     private IReadOnlyList<UpgradeTarget> _targets = [];
     private IReadOnlyList<MissingPackages> _missing = [];
     private UpgradeTarget? _target;
-    private IReadOnlyList<UpgradeGate>? _gates;
+    private IReadOnlyList<Finding>? _findings;
     private UpgradeCluster? _change;
     private string? _width = "1";
     private string? _unavailable;
@@ -39,22 +39,23 @@ public sealed partial class UpgradePage
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    private bool IsChecking => _target is not null && _gates is null && _problem is null;
+    private bool IsChecking => _target is not null && _findings is null && _problem is null;
 
     // A cluster that already allows it needs no choice.
     private bool OffersCgroupV1 => !Cluster.Spec.AllowsCgroupV1 && _target?.Version.Release.Cgroups == CgroupSupport.V1IfAllowed;
 
     private bool AllowsCgroupV1 => OffersCgroupV1 && _allowsCgroupV1;
 
-    private bool IsBlocked => _gates!.Any(g => g.Verdict == Verdict.Failed);
+    private bool IsBlocked => _findings!.Any(f => f.Blocks);
 
-    private IReadOnlyList<string> Warnings => [.. _gates!.Where(g => g.Verdict == Verdict.Warning).Select(g => $"{g.Title}: {g.Measured}")];
+    private IReadOnlyList<string> Warnings =>
+        [.. _findings!.Where(f => f.Verdict == Verdict.Warning).Select(f => $"{f.Check.Title}: {f.Measured}")];
 
     protected override Task OnLoadedAsync() => LoadTargetsAsync();
 
     private async Task LoadTargetsAsync()
     {
-        (_target, _gates, _problem) = (null, null, null);
+        (_target, _findings, _problem) = (null, null, null);
         try
         {
             _targets = await Upgrades.TargetsAsync(Id, Leaving);
@@ -102,13 +103,13 @@ public sealed partial class UpgradePage
     private async Task CheckAsync()
     {
         var (target, allowsCgroupV1) = (_target!, AllowsCgroupV1);
-        (_gates, _problem) = (null, null);
-        var (gates, problem) = (new List<UpgradeGate>(), (string?)null);
+        (_findings, _problem) = (null, null);
+        var (findings, problem) = (new List<Finding>(), (string?)null);
         try
         {
             foreach (var package in target.Hops.Take(IsCurrent(target.Hops[0]) ? 1 : target.Hops.Count))
             {
-                gates.AddRange(await Upgrades.GatesAsync(Id, package, allowsCgroupV1, Leaving));
+                findings.AddRange(await Upgrades.CheckAsync(Id, package, allowsCgroupV1, Leaving));
             }
         }
         catch (Exception e) when (e is RefusedException or InvalidInputException)
@@ -119,21 +120,21 @@ public sealed partial class UpgradePage
         // The user may have made another choice in the meantime.
         if (target == _target && allowsCgroupV1 == AllowsCgroupV1)
         {
-            (_gates, _problem) = (problem is null ? Combine(gates) : null, problem);
+            (_findings, _problem) = (problem is null ? Combine(findings) : null, problem);
         }
     }
 
-    // The worst result of each gate. Of equal ones, the last version's names the most. A gate that was not checked for all has not passed.
-    private static IReadOnlyList<UpgradeGate> Combine(IEnumerable<UpgradeGate> ofVersions) =>
+    // The worst result of each check. Of equal ones, the last version's names the most. A check that was not checked for all has not passed.
+    private static IReadOnlyList<Finding> Combine(IEnumerable<Finding> ofVersions) =>
         [
             .. ofVersions
-                .GroupBy(g => g.Key)
+                .GroupBy(f => f.Check.Key)
                 .Select(same =>
-                    same.Where(g => g.Verdict != Verdict.Ok).OrderBy(g => g.Verdict).LastOrDefault()
-                    ?? same.FirstOrDefault(g => !g.IsChecked)
+                    same.Where(f => f.Verdict != Verdict.Ok).OrderBy(f => f.Verdict).LastOrDefault()
+                    ?? same.FirstOrDefault(f => !f.IsChecked)
                     ?? same.First()
                 )
-                .OrderByDescending(g => g.Verdict),
+                .OrderByDescending(f => f.Verdict),
         ];
 
     private void Plan()

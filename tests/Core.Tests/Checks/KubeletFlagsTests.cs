@@ -1,7 +1,7 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Infrastructure.Packages;
 
-namespace ClusterPanel.Infrastructure.Tests.Packages;
+namespace ClusterPanel.Core.Tests.Checks;
 
 public sealed class KubeletFlagsTests
 {
@@ -21,18 +21,10 @@ public sealed class KubeletFlagsTests
     [InlineData("v1.26.0", "--feature-gates=NodeSwap=true,DynamicKubeletConfig=false", "--feature-gates=DynamicKubeletConfig")]
     [InlineData("v1.38.0", "--feature-gates \"KubeletTracing=true\" --v=2", "--feature-gates=KubeletTracing")]
     [InlineData("v1.99.0", "--network-plugin=cni", "--network-plugin")]
-    public void Unknown_EachVersion_NamesWhatItsKubeletRejects(string version, string arguments, string expected)
+    public void Removed_EachVersion_NamesWhatItsKubeletRejects(string version, string arguments, string expected)
     {
         var unit = $"[Service]\n# --allow-privileged\nEnvironment='ARGS={arguments}'\nExecStart=/usr/bin/kubelet $ARGS {arguments}\n";
 
-        Assert.Equal(expected, string.Join(", ", KubeletFlags.Unknown(unit, KubernetesVersion.Parse(version))));
+        Assert.Equal(expected, string.Join(", ", KubeletFlags.Removed(unit, KubernetesVersion.Parse(version))));
     }
-
-    [Theory]
-    [InlineData("conf/kubelet.service", true)]
-    [InlineData("conf/kubelet.service.d/containerd.conf", true)]
-    [InlineData("conf/kubeadm-flags.env", true)]
-    [InlineData("conf/docker.service", false)]
-    [InlineData("conf/kubelet.service.d/README.md", false)]
-    public void IsUnit_EachFile_IsTrueForKubeletsArguments(string file, bool expected) => Assert.Equal(expected, KubeletFlags.IsUnit(file));
 }

@@ -1,4 +1,4 @@
-namespace ClusterPanel.Core.Preflight;
+namespace ClusterPanel.Core.Checks;
 
 /// <summary>The outcome of a check.</summary>
 public enum Verdict

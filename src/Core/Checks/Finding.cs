@@ -1,0 +1,47 @@
+using ClusterPanel.Core.Hosts;
+
+namespace ClusterPanel.Core.Checks;
+
+/// <summary>What a check has found, on a host or in a cluster.</summary>
+/// <param name="Check">The check.</param>
+/// <param name="Measured">The measured value: "3 CPUs", "0.2 s behind".</param>
+public sealed record Finding(Check Check, Message Measured)
+{
+    /// <summary>Whether the check passed.</summary>
+    public Verdict Verdict { get; init; }
+
+    /// <summary>True if the deployment cannot start.</summary>
+    public bool Blocks => Verdict == Verdict.Failed;
+
+    /// <summary>False if the check was skipped. <see cref="Measured"/> says why.</summary>
+    public bool IsChecked { get; init; } = true;
+
+    /// <summary>The limit for the measured value: "2 CPUs". Null if there is none.</summary>
+    public Message? Limit { get; init; }
+
+    /// <summary>What to do about a warning or failure. If the check passed, what else is possible, or null.</summary>
+    public Message? Fix { get; init; }
+
+    /// <summary>What is affected: hosts, objects, flags. Can be empty.</summary>
+    public IReadOnlyList<Message> Items { get; init; } = [];
+
+    /// <summary>This finding as a warning.</summary>
+    public Finding Warns(Message fix) => this with { Verdict = Verdict.Warning, Fix = fix };
+
+    /// <summary>This finding as a failure.</summary>
+    public Finding Fails(Message fix) => this with { Verdict = Verdict.Failed, Fix = fix };
+
+    internal Finding FailsOrWarns(bool fails, Message fix) => fails ? Fails(fix) : Warns(fix);
+
+    internal Finding Affects(IEnumerable<Message> items) => this with { Items = [.. items] };
+
+    internal Finding Affects(IEnumerable<string> names) => this with { Items = [.. names] };
+
+    /// <summary>The finding without secrets. Hosts control its texts.</summary>
+    internal Finding Clean(Redactor redactor) =>
+        Affects(Items.Select(redactor.Clean)) with
+        {
+            Measured = redactor.Clean(Measured),
+            Fix = Fix is null ? null : redactor.Clean(Fix),
+        };
+}
