@@ -25,6 +25,19 @@ public sealed record Finding(Check Check, Message Measured)
     /// <summary>What is affected: hosts, objects, flags. Can be empty.</summary>
     public IReadOnlyList<Message> Items { get; init; } = [];
 
+    /// <summary>What the panel can run on the host to fix it, the best way first. Empty if nothing is safe, or could be undone.</summary>
+    public IReadOnlyList<HostFix> Commands { get; init; } = [];
+
+    /// <summary>
+    /// What findings with the same reason have in common, in any wording: the keys and arguments of <see cref="Fix"/>, unless a check
+    /// sets it because they name the host.
+    /// </summary>
+    internal string? Cause
+    {
+        get => field ?? (Fix is null ? null : CauseOf(Fix));
+        init;
+    }
+
     /// <summary>This finding as a warning.</summary>
     public Finding Warns(Message fix) => this with { Verdict = Verdict.Warning, Fix = fix };
 
@@ -37,6 +50,8 @@ public sealed record Finding(Check Check, Message Measured)
 
     internal Finding Affects(IEnumerable<string> names) => this with { Items = [.. names] };
 
+    internal Finding Offers(IEnumerable<HostFix> commands) => this with { Commands = commands.ToArray() };
+
     /// <summary>The finding without secrets. Hosts control its texts.</summary>
     internal Finding Clean(Redactor redactor) =>
         Affects(Items.Select(redactor.Clean)) with
@@ -44,4 +59,7 @@ public sealed record Finding(Check Check, Message Measured)
             Measured = redactor.Clean(Measured),
             Fix = Fix is null ? null : redactor.Clean(Fix),
         };
+
+    private static string CauseOf(Message fix) =>
+        fix.Code is null ? $"{fix.English.Length}:{fix.English}" : $"{fix.Key}({string.Concat(fix.Arguments.Select(CauseOf))})";
 }

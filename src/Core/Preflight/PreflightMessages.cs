@@ -1,4 +1,5 @@
 using System.Net;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
@@ -45,17 +46,17 @@ internal static class PreflightMessages
     public static Message NoHostChosen => Texts.Get();
 
     public static Message Warning(PreflightIssue issue) =>
-        Texts.Get([issue.Title, issue.Rows.Select(r => r.HostName), issue.Measured, issue.Fix]);
+        Texts.Get([issue.Check.Title, issue.Rows.Select(r => r.HostName), issue.Measured, issue.Fix]);
 
-    public static Message FixHost(string check) => Texts.Get([check]);
+    public static Message FixHost(Check check) => Texts.Get([check.Title]);
 
-    public static Message AuditedFix(Host host, string check) => Texts.Get([host.Name, check]);
+    public static Message AuditedFix(Host host, Check check) => Texts.Get([host.Name, check.Title]);
 
     public static Message CheckUnknown => Texts.Get();
 
     public static Message FixNotOffered(Host host) => Texts.Get([host.Name]);
 
-    public static Message UndoFix(string check) => Texts.Get([check]);
+    public static Message UndoFix(Check check) => Texts.Get([check.Title]);
 
     public static Message FactsMissing => Texts.Get();
 
@@ -91,6 +92,8 @@ internal static class PreflightMessages
     public static Message DiskTight => Texts.Get();
     public static Message MeasureEtcdDisk => Texts.Get();
     public static Message EtcdDisk => Texts.Get();
+
+    public static Message Seconds(double seconds) => Texts.Get([seconds]);
 
     public static Message Milliseconds(double value) => Texts.Get([value]);
 
@@ -263,54 +266,42 @@ internal static class PreflightMessages
 
     public static Message KubeProxyDeletesIpvs(IEnumerable<ClusterMember> workers) => Texts.Get([workers.Select(w => w.HostName)]);
 
+    public static Message CheckTitle(string key) => Texts.Variant(key);
+
+    public static Message CheckReason(string key) => Texts.Variant(key);
+
+    public static Message Writable => Texts.Get();
+    public static Message Owned => Texts.Get();
+    public static Message Panel => Texts.Get();
+    public static Message None => Texts.Get();
+    public static Message Unique => Texts.Get();
+    public static Message Shared => Texts.Get();
+    public static Message Available => Texts.Get();
+    public static Message Off => Texts.Get();
+    public static Message Open => Texts.Get();
+    public static Message Allowed => Texts.Get();
+    public static Message Forbidden => Texts.Get();
+    public static Message Unknown => Texts.Get();
+    public static Message DnsFirst => Texts.Get();
+    public static Message Free => Texts.Get();
+    public static Message Accepted => Texts.Get();
+    public static Message Unreachable => Texts.Get();
     public static Message PodCidr => Texts.Get();
     public static Message ServiceCidr => Texts.Get();
-    public static Message ArchitectureCheckTitle => Texts.Get();
-    public static Message CgroupCheckTitle => Texts.Get();
-    public static Message ClockCheckTitle => Texts.Get();
-    public static Message CpuCheckTitle => Texts.Get();
-    public static Message DiskCheckTitle => Texts.Get();
-    public static Message EtcdDiskCheckTitle => Texts.Get();
     public static Message NotNeeded => Texts.Get();
     public static Message NotMeasured => Texts.Get();
-    public static Message FilesCheckTitle => Texts.Get();
-    public static Message HostNameCheckTitle => Texts.Get();
-    public static Message LeftoversCheckTitle => Texts.Get();
-    public static Message MachineIdCheckTitle => Texts.Get();
 
     public static Message BothHosts(string host, string twin) => Texts.Get([host, twin]);
 
-    public static Message MemoryCheckTitle => Texts.Get();
-    public static Message ModulesCheckTitle => Texts.Get();
-    public static Message OperatingSystemCheckTitle => Texts.Get();
-    public static Message RuntimeCheckTitle => Texts.Get();
-    public static Message SecurityModuleCheckTitle => Texts.Get();
-    public static Message SwapCheckTitle => Texts.Get();
-    public static Message ToolsCheckTitle => Texts.Get();
     public static Message AllInstalled => Texts.Get();
-    public static Message AddressCheckTitle => Texts.Get();
-    public static Message ConnectionsCheckTitle => Texts.Get();
     public static Message NotTried => Texts.Get();
-    public static Message DefaultRouteCheckTitle => Texts.Get();
-    public static Message DnsCheckTitle => Texts.Get();
     public static Message NotRead => Texts.Get();
     public static Message NoFile => Texts.Get();
     public static Message NoNameserver => Texts.Get();
-    public static Message FirewallCheckTitle => Texts.Get();
-    public static Message ForwardingCheckTitle => Texts.Get();
-    public static Message InterfacesCheckTitle => Texts.Get();
     public static Message NoneLeft => Texts.Get();
-    public static Message KubeProxyCheckTitle => Texts.Get();
     public static Message NoNftables => Texts.Get();
     public static Message NoIpvs => Texts.Get();
-    public static Message LoadBalancerCheckTitle => Texts.Get();
-    public static Message MtuCheckTitle => Texts.Get();
-    public static Message NamesCheckTitle => Texts.Get();
-    public static Message PodTrafficCheckTitle => Texts.Get();
-    public static Message PortsCheckTitle => Texts.Get();
-    public static Message ProxyCheckTitle => Texts.Get();
     public static Message WithExceptions => Texts.Get();
-    public static Message RangesCheckTitle => Texts.Get();
     public static Message VirtualIp => Texts.Get();
 
     public static Message Nameserver(string address) => Texts.Get([address]);
@@ -319,6 +310,5 @@ internal static class PreflightMessages
 
     public static Message Address(string address) => Texts.Get([address]);
 
-    public static Message AccessTitle => Texts.Get();
     public static Message NotChecked => Texts.Get();
 }

@@ -3,9 +3,8 @@ using ClusterPanel.Core.Checks;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>The results of all checks on all hosts.</summary>
-/// <param name="Checks">Titles of the checks.</param>
 /// <param name="Rows">The results of each host.</param>
-public sealed record PreflightReport(IReadOnlyList<Message> Checks, IReadOnlyList<PreflightRow> Rows)
+public sealed record PreflightReport(IReadOnlyList<PreflightRow> Rows)
 {
     /// <summary>What the results are based on. If some hosts are checked again, the panel does not read the others.</summary>
     internal IReadOnlyList<PreflightReading> Readings { get; init; } = [];
@@ -15,16 +14,13 @@ public sealed record PreflightReport(IReadOnlyList<Message> Checks, IReadOnlyLis
         [.. PreflightIssue.Of(Rows).Where(i => i.Verdict == Verdict.Warning).Select(PreflightMessages.Warning)];
 
     /// <summary>True if no check failed.</summary>
-    public bool Passed => Rows.All(r => r.Results.All(c => c.Verdict != Verdict.Failed));
+    public bool Passed => !Rows.Any(r => r.Findings.Any(f => f.Blocks));
 
-    /// <summary>The warnings that clients send back. They lack measured values: a clock never has the same one twice.</summary>
-    public IReadOnlyList<string> WarningsToAccept =>
-        [
-            .. Rows.SelectMany(row =>
-                row.Results.Zip(Checks)
-                    // Those that were not checked have no fix.
-                    .Where(r => r.First is { Verdict: Verdict.Warning, Fix: not null })
-                    .Select(r => $"{r.Second} of {row.HostName}: {r.First.Fix}")
-            ),
-        ];
+    /// <summary>Each warning of each host.</summary>
+    public IEnumerable<HostWarning> HostWarnings =>
+        Rows.SelectMany(r => r.Findings.Where(f => f is { Verdict: Verdict.Warning, IsChecked: true }).Select(f => HostWarning.Of(r, f)));
+
+    /// <summary>The warnings that are not in the list, either by code or by sentence.</summary>
+    public IEnumerable<HostWarning> NotAccepted(IEnumerable<string> accepted) =>
+        HostWarnings.ExceptBy(accepted, w => w.Code).ExceptBy(accepted, w => w.Sentence);
 }

@@ -13,52 +13,6 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
 {
     private const int Width = 50;
 
-    private static readonly IReadOnlyList<IPreflightCheck> Checks =
-    [
-        new OperatingSystemCheck(),
-        new ModulesCheck(),
-        new ArchitectureCheck(),
-        new CpuCheck(),
-        new MemoryCheck(),
-        new DiskCheck(),
-        new EtcdDiskCheck(),
-        new FilesCheck(),
-        new HostNameCheck(),
-        new MachineIdCheck(),
-        new AddressCheck(),
-        new NamesCheck(),
-        new DnsCheck(),
-        new RangesCheck(),
-        new ProxyCheck(),
-        new PodTrafficCheck(),
-        new ConnectionsCheck(),
-        new MtuCheck(),
-        new DefaultRouteCheck(),
-        new ClockCheck(),
-        new PortsCheck(),
-        new LeftoversCheck(),
-        new CgroupCheck(),
-        new InterfacesCheck(),
-        new RuntimeCheck(),
-        new SwapCheck(),
-        new FirewallCheck(),
-        new SecurityModuleCheck(),
-        new ToolsCheck(),
-        new ForwardingCheck(),
-        new LoadBalancerCheck(),
-        new KubeProxyCheck(),
-    ];
-
-    /// <summary>Titles of the columns: first whether the panel can connect as root, then every check.</summary>
-    public static IReadOnlyList<Message> Titles { get; } = [PreflightMessages.AccessTitle, .. Checks.Select(c => c.Title)];
-
-    /// <summary>Why each of them matters, or null.</summary>
-    public static IReadOnlyList<Message?> Reasons { get; } = [ReasonMessages.Connection, .. Checks.Select(c => c.Why)];
-
-    /// <summary>Every command with which the panel can fix a host for a check, by the facts that were read last.</summary>
-    internal static IEnumerable<HostFix> FixesOf(string check, Host host) =>
-        host.Facts is { } facts ? Checks.Where(c => c.Title == check).SelectMany(c => c.Fixes(host, facts)) : [];
-
     /// <summary>Reads the current facts of all selected hosts and runs every check.</summary>
     /// <param name="request">The request. Hosts and package must be selected.</param>
     /// <param name="onRow">Called with the result of each host as soon as it is known, from any thread.</param>
@@ -147,10 +101,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         // Now that all facts are current, hosts are compared with each other again.
         var current = readings.Select(r => r.Host).ToList();
         var networks = readings.ToDictionary(r => r.Host.Name, r => r.Network);
-        return new PreflightReport(Titles, [.. readings.Select(r => Judge(r, package!, request, current, networks))])
-        {
-            Readings = readings,
-        };
+        return new PreflightReport([.. readings.Select(r => Judge(r, package!, request, current, networks))]) { Readings = readings };
     }
 
     private async Task<PreflightReading> ReadAsync(
@@ -221,17 +172,15 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         if (host.LastError is not null || host.Facts is null)
         {
             var error = host.LastError ?? PreflightMessages.FactsMissing;
-            var unreachable = new CheckResult(Verdict.Failed, "unreachable", error)
+            var unreachable = PreflightChecks.Access.Found(PreflightMessages.Unreachable).Fails(error) with
             {
-                SharedFix = error
+                // The inventory keeps only the text of a host's error.
+                Cause = error
                     .English.Replace(host.Address, "", StringComparison.OrdinalIgnoreCase)
                     .Replace(host.Name, "", StringComparison.OrdinalIgnoreCase),
             };
-            return new PreflightRow(
-                host.Id,
-                host.Name,
-                [unreachable, .. Checks.Select(_ => new CheckResult(Verdict.Warning, PreflightMessages.NotChecked) { IsChecked = false })]
-            );
+            var skipped = PreflightChecks.OfFacts.Select(c => c.Skipped(PreflightMessages.NotChecked) with { Verdict = Verdict.Warning });
+            return new(host.Id, host.Name, [unreachable, .. skipped]);
         }
 
         List<Host> others = [.. all.Where(h => h.Id != host.Id)];
@@ -242,13 +191,9 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             Network = reading.Network,
             Networks = networks,
         };
-        return new PreflightRow(
-            host.Id,
-            host.Name,
-            [new CheckResult(Verdict.Ok, "root"), .. Checks.Select(c => c.Judge(subject) with { Limit = c.Limit(subject) })]
-        )
+        return new(host.Id, host.Name, [PreflightChecks.Access.Found("root"), .. PreflightChecks.OfFacts.Select(c => c.Judge(subject))])
         {
-            Fixes = [.. Titles.Where(t => host.Facts.Fixes.Contains(HostFixService.Key(t.English)))],
+            Fixed = [.. PreflightChecks.All.Where(c => host.Facts.Fixes.Contains(c.Key))],
         };
     }
 }

@@ -88,11 +88,11 @@ internal sealed class Containerd : IContainerRuntime
         new(
             ShellScript.Text("reconfigure-containerd", ("SYSTEMD_CGROUP", SystemdCgroup(driver))),
             ShellScript.Text("restore-containerd-settings"),
-            RuntimeMessages.ReconfigureContainerd.English
+            RuntimeMessages.ReconfigureContainerd
         );
 
     public HostFix? SetAside { get; } =
-        new(ShellScript.Text("set-containerd-aside"), ShellScript.Text("return-containerd"), RuntimeMessages.ReplaceContainerd.English);
+        new(ShellScript.Text("set-containerd-aside"), ShellScript.Text("return-containerd"), RuntimeMessages.ReplaceContainerd);
 
     public string Install(PlanInput input)
     {

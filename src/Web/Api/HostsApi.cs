@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
 using Microsoft.AspNetCore.Http.HttpResults;
@@ -87,12 +88,12 @@ internal static class HostsApi
     }
 
     /// <summary>A fix that the preflight checks offer for the host.</summary>
-    /// <param name="Check">Title of the check, for example "Files".</param>
+    /// <param name="Check">Key or title of the check, for example "files".</param>
     /// <param name="Command">One of the commands in the check's result, unchanged.</param>
     internal sealed record FixHost(string? Check, string? Command);
 
     /// <summary>Fixes to undo.</summary>
-    /// <param name="Check">Title of the check for which the host was fixed.</param>
+    /// <param name="Check">Key or title of the check for which the host was fixed.</param>
     internal sealed record UndoFix(string? Check);
 
     /// <summary>Host keys to approve.</summary>
@@ -206,7 +207,7 @@ internal static class HostsApi
     private static async Task<HostAnswer> FixAsync(Guid id, FixHost body, HostFixService fixes, HostService hosts, CancellationToken stop)
     {
         var command = body.Command ?? throw new Core.InvalidInputException("command", ApiMessages.FixMissing);
-        await fixes.FixAsync(id, body.Check ?? "", command, stop);
+        await fixes.FixAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), command, stop);
         return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
     }
 
@@ -218,7 +219,7 @@ internal static class HostsApi
         CancellationToken stop
     )
     {
-        await fixes.UndoAsync(id, body.Check ?? "", stop);
+        await fixes.UndoAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), stop);
         return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
     }
 

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Tests.Preflight;
 /// <summary>Runs a preflight check for a host with these facts, as a master and as a worker.</summary>
 internal static class CheckBench
 {
-    public static void Verdicts(IPreflightCheck check, HostFacts facts, Verdict master, Verdict worker)
+    public static void Verdicts(PreflightCheck check, HostFacts facts, Verdict master, Verdict worker)
     {
         var (ofMaster, ofWorker) = (Judge(check, facts, NodeRole.ControlPlane), Judge(check, facts, NodeRole.Worker));
         Assert.Equal((master, worker), (ofMaster.Verdict, ofWorker.Verdict));
@@ -17,8 +17,8 @@ internal static class CheckBench
         Assert.Equal(worker == Verdict.Ok, ofWorker.Fix is null);
     }
 
-    public static CheckResult Judge(
-        IPreflightCheck check,
+    public static Finding Judge(
+        PreflightCheck check,
         HostFacts facts,
         NodeRole role,
         LoadBalancerKind? requested = null,

@@ -10,41 +10,7 @@ public sealed class PreflightCheckTests
     [Fact]
     public void Judge_SuitableHost_PassesEveryCheck()
     {
-        IPreflightCheck[] checks =
-        [
-            new OperatingSystemCheck(),
-            new ModulesCheck(),
-            new ArchitectureCheck(),
-            new CpuCheck(),
-            new MemoryCheck(),
-            new DiskCheck(),
-            new EtcdDiskCheck(),
-            new FilesCheck(),
-            new HostNameCheck(),
-            new MachineIdCheck(),
-            new AddressCheck(),
-            new NamesCheck(),
-            new DnsCheck(),
-            new RangesCheck(),
-            new ProxyCheck(),
-            new PodTrafficCheck(),
-            new ConnectionsCheck(),
-            new MtuCheck(),
-            new DefaultRouteCheck(),
-            new ClockCheck(),
-            new PortsCheck(),
-            new LeftoversCheck(),
-            new CgroupCheck(),
-            new InterfacesCheck(),
-            new RuntimeCheck(),
-            new SwapCheck(),
-            new FirewallCheck(),
-            new SecurityModuleCheck(),
-            new ToolsCheck(),
-            new ForwardingCheck(),
-            new LoadBalancerCheck(),
-            new KubeProxyCheck(),
-        ];
+        var checks = PreflightChecks.OfFacts;
 
         Assert.All(checks, c => Assert.Equal(Verdict.Ok, Judge(c, Samples.Facts(1), NodeRole.ControlPlane).Verdict));
         Assert.All(checks, c => Assert.Equal(Verdict.Ok, Judge(c, Samples.Facts(1), NodeRole.Worker).Verdict));

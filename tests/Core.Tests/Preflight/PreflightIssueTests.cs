@@ -5,30 +5,29 @@ namespace ClusterPanel.Core.Tests.Preflight;
 
 public sealed class PreflightIssueTests
 {
-    private static readonly int Memory = PreflightService.Titles.ToList().IndexOf("Memory");
-    private static readonly int Swap = PreflightService.Titles.ToList().IndexOf("Swap");
+    private static readonly MemoryCheck Memory = new();
+    private static readonly SwapCheck Swap = new();
 
     [Fact]
     public void Of_SameResultOnSeveralHosts_IsOneIssueWithAllMeasuredValues()
     {
         var issues = PreflightIssue.Of([
-            Row("h1", (Swap, new(Verdict.Warning, "/swapfile", "Swap is disabled."))),
-            Row("h2", (Memory, new(Verdict.Failed, "0.5 GiB", "Too small.") { Limit = "1.7 GiB" })),
-            Row("h3", (Memory, new(Verdict.Failed, "0.6 GiB", "Too small.") { Limit = "1.7 GiB" })),
+            Row("h1", Swap.Found("/swapfile").Warns("Swap is disabled.")),
+            Row("h2", Memory.Found("0.5 GiB", "1.7 GiB").Fails("Too small.")),
+            Row("h3", Memory.Found("0.6 GiB", "1.7 GiB").Fails("Too small.")),
         ]);
 
-        Assert.Equal(["Memory", "Swap"], issues.Select(i => i.Title));
+        Assert.Equal(["memory", "swap"], issues.Select(i => i.Check.Key));
         Assert.Equal(["h2", "h3"], issues[0].Rows.Select(r => r.HostName));
         Assert.Equal(["0.5 GiB", "0.6 GiB"], issues[0].Measured);
         Assert.Equal(["1.7 GiB"], issues[0].Limits);
-        Assert.NotNull(issues[0].Why);
     }
 
     [Fact]
     public void Of_PassedWithAChoice_ComesLast()
     {
         var issues = PreflightIssue.Of([
-            Row("h1", (Memory, new(Verdict.Ok, "4 GiB", "You can do something else.")), (Swap, new(Verdict.Warning, "/swapfile", "Off."))),
+            Row("h1", Memory.Found("4 GiB") with { Fix = "You can do something else." }, Swap.Found("/swapfile").Warns("Off.")),
         ]);
 
         Assert.Equal([Verdict.Warning, Verdict.Ok], issues.Select(i => i.Verdict));
@@ -38,31 +37,28 @@ public sealed class PreflightIssueTests
     [Fact]
     public void Of_HostIsUnreachable_HasNoIssueForWhatWasNotChecked() =>
         Assert.Single(
-            PreflightIssue.Of([Row("h1", (0, new(Verdict.Failed, "unreachable", "Off.")), (Swap, new(Verdict.Warning, "not checked")))])
+            PreflightIssue.Of([
+                Row(
+                    "h1",
+                    PreflightChecks.Access.Found("unreachable").Fails("Off."),
+                    Swap.Skipped("not checked") with
+                    {
+                        Verdict = Verdict.Warning,
+                    }
+                ),
+            ])
         );
 
     [Fact]
     public void Warnings_OfAReport_NameCheckHostsValueAndFix()
     {
-        var report = new PreflightReport(
-            PreflightService.Titles,
-            [
-                Row("h1", (Swap, new(Verdict.Warning, "/swapfile", "It is disabled."))),
-                Row("h2", (Swap, new(Verdict.Warning, "/swapfile", "It is disabled.")), (Memory, new(Verdict.Failed, "0", "Too small."))),
-            ]
-        );
+        var report = new PreflightReport([
+            Row("h1", Swap.Found("/swapfile").Warns("It is disabled.")),
+            Row("h2", Swap.Found("/swapfile").Warns("It is disabled."), Memory.Found("0").Fails("Too small.")),
+        ]);
 
         Assert.Equal(["Swap of h1, h2: /swapfile. It is disabled."], report.Warnings);
     }
 
-    private static PreflightRow Row(string name, params (int Check, CheckResult Result)[] results) =>
-        new(
-            Guid.Empty,
-            name,
-            [
-                .. Enumerable
-                    .Range(0, PreflightService.Titles.Count)
-                    .Select(i => results.FirstOrDefault(r => r.Check == i).Result ?? new CheckResult(Verdict.Ok, "")),
-            ]
-        );
+    private static PreflightRow Row(string name, params Finding[] findings) => new(Guid.Empty, name, findings);
 }

@@ -47,10 +47,8 @@ public sealed class PreflightServiceTests
 
         Assert.Equal(["h1", "h2", "h3"], report.Rows.Select(r => r.HostName));
         Assert.Equal(3, _sessions.Ran.Count(r => r.Command.Summary == HostFactsScript.Command.Summary));
-        Assert.Equal(PreflightService.Titles, report.Checks);
-        Assert.All(report.Rows, r => Assert.Equal(report.Checks.Count, r.Results.Count));
-        var balancer = report.Checks.ToList().IndexOf("Load balancer");
-        Assert.Equal([Verdict.Ok, Verdict.Failed, Verdict.Failed], report.Rows.Select(r => r.Results[balancer].Verdict));
+        Assert.All(report.Rows, r => Assert.Equal(PreflightChecks.All, r.Findings.Select(f => f.Check)));
+        Assert.Equal([Verdict.Ok, Verdict.Failed, Verdict.Failed], report.Rows.Select(r => r["load-balancer"].Verdict));
         Assert.False(report.Passed);
     }
 
@@ -87,8 +85,7 @@ public sealed class PreflightServiceTests
 
         var report = await _service.RunAsync(_request, null, Stop);
 
-        var files = report.Checks.ToList().IndexOf("Files");
-        Assert.Equal([Verdict.Failed, Verdict.Ok, Verdict.Ok], report.Rows.Select(r => r.Results[files].Verdict));
+        Assert.Equal([Verdict.Failed, Verdict.Ok, Verdict.Ok], report.Rows.Select(r => r["files"].Verdict));
     }
 
     [Fact]
@@ -118,10 +115,10 @@ public sealed class PreflightServiceTests
         var row = report.Rows.Single(r => r.HostName == "h2");
         Assert.Equal(
             (Verdict.Failed, "unreachable", "h2 does not respond at 10.0.0.12:22."),
-            (row.Results[0].Verdict, row.Results[0].Measured, row.Results[0].Fix)
+            (row.Findings[0].Verdict, row.Findings[0].Measured, row.Findings[0].Fix)
         );
-        Assert.All(row.Results.Skip(1), r => Assert.Equal(("not checked", false), (r.Measured, r.IsChecked)));
-        Assert.Equal(Verdict.Ok, report.Rows[0].Results[0].Verdict);
+        Assert.All(row.Findings.Skip(1), r => Assert.Equal(("not checked", false), (r.Measured, r.IsChecked)));
+        Assert.Equal(Verdict.Ok, report.Rows[0].Findings[0].Verdict);
     }
 
     [Fact]
@@ -145,8 +142,8 @@ public sealed class PreflightServiceTests
         var report = await _service.RunAsync(_request, rows.Add, Stop);
 
         Assert.Equal(
-            report.Rows.OrderBy(r => r.HostName).SelectMany(r => r.Results),
-            rows.OrderBy(r => r.HostName).SelectMany(r => r.Results)
+            report.Rows.OrderBy(r => r.HostName).SelectMany(r => r.Findings),
+            rows.OrderBy(r => r.HostName).SelectMany(r => r.Findings)
         );
     }
 
@@ -158,8 +155,7 @@ public sealed class PreflightServiceTests
 
         var report = await _service.RunAsync(_request, null, Stop);
 
-        var names = report.Checks.ToList().IndexOf("Hostname");
-        Assert.All(report.Rows, r => Assert.Equal((Verdict.Failed, "clone"), (r.Results[names].Verdict, r.Results[names].Measured)));
+        Assert.All(report.Rows, r => Assert.Equal((Verdict.Failed, "clone"), (r["hostname"].Verdict, r["hostname"].Measured)));
     }
 
     [Fact]
@@ -167,8 +163,7 @@ public sealed class PreflightServiceTests
     {
         var report = await _service.RunAsync(_request, null, Stop);
 
-        var cpu = report.Checks.ToList().IndexOf("CPU");
-        Assert.Equal(["2 CPUs", null, null], report.Rows.Select(r => r.Results[cpu].Limit));
+        Assert.Equal(["2 CPUs", null, null], report.Rows.Select(r => r["cpu"].Limit));
     }
 
     [Fact]
@@ -180,15 +175,13 @@ public sealed class PreflightServiceTests
 
         var report = await _service.RunAsync(_request, null, Stop);
 
-        var disk = report.Checks.ToList().IndexOf("etcd disk");
-        Assert.Equal(["25.0 ms", "not needed", "not needed"], report.Rows.Select(r => r.Results[disk].Measured));
-        Assert.Equal(Verdict.Warning, report.Rows[0].Results[disk].Verdict);
+        Assert.Equal(["25.0 ms", "not needed", "not needed"], report.Rows.Select(r => r["etcd-disk"].Measured));
+        Assert.Equal(Verdict.Warning, report.Rows[0]["etcd-disk"].Verdict);
     }
 
     [Fact]
     public async Task CheckAgainAsync_OneHost_ReadsOnlyThisOneAndComparesAll()
     {
-        var names = PreflightService.Titles.ToList().IndexOf("Hostname");
         _sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok("hostname clone\nend ok\n"));
         var earlier = await _service.RunAsync(_request, null, Stop);
         _sessions.Ran.Clear();
@@ -200,7 +193,7 @@ public sealed class PreflightServiceTests
         Assert.Equal(["h2"], again);
         Assert.All(_sessions.Ran, r => Assert.Equal("h2", r.Host));
         Assert.Equal(["h1", "h2", "h3"], report.Rows.Select(r => r.HostName));
-        Assert.Equal([Verdict.Failed, Verdict.Ok, Verdict.Failed], report.Rows.Select(r => r.Results[names].Verdict));
+        Assert.Equal([Verdict.Failed, Verdict.Ok, Verdict.Failed], report.Rows.Select(r => r["hostname"].Verdict));
     }
 
     [Fact]
@@ -236,8 +229,8 @@ public sealed class PreflightServiceTests
     [InlineData(Verdict.Failed, false)]
     public void Passed_WorstResult_Decides(Verdict worst, bool expected)
     {
-        var row = new PreflightRow(Guid.Empty, "h1", [new CheckResult(Verdict.Ok, "a"), new CheckResult(worst, "b")]);
+        var row = new PreflightRow(Guid.Empty, "h1", [new SwapCheck().Found("a"), new CpuCheck().Found("b") with { Verdict = worst }]);
 
-        Assert.Equal(expected, new PreflightReport(["x", "y"], [row]).Passed);
+        Assert.Equal(expected, new PreflightReport([row]).Passed);
     }
 }

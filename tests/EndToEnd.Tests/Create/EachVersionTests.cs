@@ -48,7 +48,7 @@ public sealed class EachVersionTests
         var creation = await scenario.StartAsync(request);
         await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, Limit);
 
-        Assert.Empty(report.Rows.SelectMany(r => r.Results).Where(r => r.Verdict == Verdict.Failed).Select(r => r.Fix));
+        Assert.Empty(report.Rows.SelectMany(r => r.Findings).Where(r => r.Verdict == Verdict.Failed).Select(r => r.Fix));
         Assert.Empty(await DriftAsync(scenario, creation.ClusterId));
 
         // Without it, the API servers of these versions cannot read logs.

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -11,7 +10,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// </summary>
 public sealed class DebianContainerdTests
 {
-    private const string Check = "Runtime";
+    private const string Check = "runtime";
     private const string Settings = "cat /etc/containerd/config.toml";
 
     private static readonly CancellationToken None = CancellationToken.None;
@@ -42,7 +41,7 @@ public sealed class DebianContainerdTests
             refused.Fix?.English,
             StringComparison.Ordinal
         );
-        Assert.DoesNotContain(refused.Commands, c => c.Title!.StartsWith("Reconfigure", StringComparison.Ordinal));
+        Assert.DoesNotContain(refused.Commands, c => c.Title!.English.StartsWith("Reconfigure", StringComparison.Ordinal));
 
         var unfit = await JudgeAsync(scenario, isNew ? latest : old);
         Assert.Equal((Verdict.Failed, "containerd with another bin_dir"), (unfit.Verdict, unfit.Measured));
@@ -59,9 +58,9 @@ public sealed class DebianContainerdTests
         await scenario.Lab.RunAsync("h1", "systemctl is-active containerd");
     }
 
-    private static async Task<CheckResult> JudgeAsync(Scenario scenario, ClusterRequest request)
+    private static async Task<Finding> JudgeAsync(Scenario scenario, ClusterRequest request)
     {
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
-        return Assert.Single(report.Rows).Results[report.Checks.ToList().IndexOf(Check)];
+        return Assert.Single(report.Rows)[Check];
     }
 }

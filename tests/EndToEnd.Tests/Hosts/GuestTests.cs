@@ -137,8 +137,8 @@ public sealed class GuestTests
         var spec = (await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, None))!.Spec;
         await guest.RebootAsync(scenario, spec);
 
-        Assert.Equal("/swapfile", Cell(report, "g1", "Swap"));
-        Assert.Equal("IPVS", Cell(report, "g1", "Load balancer"));
+        Assert.Equal("/swapfile", Cell(report, "g1", "swap"));
+        Assert.Equal("IPVS", Cell(report, "g1", "load-balancer"));
         Assert.Equal(Owners, before);
         Assert.Equal(Ours, after);
         Assert.Equal(LoadBalancerKind.Ipvs, Assert.Single(spec.Workers).LoadBalancer);
@@ -231,6 +231,6 @@ public sealed class GuestTests
             OwnContainerd.Replace("DRIVER", driver == CgroupDriver.Systemd ? "true" : "false", StringComparison.Ordinal)
         );
 
-    private static string Cell(Core.Preflight.PreflightReport report, string host, string title) =>
-        report.Rows.Single(r => r.HostName == host).Results[report.Checks.ToList().IndexOf(title)].Measured.English;
+    private static string Cell(Core.Preflight.PreflightReport report, string host, string check) =>
+        report.Rows.Single(r => r.HostName == host)[check].Measured.English;
 }

@@ -22,8 +22,7 @@ public sealed class HardenedHostsTests
         var deployment = await scenario.StartAsync(request);
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(6));
 
-        var column = report.Checks.ToList().IndexOf("SSH forwarding");
-        Assert.All(report.Rows, r => Assert.Equal("forbidden", r.Results[column].Measured));
+        Assert.All(report.Rows, r => Assert.Equal("forbidden", r["ssh-forwarding"].Measured));
         var cluster = await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, None);
         Assert.Equal(["h1", "h2"], (await scenario.Backend.Api.ReadAsync(cluster!, None)).Nodes.Select(n => n.Name));
     }

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -8,7 +7,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// <summary>The fix for a missing command, with the real apt and a repository in a folder of the host.</summary>
 public sealed class MissingToolTests
 {
-    private const string Check = "Tools";
+    private const string Check = "tools";
     private const string Installed = "dpkg -l";
 
     // The host's conntrack becomes a package that needs another one. The owner's package needs that one too.
@@ -58,10 +57,10 @@ public sealed class MissingToolTests
 
         async Task FixAsync() => await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, (await JudgeAsync()).Commands[0].Script, None);
 
-        async Task<CheckResult> JudgeAsync()
+        async Task<Finding> JudgeAsync()
         {
             var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
-            return report.Rows[0].Results[report.Checks.ToList().IndexOf(Check)];
+            return report.Rows[0][Check];
         }
     }
 }

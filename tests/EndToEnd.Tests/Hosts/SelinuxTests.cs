@@ -54,9 +54,9 @@ public sealed class SelinuxTests
         await EnforcesAsync();
 
         var report = await scenario.Backend.Preflight.RunAsync(request, null, None);
-        var results = report.Rows.Single(r => r.HostName == "g1").Results;
-        Assert.Empty(results.Where(r => r.Verdict == Verdict.Failed).Select(r => r.Fix));
-        var result = results[report.Checks.ToList().IndexOf("SELinux, AppArmor")];
+        var row = report.Rows.Single(r => r.HostName == "g1");
+        Assert.Empty(row.Findings.Where(r => r.Verdict == Verdict.Failed).Select(r => r.Fix));
+        var result = row["selinux-apparmor"];
         Assert.Equal((Verdict.Ok, "SELinux"), (result.Verdict, result.Measured));
 
         var deployment = await scenario.StartAsync(request);

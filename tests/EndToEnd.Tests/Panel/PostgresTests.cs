@@ -23,7 +23,7 @@ public sealed class PostgresTests
 
         Assert.True(
             report.Passed,
-            string.Join('\n', report.Rows.SelectMany(r => r.Results).Where(c => c.Fix is not null).Select(c => c.Fix))
+            string.Join('\n', report.Rows.SelectMany(r => r.Findings).Where(c => c.Fix is not null).Select(c => c.Fix))
         );
         var cluster = await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, CancellationToken.None);
         var state = await scenario.Backend.Api.ReadAsync(cluster!, CancellationToken.None);

@@ -27,7 +27,7 @@ public sealed class AcceptedWarningsTests : IAsyncLifetime
     // One for each test, because the host belongs to the cluster as soon as the deployment starts.
     private readonly SeededPanel _panel = new();
 
-    public static TheoryData<string> Names => [.. Table.Keys];
+    public static MatrixTheoryData<string, string> Names => new(Table.Keys, ["warnings", "warningCodes"]);
 
     private static CancellationToken Stop => Xunit.TestContext.Current.CancellationToken;
 
@@ -37,7 +37,7 @@ public sealed class AcceptedWarningsTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Names))]
-    public async Task Request_PreflightWarns_StartsOnlyIfTheWarningIsAcceptedAndKeepsIt(string name)
+    public async Task Request_PreflightWarns_StartsOnlyIfTheWarningIsAcceptedAndKeepsIt(string name, string field)
     {
         var (request, preflight) = Table[name];
         _panel.Hosts.Extra[Spare2] = "swap /swapfile";
@@ -46,7 +46,7 @@ public sealed class AcceptedWarningsTests : IAsyncLifetime
         var approved = request.WithText("planHash", plan.GetProperty("hash").GetString()!);
 
         var refused = await SendAsync(approved.With("acceptedWarnings", "[]"));
-        var started = await SendAsync(approved.With("acceptedWarnings", report.GetProperty("warnings").GetRawText()));
+        var started = await SendAsync(approved.With("acceptedWarnings", report.GetProperty(field).GetRawText()));
 
         var warning = Assert.Single(report.GetProperty("warnings").EnumerateArray()).GetString()!;
         Assert.StartsWith("Swap of spare2: The deployment disables swap", warning, StringComparison.Ordinal);

@@ -83,12 +83,12 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
         var report = await CheckAsync(request, cancellationToken);
         if (!report.Passed)
         {
-            var failed = PreflightIssue.Of(report.Rows).Where(i => i.Verdict == Verdict.Failed).Select(i => i.Title);
+            var failed = PreflightIssue.Of(report.Rows).Where(i => i.Verdict == Verdict.Failed).Select(i => i.Check.Title);
             throw new ConflictException(RequestMessages.PreflightFailed(failed.Distinct(), source));
         }
 
-        return report.WarningsToAccept.Except(accepted).FirstOrDefault() is { } other
-            ? throw new ConflictException(RequestMessages.WarningsNotAccepted(source, other))
+        return report.NotAccepted(accepted).FirstOrDefault() is { } other
+            ? throw new ConflictException(RequestMessages.WarningsNotAccepted(source, other.Sentence))
             : [.. report.Warnings.Select(w => w.English)];
     }
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Preflight;
@@ -15,52 +16,49 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessio
 
     /// <summary>Runs a command that a check offers for a host.</summary>
     /// <param name="hostId">ID of the host.</param>
-    /// <param name="check">Title of the check.</param>
+    /// <param name="key">Key of the check.</param>
     /// <param name="script">The command, from the result of the check. The panel runs no other.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">There is no such check.</exception>
     /// <exception cref="ConflictException">The host was deleted, or the panel does not offer this command for it.</exception>
     /// <exception cref="HostException">The host is unreachable, belongs to a cluster, or the command failed.</exception>
-    public async Task FixAsync(Guid hostId, string check, string script, CancellationToken cancellationToken)
+    public async Task FixAsync(Guid hostId, string key, string script, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        var host = await FindAsync(hostId, check, cancellationToken);
-        var fix = PreflightService.FixesOf(check, host).FirstOrDefault(f => f.Script == script)
-            ?? throw new ConflictException(PreflightMessages.FixNotOffered(host));
+        var (host, check) = await FindAsync(hostId, key, cancellationToken);
+        var offered = check is PreflightCheck ofFacts && host.Facts is { } facts ? ofFacts.Fixes(host, facts) : [];
+        var fix = offered.FirstOrDefault(f => f.Script == script) ?? throw new ConflictException(PreflightMessages.FixNotOffered(host));
         await RunAsync(actor, "host.fix", host, check, FixCommand(check, fix), script, cancellationToken);
     }
 
     /// <summary>Undoes all fixes of a check on a host.</summary>
     /// <param name="hostId">ID of the host.</param>
-    /// <param name="check">Title of the check.</param>
+    /// <param name="key">Key of the check.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">There is no such check.</exception>
     /// <exception cref="ConflictException">The host was deleted.</exception>
     /// <exception cref="HostException">The host is unreachable, belongs to a cluster, or a command failed.</exception>
-    public async Task UndoAsync(Guid hostId, string check, CancellationToken cancellationToken)
+    public async Task UndoAsync(Guid hostId, string key, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        var host = await FindAsync(hostId, check, cancellationToken);
+        var (host, check) = await FindAsync(hostId, key, cancellationToken);
         await RunAsync(actor, "host.undo-fix", host, check, UndoCommand(check), null, cancellationToken);
     }
 
-    /// <summary>The name under which a host keeps the fixes of a check.</summary>
-    internal static string Key(string check) => string.Concat(check.ToLowerInvariant().Select(c => char.IsAsciiLetterOrDigit(c) ? c : '-'));
-
     /// <summary>The command that fixes a host. It receives the way back on standard input.</summary>
-    internal static HostCommand FixCommand(string check, HostFix fix) =>
-        new(PreflightMessages.FixHost(check), ShellScript.Text("fix-host", ("CHECK", Key(check)), ("SCRIPT", fix.Script)), Timeout)
+    internal static HostCommand FixCommand(Check check, HostFix fix) =>
+        new(PreflightMessages.FixHost(check), ShellScript.Text("fix-host", ("CHECK", check.Key), ("SCRIPT", fix.Script)), Timeout)
         {
             Input = Encoding.UTF8.GetBytes(fix.Undo + "\n"),
         };
 
     /// <summary>The command that undoes the fixes of a check.</summary>
-    internal static HostCommand UndoCommand(string check) =>
-        new(PreflightMessages.UndoFix(check), ShellScript.Text("undo-fix", ("CHECK", Key(check))), Timeout);
+    internal static HostCommand UndoCommand(Check check) =>
+        new(PreflightMessages.UndoFix(check), ShellScript.Text("undo-fix", ("CHECK", check.Key)), Timeout);
 
-    private async Task<Host> FindAsync(Guid hostId, string check, CancellationToken cancellationToken) =>
-        PreflightService.Titles.Contains(check)
-            ? await hosts.FindAsync(hostId, cancellationToken) ?? throw new ConflictException(HostsMessages.HostRemoved)
+    private async Task<(Host, Check)> FindAsync(Guid hostId, string key, CancellationToken cancellationToken) =>
+        PreflightChecks.All.FirstOrDefault(c => c.Key == key) is { } check
+            ? (await hosts.FindAsync(hostId, cancellationToken) ?? throw new ConflictException(HostsMessages.HostRemoved), check)
             : throw new InvalidInputException("check", PreflightMessages.CheckUnknown);
 
     // The host is not part of a database transaction. The log therefore first gets the request, and then the result.
@@ -68,7 +66,7 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessio
         Actor actor,
         string action,
         Host host,
-        string check,
+        Check check,
         HostCommand command,
         string? script,
         CancellationToken cancellationToken

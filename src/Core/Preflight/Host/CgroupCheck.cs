@@ -6,29 +6,29 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that kubelet starts with the host's version of cgroup.</summary>
-internal sealed class CgroupCheck : IPreflightCheck
+internal sealed record CgroupCheck() : PreflightCheck("cgroup")
 {
-    public Message Why => ReasonMessages.Cgroup;
-
-    public Message Title => PreflightMessages.CgroupCheckTitle;
-
     // https://kubernetes.io/docs/concepts/architecture/cgroups/#requirements. Red Hat has added what is missing to the kernel of RHEL 8.
     private static readonly Version OldestKernel = new(5, 8);
     private const string KernelOfRhel8 = ".el8";
 
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var (facts, version) = (subject.Facts, subject.Package.Manifest.Version);
-        return (facts.CgroupVersion, version.Release.Cgroups) switch
+        if (facts.CgroupVersion == 2)
         {
-            (2, CgroupSupport.OnlyV1) => new(Verdict.Failed, "v2", PreflightMessages.KubeletNeedsCgroupV1(version)),
-            (2, _) => new(Verdict.Ok, "v2"),
-            (_, CgroupSupport.OnlyV2) => new(Verdict.Failed, "v1", PreflightMessages.CgroupV1NotSupported(version, WayToV2(facts))),
-            (_, CgroupSupport.V1IfAllowed) => subject.Request.Settings.AllowsCgroupV1
-                ? new(Verdict.Warning, "v1", PreflightMessages.CgroupV1Allowed(WayToV2(facts)))
-                : new(Verdict.Failed, "v1", PreflightMessages.CgroupV1NotAllowed(version, WayToV2(facts))),
-            _ => new(Verdict.Ok, "v1"),
-        };
+            return version.Release.Cgroups == CgroupSupport.OnlyV1
+                ? Found("v2").Fails(PreflightMessages.KubeletNeedsCgroupV1(version))
+                : Found("v2");
+        }
+
+        var way = WayToV2(facts);
+        var advice = (
+            PreflightMessages.CgroupV1Allowed(way),
+            PreflightMessages.CgroupV1NotAllowed(version, way),
+            PreflightMessages.CgroupV1NotSupported(version, way)
+        );
+        return NodeRules.CgroupV1(Found("v1"), version, subject.Request.Settings.AllowsCgroupV1, advice);
     }
 
     /// <summary>A sentence for users if some nodes of a cluster have cgroup v1 and others v2. Null otherwise.</summary>

@@ -3,26 +3,20 @@ using ClusterPanel.Core.Checks;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the clocks agree. A host whose clock is behind would reject new certificates.</summary>
-internal sealed class ClockCheck : IPreflightCheck
+internal sealed record ClockCheck() : PreflightCheck("clock")
 {
-    public Message Why => ReasonMessages.Clock;
-
-    public Message Title => PreflightMessages.ClockCheckTitle;
-
     private const double WarnSeconds = 1;
     private const double FailSeconds = 5;
 
-    public Message Limit(PreflightSubject subject) => $"{WarnSeconds} s";
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var offset = subject.Facts.ClockOffsetSeconds;
-        var measured = PreflightMessages.ClockOffset(offset);
+        var found = Found(PreflightMessages.ClockOffset(offset), PreflightMessages.Seconds(WarnSeconds));
         return Math.Abs(offset) switch
         {
-            < WarnSeconds => new(Verdict.Ok, measured),
-            < FailSeconds => new(Verdict.Warning, measured, PreflightMessages.ClockDiffers),
-            _ => new(Verdict.Failed, measured, PreflightMessages.ClockDiffersTooMuch),
+            < WarnSeconds => found,
+            < FailSeconds => found.Warns(PreflightMessages.ClockDiffers),
+            _ => found.Fails(PreflightMessages.ClockDiffersTooMuch),
         };
     }
 }

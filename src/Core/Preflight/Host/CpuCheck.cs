@@ -4,23 +4,14 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks the number of processors. kubeadm requires two on masters (preflight check NumCPU).</summary>
-internal sealed class CpuCheck : IPreflightCheck
+internal sealed record CpuCheck() : PreflightCheck("cpu")
 {
-    public Message Why => ReasonMessages.Cpu;
-
-    public Message Title => PreflightMessages.CpuCheckTitle;
-
     private const int ControlPlaneCpus = 2;
 
-    public Message? Limit(PreflightSubject subject) =>
-        subject.Role == NodeRole.ControlPlane ? PreflightMessages.Cpus(ControlPlaneCpus) : null;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
-        var cpus = subject.Facts.Cpus;
-        var measured = PreflightMessages.Cpus(cpus);
-        return subject.Role == NodeRole.ControlPlane && cpus < ControlPlaneCpus
-            ? new(Verdict.Failed, measured, PreflightMessages.CpusTooFew(ControlPlaneCpus))
-            : new(Verdict.Ok, measured);
+        var (cpus, isMaster) = (subject.Facts.Cpus, subject.Role == NodeRole.ControlPlane);
+        var found = Found(PreflightMessages.Cpus(cpus), isMaster ? PreflightMessages.Cpus(ControlPlaneCpus) : null);
+        return isMaster && cpus < ControlPlaneCpus ? found.Fails(PreflightMessages.CpusTooFew(ControlPlaneCpus)) : found;
     }
 }

@@ -1,16 +1,11 @@
 using ClusterPanel.Core.Checks;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks the free disk space for the unpacked package and its images, and that kubelet leaves them there.</summary>
-internal sealed class DiskCheck : IPreflightCheck
+internal sealed record DiskCheck() : PreflightCheck("disk")
 {
-    public Message Why => ReasonMessages.Disk;
-
-    public Message Title => PreflightMessages.DiskCheckTitle;
-
     private const long ComfortableMiB = 10 * 1024;
 
     // kubelet's defaults (evictionHard).
@@ -19,9 +14,7 @@ internal sealed class DiskCheck : IPreflightCheck
     private const int LeastForImages = 15;
     private const int LeastInodes = 5;
 
-    public Message Limit(PreflightSubject subject) => PreflightMessages.DiskFree(ComfortableMiB);
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var runtime = ContainerRuntimes.Of(subject.Package.Manifest.Runtime);
 
@@ -32,36 +25,29 @@ internal sealed class DiskCheck : IPreflightCheck
             .Select(r => (Path: r.Item1, Needed: r.Item2, Free: subject.Facts.FreeMiB.GetValueOrDefault(r.Item1)))
             .ToList();
         var minimum = locations.Min(r => r.Free);
-        var measured = PreflightMessages.DiskFree(minimum);
+        var found = Found(PreflightMessages.DiskFree(minimum), PreflightMessages.DiskFree(ComfortableMiB));
         var full = locations.FirstOrDefault(r => r.Free < r.Needed);
         if (full.Path is not null)
         {
-            return new(Verdict.Failed, measured, PreflightMessages.DiskTooSmall(full.Path, full.Needed));
+            return found.Fails(PreflightMessages.DiskTooSmall(full.Path, full.Needed));
         }
 
         if (subject.Facts.FreeInodes.TryGetValue(Pods, out var inodes) && inodes < LeastInodes)
         {
-            return new(Verdict.Failed, PreflightMessages.InodesFree(inodes), PreflightMessages.InodesMissing(Pods, LeastInodes));
+            return Found(PreflightMessages.InodesFree(inodes), found.Limit).Fails(PreflightMessages.InodesMissing(Pods, LeastInodes));
         }
 
         foreach (var (path, least) in new[] { (Pods, LeastForPods), (runtime.Data, LeastForImages) })
         {
-            // Directories with equal numbers are on the same disk.
-            var disk = DiskOf(subject.Facts, path);
-            var left = disk.Free - locations.Where(l => DiskOf(subject.Facts, l.Path) == disk).Sum(l => l.Needed);
+            var disk = NodeRules.DiskOf(subject.Facts, path);
+            var left = disk.Free - locations.Where(l => NodeRules.DiskOf(subject.Facts, l.Path) == disk).Sum(l => l.Needed);
             if (disk.Size > 0 && left * 100 < disk.Size * least)
             {
-                return new(
-                    Verdict.Failed,
-                    PreflightMessages.DiskLeft(Math.Max(0, left * 100 / disk.Size)),
-                    PreflightMessages.DiskWouldBeFull(path, least)
-                );
+                return Found(PreflightMessages.DiskLeft(Math.Max(0, left * 100 / disk.Size)), found.Limit)
+                    .Fails(PreflightMessages.DiskWouldBeFull(path, least));
             }
         }
 
-        return minimum < ComfortableMiB ? new(Verdict.Warning, measured, PreflightMessages.DiskTight) : new(Verdict.Ok, measured);
+        return minimum < ComfortableMiB ? found.Warns(PreflightMessages.DiskTight) : found;
     }
-
-    private static (long Free, long Size) DiskOf(HostFacts facts, string path) =>
-        (facts.FreeMiB.GetValueOrDefault(path), facts.SizeMiB.GetValueOrDefault(path));
 }

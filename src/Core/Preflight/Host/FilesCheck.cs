@@ -7,13 +7,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>
 /// Checks that the deployment can write the files and folders that it changes, and that a master has those that it mounts.
 /// </summary>
-internal sealed class FilesCheck : IPreflightCheck
+internal sealed record FilesCheck() : PreflightCheck("files")
 {
-    public Message Why => ReasonMessages.Files;
-
-    public Message Title => PreflightMessages.FilesCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var runtime = ContainerRuntimes.Of(subject.Package.Manifest.Runtime);
         var unused = ContainerRuntimes.All.Where(r => r != runtime).Select(r => r.Data);
@@ -26,14 +22,13 @@ internal sealed class FilesCheck : IPreflightCheck
         ];
         var found = obstacles.Where(o => o.Paths.Count > 0).ToList();
         return found.Count == 0
-            ? new(Verdict.Ok, "writable")
-            : new(Verdict.Failed, string.Join(", ", found.SelectMany(o => o.Paths)), Message.Join(" ", found.Select(o => o.Fix(o.Paths))))
-            {
-                Commands = [.. Fixes(subject.Host, subject.Facts)],
-            };
+            ? Found(PreflightMessages.Writable)
+            : Found(string.Join(", ", found.SelectMany(o => o.Paths)))
+                .Fails(Message.Join(" ", found.Select(o => o.Fix(o.Paths))))
+                .Offers(Fixes(subject.Host, subject.Facts));
     }
 
-    public IEnumerable<HostFix> Fixes(Host host, HostFacts facts)
+    public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts)
     {
         var quoted = string.Join(' ', facts.ImmutablePaths.Select(ShellText.Quote));
         return quoted.Length == 0 ? [] : [new HostFix($"chattr -i {quoted}", $"chattr +i {quoted}")];

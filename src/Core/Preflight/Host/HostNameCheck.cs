@@ -10,53 +10,49 @@ using ClusterPanel.Core.Pki;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the hostname is a valid node name and unique.</summary>
-internal sealed partial class HostNameCheck : IPreflightCheck
+internal sealed partial record HostNameCheck() : PreflightCheck("hostname")
 {
-    public Message Why => ReasonMessages.HostName;
-
-    public Message Title => PreflightMessages.HostNameCheckTitle;
-
     /// <summary>True if the redactor has changed the hostname. It is then not the name that kubeadm would use.</summary>
     public static bool IsHidden(string name) => name.Contains(Redactor.Mask, StringComparison.Ordinal);
 
     /// <summary>True for a name in lowercase that a node can have.</summary>
     public static bool IsNodeName(string name) => NodeNamePattern().IsMatch(name);
 
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var name = subject.Facts.HostName;
+        var missing = Found(name).Fails(PreflightMessages.HostNameMissing);
         if (name.Length == 0 || name.StartsWith("localhost", StringComparison.OrdinalIgnoreCase))
         {
-            return new(Verdict.Failed, name, PreflightMessages.HostNameMissing) { Commands = Rename(subject) };
+            return missing.Offers(Rename(subject));
         }
 
         if (IsHidden(name))
         {
-            return new(Verdict.Failed, name, PreflightMessages.HostNameHidden);
+            return Found(name).Fails(PreflightMessages.HostNameHidden);
         }
 
         if (WhoseName(subject.Request, name.ToLowerInvariant(), subject.Role) is { } owner)
         {
-            return new(Verdict.Failed, name, PreflightMessages.HostNameReserved(owner)) { Commands = Rename(subject) };
+            return Found(name).Fails(PreflightMessages.HostNameReserved(owner)).Offers(Rename(subject));
         }
 
         if (!IsNodeName(name.ToLowerInvariant()))
         {
-            return new(Verdict.Failed, name, PreflightMessages.HostNameInvalid) { Commands = Rename(subject) };
+            return Found(name).Fails(PreflightMessages.HostNameInvalid).Offers(Rename(subject));
         }
 
         var twin = subject.Others.FirstOrDefault(o => string.Equals(o.Facts?.HostName, name, StringComparison.OrdinalIgnoreCase));
         return twin is null
-            ? new(Verdict.Ok, name)
-            : new(Verdict.Failed, name, PreflightMessages.HostNameShared(twin))
+            ? Found(name)
+            : Found(name).Fails(PreflightMessages.HostNameShared(twin)).Offers(Rename(subject)) with
             {
-                SharedFix = PreflightMessages.HostNameMissing,
-                Commands = Rename(subject),
+                Cause = missing.Cause,
             };
     }
 
     // To the host's name in the inventory, where names are unique.
-    public IEnumerable<HostFix> Fixes(Host host, HostFacts facts)
+    public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts)
     {
         var (old, name) = (facts.HostName, host.Name.ToLowerInvariant());
         return DnsName.IsServer(name) && old.Length > 0 && old != name && !IsHidden(old)
@@ -73,8 +69,7 @@ internal sealed partial class HostNameCheck : IPreflightCheck
         return isFree ? [.. Fixes(subject.Host, subject.Facts)] : [];
     }
 
-    // Works on hosts without D-Bus too, unlike hostnamectl.
-    private static string SetHostName(string name) => $"echo {ShellText.Quote(name)} | tee /etc/hostname > /proc/sys/kernel/hostname";
+    private static string SetHostName(string name) => ShellScript.Text("set-hostname", ("NAME", ShellText.Quote(name)));
 
     /// <summary>The owner of a node name, or null if the name is free.</summary>
     /// <remarks>A master may have an additional name of the API server, because its certificate contains the name anyway.</remarks>

@@ -12,11 +12,7 @@ internal static class MountedPathsScript
     public static HostCommand For(IEnumerable<string> paths) =>
         new(
             PreflightMessages.FindMountedPaths,
-            $$"""
-            for path in {{string.Join(' ', paths.Select(ShellText.Quote))}}; do
-              [ -e "$path" ] || printf '%s\n' "$path"
-            done
-            """,
+            ShellScript.Text("missing-paths", ("PATHS", string.Join(' ', paths.Select(ShellText.Quote)))),
             TimeSpan.FromSeconds(30)
         );
 

@@ -5,18 +5,14 @@ using ClusterPanel.Core.Packages;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Names SELinux and AppArmor, which stay on, and what containerd needs for AppArmor.</summary>
-internal sealed class SecurityModuleCheck : IPreflightCheck
+internal sealed record SecurityModuleCheck() : PreflightCheck("selinux-apparmor")
 {
-    public Message Why => ReasonMessages.SecurityModule;
-
-    public Message Title => PreflightMessages.SecurityModuleCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var modules = subject.Facts.Guards.Where(g => !HostGuards.IsFirewall(g)).ToList();
         if (modules.Count == 0)
         {
-            return new(Verdict.Ok, "off");
+            return Found(PreflightMessages.Off);
         }
 
         // containerd 1.5 to 1.6.16 fail without this program: https://github.com/containerd/containerd/pull/8086
@@ -25,7 +21,7 @@ internal sealed class SecurityModuleCheck : IPreflightCheck
             && subject.Package.Manifest.Runtime == RuntimeKind.Containerd
             && !subject.Facts.Commands.Contains("apparmor_parser");
         return isProgramMissing
-            ? new(Verdict.Warning, HostGuards.AppArmor, PreflightMessages.AppArmorWithoutParser)
-            : new(Verdict.Ok, string.Join(", ", modules));
+            ? Found(HostGuards.AppArmor).Warns(PreflightMessages.AppArmorWithoutParser)
+            : Found(string.Join(", ", modules));
     }
 }

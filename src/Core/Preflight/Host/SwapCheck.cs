@@ -3,14 +3,10 @@ using ClusterPanel.Core.Checks;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Announces that the deployment disables swap.</summary>
-internal sealed class SwapCheck : IPreflightCheck
+internal sealed record SwapCheck() : PreflightCheck("swap")
 {
-    public Message Why => ReasonMessages.Swap;
-
-    public Message Title => PreflightMessages.SwapCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject) =>
+    public override Finding Judge(PreflightSubject subject) =>
         subject.Facts.Swap.Count == 0
-            ? new(Verdict.Ok, "off")
-            : new(Verdict.Warning, string.Join(", ", subject.Facts.Swap), PreflightMessages.SwapActive);
+            ? Found(PreflightMessages.Off)
+            : Found(string.Join(", ", subject.Facts.Swap)).Warns(PreflightMessages.SwapActive);
 }

@@ -6,12 +6,8 @@ using ClusterPanel.Core.LoadBalancing;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the host has the commands that the panel's scripts and kubeadm's preflight use.</summary>
-internal sealed class ToolsCheck : IPreflightCheck
+internal sealed record ToolsCheck() : PreflightCheck("tools")
 {
-    public Message Why => ReasonMessages.Tools;
-
-    public Message Title => PreflightMessages.ToolsCheckTitle;
-
     private static readonly string[] NeededByPanel =
     [
         "awk",
@@ -48,7 +44,7 @@ internal sealed class ToolsCheck : IPreflightCheck
     // Not those that a fix needs itself, or that cleaning a host needs after it has undone the fixes.
     private static readonly string[] Installable = ["conntrack", "curl", "iptables", "tar"];
 
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var absent = NeededByPanel
             .Union(subject.Package.Manifest.Version.Release.HostCommands)
@@ -59,22 +55,19 @@ internal sealed class ToolsCheck : IPreflightCheck
         var fromPackage = absent.Intersect(PossiblyInPackage).Intersect(subject.Package.Manifest.Binaries).ToList();
         var missing = absent.Except(fromPackage).ToList();
         return missing.Count == 0
-            ? new(Verdict.Ok, fromPackage.Count == 0 ? PreflightMessages.AllInstalled : PreflightMessages.ToolsInPackage(fromPackage))
-            : new(
-                Verdict.Failed,
-                string.Join(", ", missing),
-                PreflightMessages.ToolsMissing(
-                    missing.Select(c => Packages.GetValueOrDefault(c, c)).Distinct(),
-                    [.. missing.Intersect(PossiblyInPackage)]
+            ? Found(fromPackage.Count == 0 ? PreflightMessages.AllInstalled : PreflightMessages.ToolsInPackage(fromPackage))
+            : Found(string.Join(", ", missing))
+                .Fails(
+                    PreflightMessages.ToolsMissing(
+                        missing.Select(c => Packages.GetValueOrDefault(c, c)).Distinct(),
+                        [.. missing.Intersect(PossiblyInPackage)]
+                    )
                 )
-            )
-            {
-                Commands = DistributionPackages.Install(subject.Facts, [.. Installable.Intersect(missing)]),
-            };
+                .Offers(DistributionPackages.Install(subject.Facts, [.. Installable.Intersect(missing)]));
     }
 
     // Every selection, because the request decides which are needed.
-    public IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
+    public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
         Installable
             .Except(facts.Commands)
             .Aggregate<string, string[][]>(

@@ -4,17 +4,13 @@ using ClusterPanel.Core.Clusters;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the host has an address that only it has in the cluster.</summary>
-internal sealed class AddressCheck : IPreflightCheck
+internal sealed record AddressCheck() : PreflightCheck("address")
 {
-    public Message Why => ReasonMessages.Address;
-
-    public Message Title => PreflightMessages.AddressCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         if (ClusterMember.AddressOf(subject.Host, subject.Request) is not { } address)
         {
-            return new(Verdict.Failed, "none", PreflightMessages.AddressMissing);
+            return Found(PreflightMessages.None).Fails(PreflightMessages.AddressMissing);
         }
 
         // Behind NAT, every host can have the same one. With hundreds of hosts, comparing texts spares most of the work.
@@ -23,7 +19,10 @@ internal sealed class AddressCheck : IPreflightCheck
             && ClusterMember.AddressOf(o, subject.Request) == address
         );
         return twin is null
-            ? new(Verdict.Ok, address)
-            : new(Verdict.Failed, address, PreflightMessages.AddressShared(subject.Host, twin)) { SharedFix = address };
+            ? Found(address)
+            : Found(address).Fails(PreflightMessages.AddressShared(subject.Host, twin)) with
+            {
+                Cause = address,
+            };
     }
 }

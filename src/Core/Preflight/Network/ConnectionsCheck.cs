@@ -5,13 +5,9 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the host reaches the ports that nodes of its role need on the other hosts.</summary>
-internal sealed class ConnectionsCheck : IPreflightCheck
+internal sealed record ConnectionsCheck() : PreflightCheck("connections")
 {
-    public Message Why => ReasonMessages.Connections;
-
-    public Message Title => PreflightMessages.ConnectionsCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var blocked = subject
             .Network.Blocked.Select(b => b.Split(':'))
@@ -32,16 +28,13 @@ internal sealed class ConnectionsCheck : IPreflightCheck
         ];
         if (found.Count == 0)
         {
-            return new(Verdict.Ok, subject.Network.TriedPorts ? "open" : PreflightMessages.NotTried)
-            {
-                IsChecked = subject.Network.TriedPorts,
-            };
+            return subject.Network.TriedPorts ? Found(PreflightMessages.Open) : Skipped(PreflightMessages.NotTried);
         }
 
         // The deployment opens the ports in firewalls that it knows, and a member of the cluster may be off.
         var isFailure = others.Any(o => !o.Host.Facts!.Guards.Any(HostGuards.IsFirewall));
         return isFailure || others.Count < found.Count
-            ? new(isFailure ? Verdict.Failed : Verdict.Warning, found[0], PreflightMessages.PortsBlocked(found))
-            : new(Verdict.Warning, found[0], PreflightMessages.PortsOpenedLater(found));
+            ? Found(found[0]).FailsOrWarns(isFailure, PreflightMessages.PortsBlocked(found))
+            : Found(found[0]).Warns(PreflightMessages.PortsOpenedLater(found));
     }
 }

@@ -6,18 +6,14 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Names the host's firewall, and what the deployment opens in it.</summary>
-internal sealed class FirewallCheck : IPreflightCheck
+internal sealed record FirewallCheck() : PreflightCheck("firewall")
 {
-    public Message Why => ReasonMessages.Firewall;
-
-    public Message Title => PreflightMessages.FirewallCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var firewalls = subject.Facts.Guards.Where(HostGuards.IsFirewall).ToList();
         if (firewalls.Count == 0)
         {
-            return new(Verdict.Ok, "off");
+            return Found(PreflightMessages.Off);
         }
 
         var package = subject.Package.Manifest;
@@ -28,10 +24,7 @@ internal sealed class FirewallCheck : IPreflightCheck
             OpenFirewall.Ports(subject.Role, Clusters.ClusterSpec.DefaultApiServerPort, network),
             subject.Request.Settings.PodSubnet
         );
-        return new(
-            Verdict.Warning,
-            string.Join(", ", firewalls),
-            network?.Network is null ? opened + " " + PreflightMessages.PodNetworkPortsUnknown : opened
-        );
+        return Found(string.Join(", ", firewalls))
+            .Warns(network?.Network is null ? opened + " " + PreflightMessages.PodNetworkPortsUnknown : opened);
     }
 }

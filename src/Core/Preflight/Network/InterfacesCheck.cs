@@ -7,22 +7,18 @@ namespace ClusterPanel.Core.Preflight;
 /// Checks that no interface of an earlier cluster still has addresses. kubeadm reset leaves them. Pods do not start if their bridge has
 /// another range, and packets to the old cluster's Services never leave the host.
 /// </summary>
-internal sealed partial class InterfacesCheck : IPreflightCheck
+internal sealed partial record InterfacesCheck() : PreflightCheck("interfaces")
 {
-    public Message Why => ReasonMessages.Interfaces;
-
-    public Message Title => PreflightMessages.InterfacesCheckTitle;
-
     /// <summary>True for an interface that only pod networks and kube-proxy create.</summary>
     /// <remarks>The same ones as when a host is cleaned (cleaning-functions.sh).</remarks>
     public static bool IsOfCluster(string name) => NamePattern().IsMatch(name);
 
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var left = subject.Facts.Addresses.Select(a => a.Split(' ')[0]).Where(IsOfCluster).Distinct().ToList();
         return left.Count == 0
-            ? new(Verdict.Ok, PreflightMessages.NoneLeft)
-            : new(Verdict.Failed, string.Join(", ", left), PreflightMessages.InterfacesLeft(left));
+            ? Found(PreflightMessages.NoneLeft)
+            : Found(string.Join(", ", left)).Fails(PreflightMessages.InterfacesLeft(left));
     }
 
     [GeneratedRegex(

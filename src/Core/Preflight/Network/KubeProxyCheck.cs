@@ -5,33 +5,23 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that the kernel supports the cluster's mode of kube-proxy.</summary>
-internal sealed class KubeProxyCheck : IPreflightCheck
+internal sealed record KubeProxyCheck() : PreflightCheck("kube-proxy")
 {
     // kube-proxy does not start with older ones, because it could make the host's own nft fail (kubernetes/kubernetes#122743).
     private static readonly Version OldestForNftables = new(5, 13);
 
-    public Message Why => ReasonMessages.KubeProxy;
-
-    public Message Title => PreflightMessages.KubeProxyCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var (facts, mode) = (subject.Facts, subject.Request.Settings.KubeProxyMode);
         return mode switch
         {
-            KubeProxyMode.Nftables when facts.HasKernelBefore(OldestForNftables) => new(
-                Verdict.Failed,
-                $"Linux {facts.Kernel}",
-                PreflightMessages.KubeProxyNeedsKernel(OldestForNftables)
-            ),
+            KubeProxyMode.Nftables when facts.HasKernelBefore(OldestForNftables) => Found($"Linux {facts.Kernel}")
+                .Fails(PreflightMessages.KubeProxyNeedsKernel(OldestForNftables)),
             // Only nft can tell, and kube-proxy has its own.
-            KubeProxyMode.Nftables when facts.Commands.Contains("nft") && !facts.HasNftables => new(
-                Verdict.Failed,
-                PreflightMessages.NoNftables,
-                PreflightMessages.KubeProxyNeedsNftables
-            ),
-            KubeProxyMode.Ipvs when !facts.HasIpvs => new(Verdict.Failed, PreflightMessages.NoIpvs, PreflightMessages.KubeProxyNeedsIpvs),
-            _ => new(Verdict.Ok, mode.Text()),
+            KubeProxyMode.Nftables when facts.Commands.Contains("nft") && !facts.HasNftables => Found(PreflightMessages.NoNftables)
+                .Fails(PreflightMessages.KubeProxyNeedsNftables),
+            KubeProxyMode.Ipvs when !facts.HasIpvs => Found(PreflightMessages.NoIpvs).Fails(PreflightMessages.KubeProxyNeedsIpvs),
+            _ => Found(mode.Text()),
         };
     }
 

@@ -6,33 +6,26 @@ using ClusterPanel.Core.LoadBalancing;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>Checks that a worker's kernel and tools support a load balancer.</summary>
-internal sealed class LoadBalancerCheck : IPreflightCheck
+internal sealed record LoadBalancerCheck() : PreflightCheck("load-balancer")
 {
-    public Message Why => ReasonMessages.LoadBalancer;
-
-    public Message Title => PreflightMessages.LoadBalancerCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         if (subject.Role == NodeRole.ControlPlane)
         {
-            return new(Verdict.Ok, PreflightMessages.NotNeeded) { IsChecked = false };
+            return Skipped(PreflightMessages.NotNeeded);
         }
 
         var kind = subject.Facts.Choose(subject.Request, subject.Package);
         return (kind, subject.Facts.CanServe(kind, subject.Package)) switch
         {
-            (LoadBalancerKind.Ipvs, true) => new(Verdict.Ok, "IPVS"),
-            (LoadBalancerKind.Ipvs, false) => new(Verdict.Failed, PreflightMessages.NoIpvs, PreflightMessages.IpvsMissing)
-            {
-                Commands = Offer(subject),
-            },
-            (_, true) => new(Verdict.Ok, "nftables"),
-            _ => new(Verdict.Failed, "none", PreflightMessages.LoadBalancerMissing) { Commands = Offer(subject) },
+            (LoadBalancerKind.Ipvs, true) => Found("IPVS"),
+            (LoadBalancerKind.Ipvs, false) => Found(PreflightMessages.NoIpvs).Fails(PreflightMessages.IpvsMissing).Offers(Offer(subject)),
+            (_, true) => Found("nftables"),
+            _ => Found(PreflightMessages.None).Fails(PreflightMessages.LoadBalancerMissing).Offers(Offer(subject)),
         };
     }
 
-    public IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
+    public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
         Enum.GetValues<LoadBalancerKind>().SelectMany(kind => Install(facts, kind));
 
     // For the load balancer that the host would get with both commands. Only nft can tell whether the kernel has nftables.

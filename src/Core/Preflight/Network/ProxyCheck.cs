@@ -6,18 +6,14 @@ namespace ClusterPanel.Core.Preflight;
 /// Announces a proxy that all programs of the host use. The panel keeps it away from the cluster's programs, but the owner's kubectl would
 /// send its requests to the proxy.
 /// </summary>
-internal sealed class ProxyCheck : IPreflightCheck
+internal sealed record ProxyCheck() : PreflightCheck("proxy")
 {
-    public Message Why => ReasonMessages.Proxy;
-
-    public Message Title => PreflightMessages.ProxyCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var (network, name) = (subject.Network, subject.Request.Settings.ApiServerName);
-        return network.Proxies.Count == 0 ? new(Verdict.Ok, "none")
-            : network.NoProxy.Any(n => Excepts(n, name)) ? new(Verdict.Ok, PreflightMessages.WithExceptions)
-            : new(Verdict.Warning, network.Proxies[0], PreflightMessages.ProxySet(network.Proxies, name));
+        return network.Proxies.Count == 0 ? Found(PreflightMessages.None)
+            : network.NoProxy.Any(n => Excepts(n, name)) ? Found(PreflightMessages.WithExceptions)
+            : Found(network.Proxies[0]).Warns(PreflightMessages.ProxySet(network.Proxies, name));
     }
 
     // As in curl and Go: "example.org", ".example.org" and "*.example.org" stand for the names in the domain, and "*" for all.

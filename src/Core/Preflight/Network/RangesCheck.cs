@@ -8,13 +8,9 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>
 /// Checks that the host uses no other network in the cluster's ranges. Packets there would go to pods or Services instead.
 /// </summary>
-internal sealed class RangesCheck : IPreflightCheck
+internal sealed record RangesCheck() : PreflightCheck("address-ranges")
 {
-    public Message Why => ReasonMessages.Ranges;
-
-    public Message Title => PreflightMessages.RangesCheckTitle;
-
-    public CheckResult Judge(PreflightSubject subject)
+    public override Finding Judge(PreflightSubject subject)
     {
         var request = subject.Request;
         (Message Name, IPNetwork Range)[] ranges =
@@ -42,11 +38,11 @@ internal sealed class RangesCheck : IPreflightCheck
             .ToList();
         if (found.Count == 0)
         {
-            return new(Verdict.Ok, "free");
+            return Found(PreflightMessages.Free);
         }
 
         // The plan refuses the host's own addresses among those of pods and Services.
         var isRefused = addresses.Any(a => ranges.Take(2).Any(r => r.Range.Contains(a.Address)));
-        return new(isRefused ? Verdict.Failed : Verdict.Warning, found[0].What, PreflightMessages.RangesInUse(found));
+        return Found(found[0].What).FailsOrWarns(isRefused, PreflightMessages.RangesInUse(found));
     }
 }

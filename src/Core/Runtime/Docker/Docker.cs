@@ -55,7 +55,7 @@ internal sealed class Docker : IContainerRuntime
     // Other settings need a restart, which stops the owner's containers.
     public HostFix? Adapt(InstalledRuntime installed, CgroupDriver driver) =>
         installed.State == "stopped"
-            ? new(ShellScript.Text("start-docker"), ShellScript.Text("stop-docker"), RuntimeMessages.StartDocker.English)
+            ? new(ShellScript.Text("start-docker"), ShellScript.Text("stop-docker"), RuntimeMessages.StartDocker)
             : null;
 
     // Other programs would lose their containers and images.

@@ -14,7 +14,7 @@ internal sealed class AddNodesApi : ChangeApi
     /// </param>
     /// <param name="Labels">Labels and taints of the nodes, by host, as for kubectl: disk=ssd, gpu=true:NoSchedule.</param>
     /// <param name="AcceptedWarnings">
-    /// warnings of the preflight checks that you accept. With this list, even an empty one, the panel runs the checks again, and starts
+    /// warningCodes or warnings of preflight to accept. With this list, even an empty one, the panel runs the checks again, and starts
     /// only if none fails and there are no other warnings. Default: it does not run them.
     /// </param>
     internal sealed record Add(

@@ -18,7 +18,7 @@ internal sealed class ReplaceMasterApi : ChangeApi
     /// IPv4 address of the new host that other nodes use. Default: the one that the panel connects to, if the host has it.
     /// </param>
     /// <param name="AcceptedWarnings">
-    /// warnings of the preflight checks that you accept. With this list, even an empty one, the panel runs the checks again, and starts
+    /// warningCodes or warnings of preflight to accept. With this list, even an empty one, the panel runs the checks again, and starts
     /// only if none fails and there are no other warnings. Default: it does not run them.
     /// </param>
     internal sealed record Replace(

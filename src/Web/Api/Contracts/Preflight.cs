@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Preflight;
+
 namespace ClusterPanel.Web.Api.Contracts;
 
 /// <summary>Results of the preflight checks.</summary>
@@ -11,11 +13,19 @@ internal sealed record PreflightReport(IReadOnlyList<string> Checks, IReadOnlyLi
     /// <summary>The warnings of each host. To start the deployment anyway, send those that you accept as acceptedWarnings.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
 
+    /// <summary>A code for each warning, in the same order. acceptedWarnings takes these too, and they do not depend on wording.</summary>
+    public IReadOnlyList<string> WarningCodes { get; init; } = [];
+
+    /// <summary>Keys of the checks, in the order of their titles. They never change.</summary>
+    public IReadOnlyList<string> CheckKeys { get; init; } = [];
+
     public static PreflightReport Of(Core.Preflight.PreflightReport report) =>
-        new([.. report.Checks.Select(m => m.English)], [.. report.Rows.Select(PreflightRow.Of)])
+        new([.. PreflightChecks.All.Select(c => c.Title.English)], [.. report.Rows.Select(PreflightRow.Of)])
         {
             Passed = report.Passed,
-            Warnings = report.WarningsToAccept,
+            Warnings = [.. report.HostWarnings.Select(w => w.Sentence)],
+            WarningCodes = [.. report.HostWarnings.Select(w => w.Code)],
+            CheckKeys = [.. PreflightChecks.All.Select(c => c.Key)],
         };
 }
 
@@ -26,22 +36,28 @@ internal sealed record PreflightReport(IReadOnlyList<string> Checks, IReadOnlyLi
 /// <param name="Fixed">Titles of the checks for which the panel has fixed the host (POST /hosts/{id}/undo-fix undoes that).</param>
 internal sealed record PreflightRow(Guid HostId, string HostName, IReadOnlyList<CheckResult> Results, IReadOnlyList<string> Fixed)
 {
+    /// <summary>Keys of the checks in fixed.</summary>
+    public IReadOnlyList<string> FixedKeys { get; init; } = [];
+
     public static PreflightRow Of(Core.Preflight.PreflightRow row) =>
         new(
             row.HostId,
             row.HostName,
             [
-                .. row.Results.Select(r => new CheckResult(
+                .. row.Findings.Select(r => new CheckResult(
                     r.Verdict.ToContract(),
                     r.Measured.English,
-                    [.. r.Commands.Select(c => new FixAnswer(c.Script, c.Title))],
+                    [.. r.Commands.Select(c => new FixAnswer(c.Script, c.Title?.English))],
                     r.IsChecked,
                     r.Fix?.English,
                     r.Limit?.English
                 )),
             ],
-            [.. row.Fixes.Select(m => m.English)]
-        );
+            [.. row.Fixed.Select(c => c.Title.English)]
+        )
+        {
+            FixedKeys = [.. row.Fixed.Select(c => c.Key)],
+        };
 }
 
 /// <summary>Result of a check on a host.</summary>

@@ -5,7 +5,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Preflight;
 using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Controls;
@@ -59,10 +58,6 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
             Verdict.Failed => new("Failed", Icons.Material.Filled.Report, Severity.Error),
             _ => throw new ArgumentOutOfRangeException(nameof(verdict)),
         };
-
-    /// <summary>If nothing was checked, the measured value says why.</summary>
-    public static StatusStyle Of(CheckResult result) =>
-        result.IsChecked ? Of(result.Verdict) : NotChecked with { Text = result.Measured.ToString() };
 
     public static StatusStyle Of(Finding finding) => finding.IsChecked ? Of(finding.Verdict) : NotChecked;
 

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Tests.Changes;
 
 public sealed class ClusterSpecMembersTests
 {
-    private static readonly Dictionary<string, (IPreflightCheck Check, Func<HostFacts, HostFacts> Change)> InPreflight = new()
+    private static readonly Dictionary<string, (PreflightCheck Check, Func<HostFacts, HostFacts> Change)> InPreflight = new()
     {
         ["no hostname"] = (new HostNameCheck(), f => f with { HostName = "localhost" }),
         ["an invalid hostname"] = (new HostNameCheck(), f => f with { HostName = "web_1" }),

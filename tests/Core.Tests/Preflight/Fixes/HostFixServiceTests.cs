@@ -1,5 +1,6 @@
 using System.Text;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Tests.Shell;
@@ -32,7 +33,7 @@ public sealed class HostFixServiceTests : IDisposable
     [Fact]
     public async Task FixAsync_Host_RunsTheShownCommandAndIsAudited()
     {
-        await _service.FixAsync(Samples.HostId(1), "Files", Offered, Stop);
+        await _service.FixAsync(Samples.HostId(1), "files", Offered, Stop);
 
         var (_, command) = Assert.Single(_sessions.Ran);
         Assert.EndsWith(Offered, command.Script, StringComparison.Ordinal);
@@ -49,23 +50,42 @@ public sealed class HostFixServiceTests : IDisposable
     {
         _sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Result(1, "", "chattr: not permitted\n"));
 
-        var e = await Assert.ThrowsAsync<CommandFailedException>(() => _service.FixAsync(Samples.HostId(1), "Files", Offered, Stop));
+        var e = await Assert.ThrowsAsync<CommandFailedException>(() => _service.FixAsync(Samples.HostId(1), "files", Offered, Stop));
 
         Assert.Contains("chattr: not permitted", e.Message, StringComparison.Ordinal);
         Assert.StartsWith(AuditEntry.NotDone, _audit.Entries[^1].Result, StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("Files", "reboot")]
-    [InlineData("Files", Offered + "; reboot")]
-    [InlineData("Files", "chattr -i /etc/fstab")]
-    [InlineData("Hostname", Offered)]
+    [InlineData("files", "reboot")]
+    [InlineData("files", Offered + "; reboot")]
+    [InlineData("files", "chattr -i /etc/fstab")]
+    [InlineData("hostname", Offered)]
     public async Task FixAsync_CommandThatTheCheckDoesNotOffer_IsRefusedBeforeAnythingHappens(string check, string command)
     {
         await Assert.ThrowsAsync<ConflictException>(() => _service.FixAsync(Samples.HostId(1), check, command, Stop));
 
         Assert.Empty(_sessions.Ran);
         Assert.Empty(_audit.Entries);
+    }
+
+    // Hosts that earlier versions have fixed keep files with these names.
+    [Theory]
+    [InlineData("Files", "files")]
+    [InlineData("Hostname", "hostname")]
+    [InlineData("Pod traffic", "pod-traffic")]
+    [InlineData("Runtime", "runtime")]
+    [InlineData("Tools", "tools")]
+    [InlineData("Load balancer", "load-balancer")]
+    public async Task UndoAsync_TitleAndFileOfAnEarlierVersion_RunsTheFile(string title, string file)
+    {
+        _box.Folder.Write("etc/name", "new\n");
+        _box.Folder.Write($"var/lib/clusterpanel/fixes/{file}", Fix.Undo);
+
+        await _service.UndoAsync(Samples.HostId(1), EarlierCheckNames.KeyOf(title, PreflightChecks.All), Stop);
+
+        Assert.Equal((0, ""), await RunAsync(Assert.Single(_sessions.Ran).Command));
+        Assert.Equal("old\n", _box.Folder.Read("etc/name"));
     }
 
     // Its name would become that of a file on the host.
@@ -85,10 +105,10 @@ public sealed class HostFixServiceTests : IDisposable
         var first = new HostFix("echo second > /etc/name", $"echo first > {_box.Folder.Path}/etc/name");
         var second = new HostFix("echo third > /etc/name", $"echo second > {_box.Folder.Path}/etc/name");
 
-        Assert.Equal((0, ""), await RunAsync(HostFixService.FixCommand("Files", first)));
-        Assert.Equal((0, ""), await RunAsync(HostFixService.FixCommand("Files", second)));
+        Assert.Equal((0, ""), await RunAsync(HostFixService.FixCommand(new FilesCheck(), first)));
+        Assert.Equal((0, ""), await RunAsync(HostFixService.FixCommand(new FilesCheck(), second)));
         Assert.Equal("third\n", _box.Folder.Read("etc/name"));
-        Assert.Equal((0, ""), await RunAsync(HostFixService.UndoCommand("Files")));
+        Assert.Equal((0, ""), await RunAsync(HostFixService.UndoCommand(new FilesCheck())));
 
         Assert.Equal("first\n", _box.Folder.Read("etc/name"));
         Assert.False(Directory.Exists(_box.Folder["var/lib/clusterpanel"]));
@@ -99,7 +119,7 @@ public sealed class HostFixServiceTests : IDisposable
     {
         _box.Folder.Write("var/lib/clusterpanel/lease", "panel cluster 7 writer\n");
 
-        Assert.Equal((1, "this host belongs to a cluster\n"), await RunAsync(HostFixService.FixCommand("Files", Fix)));
+        Assert.Equal((1, "this host belongs to a cluster\n"), await RunAsync(HostFixService.FixCommand(new FilesCheck(), Fix)));
 
         Assert.False(File.Exists(_box.Folder["etc/name"]));
     }

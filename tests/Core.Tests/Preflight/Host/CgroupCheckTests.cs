@@ -60,7 +60,7 @@ public sealed class CgroupCheckTests
     public void Request_ClusterThatAllowsCgroupV1_AllowsItForNewNodes() =>
         Assert.True(new ClusterRequest(Samples.Spec() with { AllowsCgroupV1 = true }).Settings.AllowsCgroupV1);
 
-    private static CheckResult Judge(HostFacts facts, string version, bool allowed = false) =>
+    private static Finding Judge(HostFacts facts, string version, bool allowed = false) =>
         new CgroupCheck().Judge(
             new PreflightSubject(
                 Samples.Host(1),

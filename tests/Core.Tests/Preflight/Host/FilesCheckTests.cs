@@ -70,7 +70,7 @@ public sealed class FilesCheckTests
             Assert.Contains(HostFactsScript.WrittenPaths, p => $"{tree}/".StartsWith($"{p}/", StringComparison.Ordinal))
         );
 
-    private static CheckResult Judge(HostFacts facts, string version = Samples.OldVersion) =>
+    private static Finding Judge(HostFacts facts, string version = Samples.OldVersion) =>
         new FilesCheck().Judge(
             new PreflightSubject(Samples.Host(1), facts, NodeRole.Worker, Samples.Package(version), new ClusterRequest(), [])
         );

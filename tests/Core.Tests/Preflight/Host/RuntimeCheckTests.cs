@@ -49,7 +49,7 @@ public sealed class RuntimeCheckTests
 
         Assert.Equal((expected, measured), (result.Verdict, result.Measured));
         Assert.Equal(expected == Verdict.Failed, result.Fix?.English.Contains("SystemdCgroup = true", StringComparison.Ordinal) == true);
-        Assert.Equal(choices, string.Join(' ', result.Commands.Select(c => c.Title!.Split(' ')[0])));
+        Assert.Equal(choices, string.Join(' ', result.Commands.Select(c => c.Title!.English.Split(' ')[0])));
     }
 
     // It has cgroup v2, where containerd 1.3 does not run.
@@ -78,7 +78,7 @@ public sealed class RuntimeCheckTests
         );
 
         Assert.Equal((Verdict.Failed, $"Docker {state}"), (result.Verdict, result.Measured));
-        Assert.Equal(choices, string.Join(' ', result.Commands.Select(c => c.Title!.Split(' ')[0])));
+        Assert.Equal(choices, string.Join(' ', result.Commands.Select(c => c.Title!.English.Split(' ')[0])));
     }
 
     [Fact]
@@ -151,7 +151,7 @@ public sealed class RuntimeCheckTests
     }
 
     // With a package that contains this version of containerd.
-    private static CheckResult JudgeRuntime(HostFacts facts, string? packaged, string kubernetes = Samples.OldVersion)
+    private static Finding JudgeRuntime(HostFacts facts, string? packaged, string kubernetes = Samples.OldVersion)
     {
         var package = Samples.OtherPackage(kubernetes, m => m with { ContainerdVersion = packaged });
         return new RuntimeCheck().Judge(new PreflightSubject(Samples.Host(1), facts, NodeRole.Worker, package, new ClusterRequest(), []));

@@ -62,7 +62,7 @@ public sealed class ToolsCheckTests
     [InlineData("cp", "v1.33.0", "v1.32.9")]
     public void Tools_CommandThatOnlySomeVersionsNeed_IsRequiredByThem(string command, string needs, string other)
     {
-        CheckResult Check(string version) =>
+        Finding Check(string version) =>
             new ToolsCheck().Judge(
                 new PreflightSubject(
                     Samples.Host(1),

@@ -12,7 +12,7 @@ public sealed class AddressCheckTests
     private readonly Host[] _hosts = [Samples.Host(1), Samples.Host(2), Samples.Host(3)];
 
     [Fact]
-    public void Judge_AddressOfItsOwn_IsShown() => Assert.Equal(new CheckResult(Verdict.Ok, "10.0.0.11"), Judge());
+    public void Judge_AddressOfItsOwn_IsShown() => Assert.Equal(new AddressCheck().Found("10.0.0.11"), Judge());
 
     [Fact]
     public void Judge_TwoHostsBehindNat_NamesBothUntilOthersAreChosen()
@@ -28,7 +28,7 @@ public sealed class AddressCheckTests
 
         Assert.Equal((Verdict.Failed, "10.0.2.15"), (shared.Verdict, shared.Measured));
         Assert.StartsWith("h1 and h2 have the same address", shared.Fix?.English, StringComparison.Ordinal);
-        Assert.Equal(new CheckResult(Verdict.Ok, "192.168.56.1"), Judge());
+        Assert.Equal(new AddressCheck().Found("192.168.56.1"), Judge());
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class AddressCheckTests
         Assert.Equal((Verdict.Failed, "none"), (Judge().Verdict, Judge().Measured));
     }
 
-    private CheckResult Judge() =>
+    private Finding Judge() =>
         new AddressCheck().Judge(
             new PreflightSubject(_hosts[0], _hosts[0].Facts!, NodeRole.Worker, Samples.Package(), _request, _hosts[1..])
         );

@@ -26,7 +26,7 @@ public sealed class ConnectionsCheckTests
         _others[0].LastError = "h2 does not respond.";
         _others[1].LastError = "h3 does not respond.";
 
-        Assert.Equal(new CheckResult(Verdict.Ok, "open"), Judge(new ClusterRequest()));
+        Assert.Equal(new ConnectionsCheck().Found(PreflightMessages.Open), Judge(new ClusterRequest()));
     }
 
     [Fact]
@@ -34,7 +34,7 @@ public sealed class ConnectionsCheckTests
     {
         _network = new NetworkReading();
 
-        Assert.Equal(new CheckResult(Verdict.Ok, "not tried") { IsChecked = false }, Judge(new ClusterRequest()));
+        Assert.Equal(new ConnectionsCheck().Skipped(PreflightMessages.NotTried), Judge(new ClusterRequest()));
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class ConnectionsCheckTests
         Assert.Equal("10.0.0.12", NodePeers.Master(request, all[0], all));
     }
 
-    private CheckResult Judge(ClusterRequest request) =>
+    private Finding Judge(ClusterRequest request) =>
         new ConnectionsCheck().Judge(
             new PreflightSubject(Samples.Host(1), Samples.Facts(1), NodeRole.ControlPlane, Samples.Package(), request, _others)
             {

@@ -57,7 +57,7 @@ public sealed class DnsCheckTests
             Nameservers = servers.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         };
 
-    private static CheckResult Judge(NetworkReading network, NetworkReading? other = null, NodeRole role = NodeRole.ControlPlane) =>
+    private static Finding Judge(NetworkReading network, NetworkReading? other = null, NodeRole role = NodeRole.ControlPlane) =>
         new DnsCheck().Judge(
             new PreflightSubject(Samples.Host(1), Samples.Facts(1), role, Samples.Package(), new ClusterRequest(), [])
             {

@@ -26,7 +26,7 @@ public sealed class InterfacesCheckTests
     public void Judge_EachInterface_FailsOnlyIfItBelongsToACluster(string name, Verdict expected) =>
         Assert.Equal(expected, Judge($"{name} 10.244.0.1/24").Verdict);
 
-    private static CheckResult Judge(params string[] addresses) =>
+    private static Finding Judge(params string[] addresses) =>
         new InterfacesCheck().Judge(
             new PreflightSubject(
                 Samples.Host(1),

@@ -56,7 +56,7 @@ public sealed class KubeProxyCheckTests
     public void LoadBalancer_OnlyNftables_NeedsAKernelWhereItWorksNextToIptables(string kernel, Verdict expected) =>
         Assert.Equal(expected, new LoadBalancerCheck().Judge(Subject(Samples.Facts(1) with { Kernel = kernel }, default)).Verdict);
 
-    private static CheckResult Judge(HostFacts facts, KubeProxyMode mode) => new KubeProxyCheck().Judge(Subject(facts, mode));
+    private static Finding Judge(HostFacts facts, KubeProxyMode mode) => new KubeProxyCheck().Judge(Subject(facts, mode));
 
     private static PreflightSubject Subject(HostFacts facts, KubeProxyMode mode) =>
         new(

@@ -24,7 +24,7 @@ public sealed class NamesCheckTests
     public void Judge_NameSources_MustBeginWithTheFile(string sources, Verdict expected) =>
         Assert.Equal(expected, Judge(new NetworkReading { NameSources = sources.Split(' ') }).Verdict);
 
-    private static CheckResult Judge(NetworkReading network) =>
+    private static Finding Judge(NetworkReading network) =>
         new NamesCheck().Judge(
             new PreflightSubject(Samples.Host(1), Samples.Facts(1), NodeRole.Worker, Samples.Package(), new ClusterRequest(), [])
             {

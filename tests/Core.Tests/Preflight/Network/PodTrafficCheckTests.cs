@@ -46,7 +46,7 @@ public sealed class PodTrafficCheckTests
     }
 
     // The node's address is on eth0.
-    private static CheckResult Judge(string defaultRoute, NetworkReading network) =>
+    private static Finding Judge(string defaultRoute, NetworkReading network) =>
         new PodTrafficCheck().Judge(
             new PreflightSubject(
                 Samples.Host(1),

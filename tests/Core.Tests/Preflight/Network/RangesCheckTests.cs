@@ -38,7 +38,7 @@ public sealed class RangesCheckTests
     public void Judge_AddressOfTheHostItself_IsFoundWithoutARoute(string address, Verdict expected) =>
         Assert.Equal(expected, Judge(new NetworkReading(), address).Verdict);
 
-    private static CheckResult Judge(NetworkReading network, params string[] addresses) =>
+    private static Finding Judge(NetworkReading network, params string[] addresses) =>
         new RangesCheck().Judge(
             new PreflightSubject(
                 Samples.Host(1),

@@ -1,5 +1,4 @@
 using Bunit;
-using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Components.Pages.Clusters.Create;
 
@@ -52,18 +51,14 @@ public sealed class PreflightMatrixTests : WebTestContext
 
     private IRenderedComponent<PreflightMatrix> RenderMatrix(Action<IReadOnlyCollection<Guid>>? onCheck = null)
     {
-        var memory = PreflightService.Titles.ToList().IndexOf("Memory");
         var rows = Hosts300.ToDictionary(
             h => h.Id,
             h => new PreflightRow(
                 h.Id,
                 h.Name,
                 [
-                    .. PreflightService.Titles.Select(
-                        (_, i) =>
-                            i == memory && h.Name == "node7"
-                                ? new CheckResult(Verdict.Failed, "0.5 GiB", "Too small.") { Limit = "1.7 GiB" }
-                                : new CheckResult(Verdict.Ok, "fine")
+                    .. PreflightChecks.All.Select(c =>
+                        c.Key == "memory" && h.Name == "node7" ? c.Found("0.5 GiB", "1.7 GiB").Fails("Too small.") : c.Found("fine")
                     ),
                 ]
             )

@@ -1,5 +1,4 @@
 using Bunit;
-using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Components.Pages.Clusters.Create;
 
@@ -11,7 +10,7 @@ public sealed class PreflightTableTests : WebTestContext
 
     private static readonly Dictionary<Guid, PreflightRow> Rows = Workers.ToDictionary(
         w => w.Id,
-        w => new PreflightRow(w.Id, w.Name, [new(Verdict.Ok, "root"), new(Verdict.Ok, "not needed") { IsChecked = false }])
+        w => new PreflightRow(w.Id, w.Name, [PreflightChecks.All[0].Found("root"), PreflightChecks.All[1].Skipped("not needed")])
     );
 
     [Fact]

@@ -18,6 +18,9 @@ public sealed class CreateClusterModel
 
     public ClusterRequest Request { get; private set; } = new();
 
+    /// <summary>Codes of the preflight warnings that the user has accepted.</summary>
+    public IReadOnlyList<string> AcceptedCodes { get; set; } = [];
+
     public IReadOnlyList<OfflinePackage> Packages { get; set; } = [];
 
     public IReadOnlyList<Host> Inventory { get; private set; } = [];

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
 using Microsoft.AspNetCore.Components;
@@ -13,7 +14,7 @@ public sealed partial class FixHostsDialog
     private const int Width = 25;
 
     private IReadOnlyList<string> _failures = [];
-    private string? _choice;
+    private Message? _choice;
     private bool _busy;
 
     [Inject]
@@ -22,9 +23,8 @@ public sealed partial class FixHostsDialog
     [CascadingParameter]
     public IMudDialogInstance Dialog { get; set; } = default!;
 
-    /// <summary>Title of the check.</summary>
     [Parameter]
-    public string Check { get; set; } = "";
+    public required Check Check { get; set; }
 
     [Parameter]
     public IReadOnlyList<HostToFix> Hosts { get; set; } = [];
@@ -32,7 +32,7 @@ public sealed partial class FixHostsDialog
     private bool IsUndo => Hosts.All(h => h.Fixes.Count == 0);
 
     // A single fix of a check has no title.
-    private IReadOnlyList<string?> Choices => [.. Hosts.SelectMany(h => h.Fixes).Select(f => f.Title).Distinct()];
+    private IReadOnlyList<Message?> Choices => [.. Hosts.SelectMany(h => h.Fixes).Select(f => f.Title).Distinct()];
 
     // Not every host has every choice.
     private IEnumerable<(HostToFix Host, HostFix? Fix)> Chosen =>
@@ -78,8 +78,8 @@ public sealed partial class FixHostsDialog
         {
             await (
                 fix is not null
-                    ? Fixes.FixAsync(host.Id, Check, fix.Script, cancellationToken)
-                    : Fixes.UndoAsync(host.Id, Check, cancellationToken)
+                    ? Fixes.FixAsync(host.Id, Check.Key, fix.Script, cancellationToken)
+                    : Fixes.UndoAsync(host.Id, Check.Key, cancellationToken)
             );
         }
         catch (Exception e) when (e is HostException or RefusedException)

@@ -17,7 +17,6 @@ public sealed partial class PreflightStep
 
     private readonly Dictionary<Guid, PreflightRow> _rows = [];
     private PreflightReport? _report;
-    private IReadOnlyList<string> _warnings = [];
     private string? _problem;
     private bool _running;
     private bool _isRefreshDue;
@@ -46,14 +45,14 @@ public sealed partial class PreflightStep
     private IReadOnlyList<(Guid Id, string Name)> Hosts { get; set; } = [];
 
     private string WithWarnings =>
-        _rows.Values.Sum(r => r.Results.Count(c => c.Verdict == Verdict.Warning)) switch
+        _rows.Values.Sum(r => r.Findings.Count(c => c.Verdict == Verdict.Warning)) switch
         {
             0 => "",
             1 => ", with 1 warning",
             var warnings => $", with {warnings} warnings",
         };
 
-    private bool IsAccepted => !_warnings.Except(Model.Request.AcceptedWarnings).Any();
+    private bool IsAccepted => _report?.NotAccepted(Model.AcceptedCodes).Any() == false;
 
     // Runs whenever the step is shown, because the user may have gone back and changed anything.
     protected override Task OnInitializedAsync()
@@ -104,7 +103,7 @@ public sealed partial class PreflightStep
 
     private Task ShowAsync(PreflightReport report)
     {
-        (_report, _warnings) = (report, [.. report.Warnings.Select(m => m.ToString())]);
+        _report = report;
         _rows.Clear();
         foreach (var row in report.Rows)
         {
@@ -117,24 +116,26 @@ public sealed partial class PreflightStep
 
     private Task AcceptAsync(bool accepted)
     {
-        Model.Request.AcceptedWarnings = accepted ? _warnings : [];
-        return OnReport.InvokeAsync(_report is { Passed: true } && accepted ? _report : null);
+        var report = accepted ? _report : null;
+        Model.AcceptedCodes = [.. report?.HostWarnings.Select(w => w.Code) ?? []];
+        Model.Request.AcceptedWarnings = [.. report?.Warnings.Select(w => w.English) ?? []];
+        return OnReport.InvokeAsync(report is { Passed: true } ? report : null);
     }
 
     private Task FixAsync(PreflightIssue issue) =>
         ChangeAsync(
-            issue.Title.ToString(),
-            [.. issue.Rows.Select(r => new HostToFix(r.HostId, r.HostName, r.Results[issue.Check].Commands)).Where(h => h.Fixes.Count > 0)]
+            issue.Check,
+            [.. issue.Rows.Select(r => new HostToFix(r.HostId, r.HostName, r[issue.Check.Key].Commands)).Where(h => h.Fixes.Count > 0)]
         );
 
-    private Task UndoAsync(string check) =>
-        ChangeAsync(check, [.. _rows.Values.Where(r => r.Fixes.Contains(check)).Select(r => new HostToFix(r.HostId, r.HostName, []))]);
+    private Task UndoAsync(Check check) =>
+        ChangeAsync(check, [.. _rows.Values.Where(r => r.Fixed.Contains(check)).Select(r => new HostToFix(r.HostId, r.HostName, []))]);
 
-    private async Task ChangeAsync(string check, IReadOnlyList<HostToFix> hosts)
+    private async Task ChangeAsync(Check check, IReadOnlyList<HostToFix> hosts)
     {
         var parameters = new DialogParameters<FixHostsDialog> { { d => d.Check, check }, { d => d.Hosts, hosts } };
         var dialog = await Dialogs.ShowAsync<FixHostsDialog>(
-            hosts.All(h => h.Fixes.Count == 0) ? $"Undo the fix: {check}" : $"Fix: {check}",
+            hosts.All(h => h.Fixes.Count == 0) ? $"Undo the fix: {check.Title}" : $"Fix: {check.Title}",
             parameters,
             new DialogOptions { MaxWidth = MaxWidth.Medium, FullWidth = true }
         );

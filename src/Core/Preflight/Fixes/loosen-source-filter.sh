@@ -1,0 +1,3 @@
+## At every boot, and now.
+echo @SETTING@ > @BOOT@
+echo 2 > @NOW@

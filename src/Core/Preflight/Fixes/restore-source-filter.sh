@@ -1,0 +1,2 @@
+rm -f @BOOT@
+echo 1 > @NOW@

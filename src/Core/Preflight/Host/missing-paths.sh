@@ -1,0 +1,3 @@
+for path in @PATHS@; do
+  [ -e "$path" ] || printf '%s\n' "$path"
+done
