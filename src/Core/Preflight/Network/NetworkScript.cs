@@ -38,7 +38,8 @@ internal static class NetworkScript
                 ("MTU", host.Facts!.Mtu.GetValueOrDefault(own)),
                 (
                     "RANGES",
-                    $"{Ipv4Networks.Parse(request.Settings.PodSubnet)} {Ipv4Networks.Parse(request.Settings.ServiceSubnet)} {request.Settings.VirtualIp}/32"
+                    $"{Ipv4Networks.Parse(request.Settings.PodSubnet)} {Ipv4Networks.Parse(request.Settings.ServiceSubnet)} "
+                        + $"{request.Settings.VirtualIp}/32"
                 )
             ),
             TimeSpan.FromMinutes(1)

@@ -2,8 +2,8 @@ using Bunit;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Web.Accounts;
 using ClusterPanel.Web.Components;
-using ClusterPanel.Web.Components.Controls;
 using ClusterPanel.Web.Components.Pages.Clusters;
+using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -11,7 +11,9 @@ namespace ClusterPanel.Web.Tests.Pages;
 
 public sealed class ClusterFrameTests : WebTestContext
 {
-    public ClusterFrameTests() => Services.AddScoped<PageConfirmation>();
+    // bUnit's own service refuses a page that asks for both a user and a role.
+    public ClusterFrameTests() =>
+        Services.AddAuthorizationCore().AddSingleton<IAuthorizationService, DefaultAuthorizationService>().AddScoped<PageConfirmation>();
 
     public static TheoryData<string> Templates =>
         [
@@ -26,11 +28,11 @@ public sealed class ClusterFrameTests : WebTestContext
 
     [Theory]
     [MemberData(nameof(Templates))]
-    public async Task Page_UnknownCluster_SaysSo(string template)
+    public void Page_UnknownCluster_SaysSo(string template)
     {
         var page = Open(string.Join('/', template.Split('/').Select(s => s.StartsWith('{') ? Guid.NewGuid().ToString() : s)));
 
-        await UntilAsync(() => Assert.Equal("Cluster not found", page.Find("h1").TextContent));
+        Assert.Equal("Cluster not found", page.Find("h1").TextContent);
     }
 
     [Fact]
@@ -93,7 +95,6 @@ public sealed class ClusterFrameTests : WebTestContext
 
     private IRenderedComponent<Routes> Open(string path)
     {
-        Authorization.SetRoles(OperatorRoles.Names.Split(','));
         Navigation.NavigateTo(path);
         return Render<Routes>();
     }
