@@ -1,12 +1,12 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Preflight;
-using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Auditing;
 using ClusterPanel.Infrastructure.Clusters;
 using ClusterPanel.Infrastructure.Deployments;
@@ -37,7 +37,7 @@ public static class DeploymentServices
         ));
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<ITryLimits, TryLimits>();
-        services.AddSingleton(AllSteps.Catalog);
+        services.AddSingleton(EarlierPlans.Catalog);
         services.AddSingleton(new RsaKeys());
         services.AddScoped<DeploymentRunner>();
         services.AddSingleton<WaitingDeployments>();

@@ -39,6 +39,8 @@ internal static class EngineMessages
 
     public static Message StoredPlanEmpty => Texts.Get();
 
+    public static Message PlanTooNew(Plan plan) => Texts.Get([plan.Format, Plan.CurrentFormat]);
+
     public static Message StepUnknown(string key) => Texts.Get([key]);
 
     public static Message ClusterMissing(Lease lease) => Texts.Get([lease.ClusterId, lease.DeploymentId]);

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Plans;
@@ -118,7 +119,7 @@ public sealed class CreateClusterPlanTests
     {
         var plan = CreateClusterPlan.Build(Samples.Input());
 
-        var read = Plan.FromJson(plan.ToJson(), AllSteps.Catalog);
+        var read = EarlierPlans.Read(plan.ToJson());
 
         Assert.Equal(plan.Hash(), read.Hash());
         Assert.Equal(plan.Stages[0].Hosts[0].Commands[0].Script, read.Stages[0].Hosts[0].Commands[0].Script);
@@ -129,7 +130,7 @@ public sealed class CreateClusterPlanTests
     {
         var stages = Samples.Stages().Where(s => s.Arguments is not null).ToList();
 
-        var read = Plan.FromJson(new Plan("Test", stages, Samples.Spec()).ToJson(), AllSteps.Catalog).Stages;
+        var read = EarlierPlans.Read(new Plan("Test", stages, Samples.Spec()).ToJson()).Stages;
 
         Assert.Equal(
             [
@@ -158,9 +159,9 @@ public sealed class CreateClusterPlanTests
     public void FromJson_PlanStoredBeforeStagesHadEffects_HasThem()
     {
         var plan = CreateClusterPlan.Build(Samples.Input());
-        var earlier = System.Text.RegularExpressions.Regex.Replace(plan.ToJson(), "\"effect\":\"[A-Za-z]+\",?", "");
+        var earlier = System.Text.RegularExpressions.Regex.Replace((plan with { Format = 0 }).ToJson(), "\"effect\":\"[A-Za-z]+\",?", "");
 
-        var read = Plan.FromJson(earlier, AllSteps.Catalog);
+        var read = EarlierPlans.Read(earlier);
 
         Assert.DoesNotContain("\"effect\":", earlier);
         Assert.Equal(plan.Stages.Select(s => s.Effect), read.Stages.Select(s => s.Effect));
@@ -170,13 +171,13 @@ public sealed class CreateClusterPlanTests
     [Fact]
     public void FromJson_StageOfAnyStep_HasTheStepsEffect() => Assert.All(AllSteps.Catalog.Keys.Select(AllSteps.Catalog.Find), step =>
         {
-            var plan = new Plan("", [new Stage(step.Key, step.Key, "", 1, [])], Samples.Spec());
+            var plan = new Plan("", [new Stage(step.Key, step.Key, "", 1, [])], Samples.Spec()) { Format = 0 };
 
-            Assert.Equal(step.Effect, Assert.Single(Plan.FromJson(plan.ToJson(), AllSteps.Catalog).Stages).Effect);
+            Assert.Equal(step.Effect, Assert.Single(EarlierPlans.Read(plan.ToJson()).Stages).Effect);
         });
 
     [Fact]
-    public void FromJson_Null_IsAnError() => Assert.Throws<System.Text.Json.JsonException>(() => Plan.FromJson("null", AllSteps.Catalog));
+    public void FromJson_Null_IsAnError() => Assert.Throws<System.Text.Json.JsonException>(() => EarlierPlans.Read("null"));
 
     [Fact]
     public void Steps_OfTheCatalog_AreFoundByKey()

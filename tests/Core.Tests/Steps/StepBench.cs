@@ -1,11 +1,13 @@
 using System.Globalization;
 using System.Text;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Compatibility;
 using ClusterPanel.Core.Tests.Engine;
 using ClusterPanel.Core.Tests.Fakes;
 
@@ -19,6 +21,7 @@ internal sealed class StepBench
 {
     private Stage _stage;
     private StageHost _work;
+    private int _format = Plan.CurrentFormat;
     private readonly PlanInput _input;
     private readonly Dictionary<string, Queue<CommandResult>> _answers = [];
     private readonly HashSet<string> _there = [];
@@ -81,6 +84,7 @@ internal sealed class StepBench
     public StepBench StoredEarlier(Func<PlannedCommand, PlannedCommand?>? change = null)
     {
         _stage = _stage with { Arguments = null };
+        _format = 0;
         _work = _work with { Commands = [.. _work.Commands.Select(c => change is null ? c : change(c)).OfType<PlannedCommand>()] };
         return this;
     }
@@ -98,6 +102,7 @@ internal sealed class StepBench
     /// <summary>The same with a stored plan of a version without this command.</summary>
     public StepBench Without(string key)
     {
+        _format = 0;
         _work = _work with { Commands = [.. _work.Commands.Where(c => c.Key != key)] };
         return this;
     }
@@ -106,6 +111,7 @@ internal sealed class StepBench
     public StepBench Including(string step)
     {
         var commands = AllSteps.Catalog.Find(step).Commands(_input, _work.Member);
+        _format = 0;
         _work = _work with { Commands = [.. _work.Commands.UnionBy(commands, c => c.Key)] };
         return this;
     }
@@ -122,6 +128,9 @@ internal sealed class StepBench
     /// <summary>Runs the step.</summary>
     public void Run() => Virtual.Run(Time, async () =>
         {
+            var plan = new Plan("", [_stage with { Hosts = [_work] }], _input.Spec) { Format = _format };
+            _stage = EarlierPlans.Catalog.Runnable(plan).Stages[0];
+            _work = _stage.Hosts[0];
             await using var log = await DeploymentLog.OpenAsync(Store, RunnerBench.Lease, Time, CancellationToken.None);
             await using var pool = new SessionPool(
                 new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)),
@@ -154,7 +163,7 @@ internal sealed class StepBench
                 Number = 1,
                 StartedAt = Samples.Now,
             };
-            await AllSteps
+            await EarlierPlans
                 .Catalog.Find(_stage.Step)
                 .RunAsync(new StepContext(new AttemptScope(run, _stage, _work, attempt)), CancellationToken.None);
         });
@@ -166,6 +175,11 @@ internal sealed class StepBench
 
     private CommandResult Answer(string host, HostCommand command)
     {
+        if (_work.Commands.FirstOrDefault(c => Placeholder.Is(c) && c.Sentence == command.Summary) is { } placeholder)
+        {
+            return Placeholder.Run(placeholder);
+        }
+
         foreach (var planned in _work.Commands)
         {
             var unit = BackgroundUnit.For(Samples.DeploymentId, _stage.Key, _work.Member.HostName, 1, planned.Key);

@@ -16,6 +16,19 @@ namespace ClusterPanel.Core.Engine;
 public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpec Spec)
 {
     /// <summary>
+    /// The format of new plans. Raise it when a step needs a command or argument that stored plans lack, and convert those in the folder
+    /// <c>Compatibility</c>.
+    /// </summary>
+    public const int CurrentFormat = 1;
+
+    [JsonConstructor]
+    private Plan(Message title, IReadOnlyList<Stage> stages, ClusterSpec spec, int format)
+        : this(title, stages, spec) => Format = format;
+
+    /// <summary>The <see cref="CurrentFormat"/> of the panel that computed the plan. 0 if it had none.</summary>
+    public int Format { get; init; } = CurrentFormat;
+
+    /// <summary>
     /// A warning for the user who starts the plan, or null. It counts for the hash, so that nobody starts a plan without having seen it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -149,19 +162,9 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// <summary>The plan as JSON, for the database.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, JsonOptions);
 
-    /// <summary>Parses a stored plan.</summary>
-    /// <param name="json">The plan.</param>
-    /// <param name="steps">The panel's steps, whose effects complete plans from before stages had any.</param>
-    public static Plan FromJson(string json, StepCatalog steps)
-    {
-        var plan = JsonSerializer.Deserialize<Plan>(json, JsonOptions) ?? throw new JsonException(EngineMessages.StoredPlanEmpty.English);
-        return plan.Stages.Any(s => s.Effect != StageEffect.None)
-            ? plan
-            : plan with
-            {
-                Stages = [.. plan.Stages.Select(s => s with { Effect = steps.EffectOf(s.Step) })],
-            };
-    }
+    /// <summary>The reverse of <see cref="ToJson"/>.</summary>
+    public static Plan FromJson(string json) =>
+        JsonSerializer.Deserialize<Plan>(json, JsonOptions) ?? throw new JsonException(EngineMessages.StoredPlanEmpty.English);
 
     private static readonly JsonSerializerOptions JsonOptions = new(JsonSerializerDefaults.Web)
     {

@@ -19,7 +19,7 @@ public sealed record Stage(string Key, string Step, Message Title, int Width, IR
     /// </summary>
     public bool WithPrevious { get; init; }
 
-    /// <summary>The arguments of an <see cref="IStep{TArguments}"/>. Null for other steps, and in plans of earlier versions.</summary>
+    /// <summary>The arguments of an <see cref="IStep{TArguments}"/>. Null for other steps.</summary>
     public JsonElement? Arguments { get; init; }
 
     /// <summary>How the stage affects the membership of its hosts.</summary>

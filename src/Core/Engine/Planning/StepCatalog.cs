@@ -4,12 +4,11 @@ namespace ClusterPanel.Core.Engine;
 /// Finds the steps of stored plans by their keys. Databases and API clients hold the keys. A key therefore stays when the class or the
 /// title of its step changes: <c>swap-off</c> is now "Disable swap".
 /// </summary>
-public sealed class StepCatalog
+/// <param name="steps">The steps.</param>
+/// <param name="convert">Converts a plan of an earlier format for these steps.</param>
+public sealed class StepCatalog(IEnumerable<IStep> steps, Func<Plan, Plan>? convert = null)
 {
-    private readonly Dictionary<string, IStep> _steps;
-
-    /// <summary>Creates a catalog of these steps.</summary>
-    public StepCatalog(IEnumerable<IStep> steps) => _steps = steps.ToDictionary(s => s.Key);
+    private readonly Dictionary<string, IStep> _steps = steps.ToDictionary(s => s.Key);
 
     /// <summary>The keys of all steps.</summary>
     public IEnumerable<string> Keys => _steps.Keys;
@@ -21,4 +20,11 @@ public sealed class StepCatalog
 
     /// <summary>How the step with this key affects the membership of hosts. None if this version of the panel does not know it.</summary>
     public StageEffect EffectOf(string key) => _steps.GetValueOrDefault(key)?.Effect ?? StageEffect.None;
+
+    /// <summary>A stored plan in the format that the steps run.</summary>
+    /// <exception cref="InvalidOperationException">A later version of the panel has stored it.</exception>
+    public Plan Runnable(Plan stored) =>
+        stored.Format > Plan.CurrentFormat ? throw new InvalidOperationException(EngineMessages.PlanTooNew(stored).English)
+        : stored.Format < Plan.CurrentFormat && convert is not null ? convert(stored)
+        : stored;
 }

@@ -76,7 +76,7 @@ public sealed class DeploymentRunner(
 
     private async Task RunUnderLeaseAsync(Lease lease, CancellationToken stop)
     {
-        var plan = await store.ReadPlanAsync(lease.DeploymentId, stop);
+        var plan = steps.Runnable(await store.ReadPlanAsync(lease.DeploymentId, stop));
         var cluster = await clusters.FindAsync(lease.ClusterId, stop)
             ?? throw new InvalidOperationException(EngineMessages.ClusterMissing(lease).English);
         await using var log = await DeploymentLog.OpenAsync(logLines, lease, time, stop);

@@ -65,12 +65,12 @@ public sealed class StepContext
     /// <summary>The target's commands in the plan, in order.</summary>
     public IReadOnlyList<PlannedCommand> Commands => _scope.Commands;
 
-    /// <summary>Whether the stored plan has this command. One of an earlier version can lack it.</summary>
+    /// <summary>Whether the plan has this command, which depends on the panel that computed it.</summary>
     public bool HasCommand(string key) => Commands.Any(c => c.Key == key);
 
-    /// <summary>The arguments of the step. Null in a plan of an earlier version, whose commands show the same.</summary>
-    public T? Arguments<T>()
-        where T : class => _scope.Stage.Arguments?.Deserialize<T>(JsonSerializerOptions.Web);
+    /// <summary>The arguments of the step.</summary>
+    public T Arguments<T>()
+        where T : class => _scope.Stage.Arguments!.Value.Deserialize<T>(JsonSerializerOptions.Web)!;
 
     /// <summary>True for a host that the plan adds to the cluster. While it replaces itself, it also leaves.</summary>
     public bool IsJoining(ClusterMember member) => _scope.Run.Joining.Contains(member.HostId);

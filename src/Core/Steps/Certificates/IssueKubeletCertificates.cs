@@ -58,9 +58,7 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
         var current = CertificateScript.Parse(context.Target, await context.FetchAsync("current", cancellationToken));
         var ca = current.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
         bool IsShort(string file) => current.Any(c => c.File == file && c.IsShort(context.Spec.CertificateYears, ca));
-        // A plan of an earlier version has no arguments. One of these keys means that it replaces valid certificates.
-        var replace = context.Arguments<CertificateRenewal>()?.Names.Contains(RenewableCertificate.Kubelet)
-            ?? context.Commands.Any(c => c.Key is "replace" or "anew");
+        var replace = context.Arguments<CertificateRenewal>().Names.Contains(RenewableCertificate.Kubelet);
         if (served && !replace && !IsShort(ServingFile) && !IsShort(KubeletFiles.ClientFile))
         {
             await context.SayAsync(CertificateStepMessages.KubeletCertificateIsValid, cancellationToken);
@@ -71,9 +69,7 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
         var master =
             context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync(cancellationToken);
         var signed = await KubeletFiles.SignAsync(context, master, extent, cancellationToken);
-        // In a plan of an earlier version, the key can be "replace".
-        var write = context.Commands.Single(c => c.Kind == CommandKind.Change);
-        await context.ChangeAsync(write.Key, cancellationToken, input: signed);
+        await context.ChangeAsync("write", cancellationToken, input: signed);
         await context.UntilAsync(
             new Wait(
                 CertificateStepMessages.KubeletServesNewCertificate,

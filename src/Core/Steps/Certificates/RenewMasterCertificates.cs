@@ -61,7 +61,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
 
     /// <inheritdoc/>
     public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        RenewAsync(context, context.Arguments<CertificateRenewal>() ?? EarlierArguments(context.Commands), cancellationToken);
+        RenewAsync(context, context.Arguments<CertificateRenewal>(), cancellationToken);
 
     /// <summary>Renews certificates for which the plan has the commands of this step.</summary>
     internal static async Task RenewAsync(StepContext context, CertificateRenewal arguments, CancellationToken cancellationToken)
@@ -81,20 +81,6 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         }
 
         await VerifyServedAsync(context, arguments, signed, cancellationToken);
-    }
-
-    // A plan of an earlier version has no arguments, but a command for each certificate and each restart. Only the restarts show that
-    // certificates in memory are renewed.
-    private static CertificateRenewal EarlierArguments(IReadOnlyList<PlannedCommand> commands)
-    {
-        var keys = commands.Select(c => c.Key).ToHashSet();
-        List<string> names = [.. RenewableCertificate.All.Select(c => c.Name).Where(n => keys.Contains(Renew + n))];
-        if (RenewableCertificate.Components.Except(RenewableCertificate.Restarted(names)).Any(c => keys.Contains(Restart + c)))
-        {
-            names.Add(RenewableCertificate.InMemory);
-        }
-
-        return new CertificateRenewal(names, keys.Contains(MasterFiles.SansKey));
     }
 
     private static PlannedCommand Write(RenewableCertificate certificate)
@@ -253,7 +239,7 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             await using var forward = await context.ForwardAsync(context.Target, address, port, cancellationToken);
             return await ServedCertificate.ReadAsync(forward, name, context.Time, cancellationToken);
         }
-        catch (ForwardingForbiddenException) when (context.HasCommand(Served))
+        catch (ForwardingForbiddenException)
         {
             var result = await context.TryReadAsync(Served, cancellationToken, input: ServedCertificate.Input(address, port, name));
             return result.Succeeded

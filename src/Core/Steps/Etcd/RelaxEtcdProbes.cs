@@ -45,8 +45,7 @@ public sealed class RelaxEtcdProbes : IStep
             if (!await EtcdCommands.HasAlarmAsync(context, cancellationToken))
             {
                 await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
-                // Plans of earlier versions lack the command.
-                wasServing = context.HasCommand(ApiReady.Key) && (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded;
+                wasServing = (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded;
             }
 
             await context.ChangeAsync(RelaxKey, cancellationToken);

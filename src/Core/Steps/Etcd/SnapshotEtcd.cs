@@ -58,11 +58,7 @@ public sealed class SnapshotEtcd : IStep
 
         EtcdCommands.ThrowIfNotRemovable(context, members, own);
         await context.ChangeAsync("snapshot", cancellationToken, master);
-        // Plans from earlier versions do not have this command.
-        if (
-            context.HasCommand(DisarmKey)
-            && (await EtcdCommands.AlarmsAsync(context, master, cancellationToken)).Any(a => a.Name == EtcdAlarm.Corrupt && a.IsAbout(own))
-        )
+        if ((await EtcdCommands.AlarmsAsync(context, master, cancellationToken)).Any(a => a.Name == EtcdAlarm.Corrupt && a.IsAbout(own)))
         {
             await context.ChangeAsync(DisarmKey, cancellationToken, master);
         }

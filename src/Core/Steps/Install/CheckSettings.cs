@@ -63,7 +63,7 @@ public sealed class CheckSettings : IStep<SettingsCheck>
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
     {
-        var check = context.Arguments<SettingsCheck>()!;
+        var check = context.Arguments<SettingsCheck>();
         List<Question> questions = [.. await KubeletQuestionsAsync(context, check, cancellationToken)];
         var images = new NeededImages([], []);
         if (context.Target.Role == NodeRole.ControlPlane)

@@ -12,8 +12,8 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 public sealed class InstallContainerRuntime : IStep
 {
-    // Outputs of the check after which an installation would not help, and only lose the settings. "deaf" is from earlier versions' plans.
-    private static readonly string[] NeedsRestart = ["without CNI", "deaf", "no response"];
+    // Outputs of the check after which an installation would not help, and only lose the settings.
+    private static readonly string[] NeedsRestart = ["without CNI", "no response"];
 
     /// <inheritdoc/>
     public string Key => "container-runtime";

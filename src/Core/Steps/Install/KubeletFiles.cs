@@ -33,7 +33,7 @@ internal static class KubeletFiles
 
     /// <summary>
     /// The files for a node that joins. With a kubeconfig, kubelet need not wait for the controller manager. kubeadm accepts one only if
-    /// its configuration says so, which it does not in a plan of an earlier version.
+    /// its configuration in the plan says so.
     /// </summary>
     public static Extent ForJoin(StepContext context) =>
         context.Commands.Any(c => c.Script.Contains(KubeadmApi.KubeletKubeconfigExists, StringComparison.Ordinal))

@@ -59,9 +59,9 @@ public sealed class SendPackage : IStep<string>
             return;
         }
 
-        // The package's URL can have changed since the plan was made. A plan of an earlier version has no arguments.
+        // The package's URL can have changed since the plan was made.
         var package = context.Input.Package;
-        if (context.Arguments<string>() is { } address ? address.Length > 0 : context.HasCommand("fetch"))
+        if (context.Arguments<string>().Length > 0)
         {
             await FetchAsync(context, cancellationToken);
         }

@@ -112,14 +112,9 @@ internal static partial class JoinCommands
     {
         var ca = await ClusterCa.ReadAsync(context, master, cancellationToken);
         var token = await context.SecretChangeAsync("token", Token(), cancellationToken, master);
-        // In a plan of an earlier version, the previous command waits until the controller manager has signed.
-        if (context.HasCommand(SignKey))
-        {
-            var info = await context.FetchAsync("cluster-info", cancellationToken, master);
-            var signature = JoinMaterial.Signature(token, info.RawOutput.Span);
-            await context.ChangeAsync(SignKey, cancellationToken, master, Encoding.ASCII.GetBytes($"{token.Split('.')[0]}\n{signature}\n"));
-        }
-
+        var info = await context.FetchAsync("cluster-info", cancellationToken, master);
+        var signature = JoinMaterial.Signature(token, info.RawOutput.Span);
+        await context.ChangeAsync(SignKey, cancellationToken, master, Encoding.ASCII.GetBytes($"{token.Split('.')[0]}\n{signature}\n"));
         return Encoding.ASCII.GetBytes($"{token}\n{JoinMaterial.CaHash(ca)}\n");
     }
 }

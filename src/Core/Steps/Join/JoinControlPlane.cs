@@ -95,11 +95,6 @@ public sealed class JoinControlPlane : IStep
         await JoinCommands.TwiceAsync(context, token => JoinAsync(context, token), cancellationToken);
         await EtcdCommands.HealthyAsync(context, cancellationToken);
         await context.ChangeAsync("final-line", cancellationToken);
-        // A plan of an earlier version has no stage for it.
-        if (context.HasCommand(OtherMasters.Key))
-        {
-            await new UseOwnApiServer().RunAsync(context, cancellationToken);
-        }
     }
 
     /// <inheritdoc/>

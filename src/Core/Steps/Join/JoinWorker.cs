@@ -63,13 +63,8 @@ public sealed class JoinWorker : IStep
         }
 
         var material = await JoinCommands.MaterialAsync(context, master, cancellationToken);
-        // In a plan of an earlier version, kubelet gets its certificate after the join, and restarts.
-        if (context.HasCommand(CertificateKey))
-        {
-            var files = await KubeletFiles.SignAsync(context, master, KubeletFiles.ForJoin(context), cancellationToken);
-            await context.ChangeAsync(CertificateKey, cancellationToken, input: files);
-        }
-
+        var files = await KubeletFiles.SignAsync(context, master, KubeletFiles.ForJoin(context), cancellationToken);
+        await context.ChangeAsync(CertificateKey, cancellationToken, input: files);
         await RejectedConfiguration.UndoIfRejectedAsync(
             context,
             context.RunInBackgroundAsync("join", cancellationToken, material),

@@ -64,10 +64,9 @@ public sealed class RegisterNode : IStep
             );
         }
 
-        // kubelet may have registered the Node again before, when an earlier step started it. Stored plans may lack the check.
+        // kubelet may have registered the Node again before, when an earlier step started it.
         if (
             context.Target.Role == NodeRole.ControlPlane
-            && context.HasCommand(LabelsKey)
             && !(await context.ReadAsync(LabelsKey, cancellationToken, master)).Contains(RoleLabel, StringComparison.Ordinal)
         )
         {

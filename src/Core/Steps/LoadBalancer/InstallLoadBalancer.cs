@@ -106,7 +106,7 @@ public sealed class InstallLoadBalancer : IStep
             );
         }
 
-        // A plan of an earlier version, or of a panel without the program, has no such commands.
+        // The plan of a panel without the program has no such commands.
         if (context.HasCommand("program"))
         {
             var answer = await context.ReadAsync("program", cancellationToken);

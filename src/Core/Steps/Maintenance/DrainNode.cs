@@ -118,8 +118,7 @@ public sealed class DrainNode : IStep<DrainOptions>
 
     private static async Task<Message> BudgetsAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
-        // A plan of an earlier version has no arguments. It has this command unless the drain is forced.
-        if (context.Arguments<DrainOptions>()?.Force ?? !context.HasCommand("budgets"))
+        if (context.Arguments<DrainOptions>().Force)
         {
             return "";
         }

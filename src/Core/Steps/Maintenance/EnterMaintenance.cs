@@ -68,7 +68,7 @@ public sealed class EnterMaintenance : IStep<MaintenanceLimits>
     /// <inheritdoc/>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
     {
-        if (context.Arguments<MaintenanceLimits>()?.Uncordons != false)
+        if (context.Arguments<MaintenanceLimits>().Uncordons)
         {
             await WaitForOtherMastersAsync(context, cancellationToken);
         }
@@ -116,7 +116,7 @@ public sealed class EnterMaintenance : IStep<MaintenanceLimits>
             return result.LastLine;
         }
 
-        if (!context.HasCommand(CordonKey))
+        if (!context.Arguments<MaintenanceLimits>().Cordons)
         {
             return null;
         }

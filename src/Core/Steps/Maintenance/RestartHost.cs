@@ -65,7 +65,7 @@ public sealed class RestartHost : IStep<RestartOptions>
         var state = await StateAsync(context, cancellationToken);
         if (state is not (Restarting or Restarted))
         {
-            if (!state.StartsWith(Needed, StringComparison.Ordinal) && context.Arguments<RestartOptions>()?.OnlyIfNeeded != false)
+            if (!state.StartsWith(Needed, StringComparison.Ordinal) && context.Arguments<RestartOptions>().OnlyIfNeeded)
             {
                 await context.SayAsync(MaintenanceStepMessages.RestartNotNeeded, cancellationToken);
                 return;

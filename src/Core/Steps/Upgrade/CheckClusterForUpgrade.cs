@@ -29,11 +29,7 @@ public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
                 [.. context.Members],
                 context.Target,
                 context.Commands,
-                // Plans of earlier versions do not update etcd, whatever their package has.
-                context.Arguments<ClusterCheck>()
-                    is { UpdatesEtcd: true }
-                    ? EtcdUpdate.In(context.Input.Package.Manifest)
-                    : null,
+                context.Arguments<ClusterCheck>().UpdatesEtcd ? EtcdUpdate.In(context.Input.Package.Manifest) : null,
                 (key, token) => context.TryReadAsync(key, token),
                 cancellationToken
             ),

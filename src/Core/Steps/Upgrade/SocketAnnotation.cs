@@ -40,11 +40,11 @@ internal static class SocketAnnotation
         ];
     }
 
-    /// <summary>Annotates the Nodes that need it. Plans from earlier versions do not have the commands.</summary>
+    /// <summary>Annotates the Nodes that need it.</summary>
     public static async Task RestoreAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
         // Without the first check, the log would call a step up to date that has just changed something else.
-        if (context.HasCommand(CheckKey) && await context.ReadAsync(CheckKey, cancellationToken, master) is { Length: > 0 })
+        if (await context.ReadAsync(CheckKey, cancellationToken, master) is { Length: > 0 })
         {
             await CheckChangeVerify.RunAsync(context, CheckKey, "", ChangeKey, cancellationToken, master);
         }

@@ -40,8 +40,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, DrainOptions arguments) =>
         [
-            // The pods of a single node have no other place.
-            .. input.Spec.Members.Count > 1 ? Drain(input, target, arguments) : new[] { ApiReady.Command(input.Spec.ApiServerPort) },
+            .. IsDrained(input.Spec) ? Drain(input, target, arguments) : new[] { ApiReady.Command(input.Spec.ApiServerPort) },
             PlannedCommand.Read(
                 VersionKey,
                 UpgradeStepMessages.CheckNodeVersion,
@@ -104,6 +103,9 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     public async Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
         await UncordonAsync(context, await context.HealthyControlPlaneAsync(cancellationToken), cancellationToken);
 
+    // The pods of a single node have no other place.
+    private static bool IsDrained(ClusterSpec spec) => spec.Members.Count > 1;
+
     private static IEnumerable<PlannedCommand> Drain(PlanInput input, ClusterMember target, DrainOptions arguments)
     {
         // Until its turn, the kubectl of a master can have the previous version.
@@ -130,7 +132,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
 
     private static async Task DrainAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
     {
-        if (!context.HasCommand(CordonKey))
+        if (!IsDrained(context.Spec))
         {
             return;
         }
@@ -186,8 +188,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
 
     private static async Task ThrowIfRejectedAsync(StepContext context, CancellationToken cancellationToken)
     {
-        // A plan of an earlier version does not have the command.
-        if (context.HasCommand(RejectionKey) && await context.ReadAsync(RejectionKey, cancellationToken) is { Length: > 0 } error)
+        if (await context.ReadAsync(RejectionKey, cancellationToken) is { Length: > 0 } error)
         {
             throw new CommandFailedException(
                 context.Target.HostName,
@@ -224,5 +225,5 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     }
 
     private static Task UncordonAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken) =>
-        context.HasCommand(UncordonKey) ? context.ChangeAsync(UncordonKey, cancellationToken, master) : Task.CompletedTask;
+        IsDrained(context.Spec) ? context.ChangeAsync(UncordonKey, cancellationToken, master) : Task.CompletedTask;
 }

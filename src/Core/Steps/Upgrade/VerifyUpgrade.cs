@@ -73,8 +73,7 @@ public sealed class VerifyUpgrade : IStep
                     : UpgradeStepMessages.ExecFails(context.Target, result),
             cancellationToken
         );
-        // Plans from earlier versions do not have this command.
-        if (context.HasCommand(AddOnsKey) && await context.ReadAsync(AddOnsKey, cancellationToken) is { Length: > 0 } image)
+        if (await context.ReadAsync(AddOnsKey, cancellationToken) is { Length: > 0 } image)
         {
             throw new CommandFailedException(
                 context.Target.HostName,
@@ -89,8 +88,7 @@ public sealed class VerifyUpgrade : IStep
         async Task<string?> RefreshIfPodsDifferAsync(CancellationToken token)
         {
             var why = await WhyPodsDifferAsync(context, token);
-            // Plans from earlier versions do not have this command.
-            if (why is not null && context.Time.GetUtcNow() >= nextRefresh && context.HasCommand(RefreshKey))
+            if (why is not null && context.Time.GetUtcNow() >= nextRefresh)
             {
                 nextRefresh = context.Time.GetUtcNow() + RefreshInterval;
                 await context.ChangeAsync(RefreshKey, token);

@@ -156,12 +156,6 @@ public sealed class VerifyNode : IStep
     // If the host has lost its record, the rest of it must not replace the panel's copy.
     private static async Task SaveRecordAsync(StepContext context, CancellationToken cancellationToken)
     {
-        // Plans from earlier versions do not read the machine ID here. The record from the host's first stage stays as it is.
-        if (!context.HasCommand(HostSnapshot.Machine.Key))
-        {
-            return;
-        }
-
         if (await context.ReadAsync("record", cancellationToken) == "there")
         {
             await HostSnapshot.SaveAsync(context, cancellationToken);
@@ -192,12 +186,6 @@ public sealed class VerifyNode : IStep
 
     private static async Task WaitForLogsAsync(StepContext context, CancellationToken cancellationToken)
     {
-        // Plans from earlier versions do not have these commands.
-        if (!context.HasCommand(LogsKey))
-        {
-            return;
-        }
-
         var isAllowed = false;
         await context.UntilAsync(
             new Wait(NodeStepMessages.LogOfPod, TimeSpan.FromMinutes(2), NodeStepMessages.KubeletPortBlocked),
@@ -248,7 +236,7 @@ public sealed class VerifyNode : IStep
             await using var forward = await context.ForwardAsync(context.Target, DnsAddress(context.Spec), 53, cancellationToken);
             return await ClusterDns.LookUpAsync(forward.LocalPort, name, cancellationToken);
         }
-        catch (ForwardingForbiddenException) when (context.HasCommand(DnsKey))
+        catch (ForwardingForbiddenException)
         {
             var result = await context.TryReadAsync(DnsKey, cancellationToken, input: ClusterDns.Question(name));
             return result.Succeeded

@@ -1,8 +1,8 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.EntityFrameworkCore;
 
@@ -98,7 +98,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         var json = await db.Plans.Where(p => p.DeploymentId == id).Select(p => p.Json).SingleOrDefaultAsync(cancellationToken);
-        return json is null ? throw new NotFoundException(StoreMessages.DeploymentUnknown(id)) : Plan.FromJson(json, AllSteps.Catalog);
+        return json is null ? throw new NotFoundException(StoreMessages.DeploymentUnknown(id)) : EarlierPlans.Read(json);
     }
 
     public async Task<IReadOnlyList<Attempt>> ListAttemptsAsync(Guid id, CancellationToken cancellationToken)

@@ -1,8 +1,8 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Packages;
 using Microsoft.EntityFrameworkCore;
 
@@ -121,7 +121,7 @@ internal sealed class PackageStore(IDbContextFactory<AppDbContext> factory, Time
                 cluster.Spec,
             }
         ).ToListAsync(cancellationToken);
-        if (candidates.Find(c => Plan.FromJson(c.Json, AllSteps.Catalog).Needs(id, c.Spec))?.Deployment is { } planned)
+        if (candidates.Find(c => EarlierPlans.Read(c.Json).Needs(id, c.Spec))?.Deployment is { } planned)
         {
             throw new ConflictException(StoreMessages.PackageNeededByPlan(planned.Kind.Text(planned.ClusterName)));
         }

@@ -80,7 +80,7 @@ public sealed class MaintenanceWindowTests
         var plan = new Plan("Test", [], Samples.Spec());
         var waiting = plan with { Start = new DeploymentStart(Of("22:00", "04:00", "UTC", DayOfWeek.Friday, DayOfWeek.Sunday), true) };
 
-        var stored = Plan.FromJson(waiting.ToJson(), new StepCatalog([])).Start!;
+        var stored = Plan.FromJson(waiting.ToJson()).Start!;
 
         Assert.Equal(plan.Hash(), waiting.Hash());
         Assert.True(stored.NeedsApproval);

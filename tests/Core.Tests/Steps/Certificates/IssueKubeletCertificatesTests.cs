@@ -93,7 +93,7 @@ public sealed class IssueKubeletCertificatesTests
     {
         _bench.StoredEarlier(c => c.Key == "write" ? c with { Key = key } : c).On("h4", "served", "right").Run();
 
-        Assert.Equal(replaces ? ["h4 " + key] : [], _bench.Changes);
+        Assert.Equal(replaces ? ["h4 write"] : [], _bench.Changes);
     }
 
     // Output of the check on a node whose certificates are valid for this many years.

@@ -26,10 +26,8 @@ public sealed class InstallContainerRuntimeTests
         Assert.Equal(["h1 install-runtime"], _bench.Changes);
     }
 
-    // Stored plans of earlier versions still print "deaf".
     [Theory]
     [InlineData("without CNI: its configuration directory was deleted while it ran")]
-    [InlineData("deaf: its CNI folder was deleted while it ran")]
     public void RunAsync_CniDirectoryWasDeleted_OnlyRestartsIt(string state)
     {
         _bench.On("h1", "runtime", state, "right").Run();

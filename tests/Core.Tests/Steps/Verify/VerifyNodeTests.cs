@@ -263,7 +263,7 @@ public sealed class VerifyNodeTests : IAsyncDisposable
     {
         _worker.Sessions.AllowsForwarding = _ => false;
 
-        var e = Assert.Throws<ForwardingForbiddenException>(_worker.Without("dns").Run);
+        var e = _worker.Without("dns").RunFails();
 
         Assert.Contains("AllowTcpForwarding", e.Message, StringComparison.Ordinal);
     }

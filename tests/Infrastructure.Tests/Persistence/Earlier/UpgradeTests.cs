@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json.Nodes;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Pki;
@@ -225,7 +226,7 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
             Panel.Hosts,
             Panel.Credentials,
             sessions,
-            AllSteps.Catalog,
+            EarlierPlans.Catalog,
             new PanelIdentity(Panel.Get<PanelId>().Value, "panel-2"),
             LogLimits.Default,
             TimeProvider.System,

@@ -94,12 +94,8 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
     public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
     {
         // The pods of a removed master stay for a minute. kubeadm takes them for a master that is upgraded later, and leaves kube-proxy
-        // and CoreDNS to that one. Plans from earlier versions do not have this command.
-        if (context.HasCommand(RemovedKey))
-        {
-            await context.UntilAsync(ForRemovedMasters, RemovedKey, cancellationToken);
-        }
-
+        // and CoreDNS to that one.
+        await context.UntilAsync(ForRemovedMasters, RemovedKey, cancellationToken);
         if (await context.ReadAsync(StateKey, cancellationToken) == Right)
         {
             await context.SayAsync(HostStepMessages.AlreadyUpToDate, cancellationToken);

@@ -1,0 +1,10 @@
+namespace ClusterPanel.Core.Compatibility;
+
+internal static class CompatibilityMessages
+{
+    private static readonly MessageCatalog Texts = new(nameof(CompatibilityMessages));
+
+    public static Message CommandSkipped(string key) => Texts.Get([key]);
+
+    public static Message NeedsForwarding => Texts.Get();
+}
