@@ -36,7 +36,12 @@ public sealed record Message : IFormattable
     /// <summary>The messages in a row, with a separator between them.</summary>
     public static Message Join(Message separator, params IEnumerable<Message> messages)
     {
-        Message[] parts = [.. messages.SelectMany(m => new[] { separator, m }).Skip(1).Where(m => m.English != "")];
+        var parts = messages
+            .SelectMany(m => new[] { separator, m })
+            .Skip(1)
+            .SelectMany(m => m is { Key: null, Arguments: [_, ..] } ? m.Arguments : [m])
+            .Where(m => m.English != "")
+            .ToList();
         return new(null, parts.Any(p => p.Code is not null) ? parts : [], string.Concat(parts.Select(p => p.English)));
     }
 

@@ -43,7 +43,10 @@ internal sealed class OrderFiles(string folder)
                 "add-on" => "addOnManifests",
                 var same => same,
             };
-            throw new InvalidInputException(field, e.Message.Replace($"{folder}/", "", StringComparison.Ordinal));
+            throw new InvalidInputException(
+                field,
+                e.Errors[0].Message.WithText(e.Message.Replace($"{folder}/", "", StringComparison.Ordinal))
+            );
         }
     }
 

@@ -11,17 +11,17 @@ internal static class EntryName
     {
         if (name.StartsWith('/'))
         {
-            throw new PackageProblemException(PackageFileMessages.AbsolutePath(archive, Shown(name), PackageFileMessages.PackAgain));
+            throw new PackageProblemException(PackageFileMessages.AbsolutePath(archive, Shown(name)));
         }
 
         if (name.Any(char.IsControl) || name.Contains('\\'))
         {
-            throw new PackageProblemException(PackageFileMessages.NameNotPlain(archive, Shown(name), PackageFileMessages.PackAgain));
+            throw new PackageProblemException(PackageFileMessages.NameNotPlain(archive, Shown(name)));
         }
 
         var parts = Parts(name).ToArray();
         return parts.Contains("..")
-            ? throw new PackageProblemException(PackageFileMessages.ParentPath(archive, Shown(name), PackageFileMessages.PackAgain))
+            ? throw new PackageProblemException(PackageFileMessages.ParentPath(archive, Shown(name)))
             : string.Join('/', parts);
     }
 

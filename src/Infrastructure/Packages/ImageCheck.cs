@@ -76,9 +76,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         if (present.Find(ours.Contains) is not { } match)
         {
             var found = present.Count > 0 ? PackageFileMessages.ForPlatforms(present.Select(c => c.Platform).Distinct()) : "only a list";
-            throw new PackageProblemException(
-                PackageFileMessages.ImageLacksPlatform(name, ImageArchive.Name, found, _platform, PackageFileMessages.SaveAgain)
-            );
+            throw new PackageProblemException(PackageFileMessages.ImageLacksPlatform(name, ImageArchive.Name, found, _platform));
         }
 
         _matching += match.Platform == _platform ? 1 : 0;
@@ -108,18 +106,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         var length = archive.Length(part.File);
         if (length is null || (part.Size is { } size && size != length))
         {
-            var lacks = length is null ? "lacks" : PackageFileMessages.HasOnlyPart;
-            throw new PackageProblemException(
-                PackageFileMessages.ImageIncomplete(
-                    ImageArchive.Name,
-                    lacks,
-                    part.File,
-                    what,
-                    image,
-                    _platform,
-                    PackageFileMessages.SaveAgain
-                )
-            );
+            throw new PackageProblemException(PackageFileMessages.ImageIncomplete(length is null, part.File, what, image, _platform));
         }
     }
 }

@@ -82,7 +82,7 @@ internal static class PackageCheck
         var missing = Required.Where(r => !layout.Has(r)).Select(r => $"{PackageLayout.Root}/{r}").ToList();
         if (missing.Count > 0)
         {
-            throw new PackageProblemException(PackageFileMessages.FilesMissing(missing, missing.Count == 1 ? "it" : "them"));
+            throw new PackageProblemException(PackageFileMessages.FilesMissing(missing));
         }
 
         if (layout.ImageArchive is null)
@@ -136,9 +136,7 @@ internal static class PackageCheck
                 return;
             }
 
-            throw new PackageProblemException(
-                PackageFileMessages.ImagesMissing(ImageArchive.Name, missing, version, missing.Count == 1 ? "it" : "them")
-            );
+            throw new PackageProblemException(PackageFileMessages.ImagesMissing(ImageArchive.Name, missing, version));
         }
 
         if (!isSimulator && PackageImages.OtherEtcd(version, images) is { } etcd)

@@ -6,6 +6,8 @@ namespace ClusterPanel.Infrastructure.Packages;
 
 internal static class PackageFileMessages
 {
+    private const int LongestPath = 1000;
+
     private static readonly MessageCatalog Texts = new(nameof(PackageFileMessages));
 
     public static Message AddOnIgnored(string ignored, int most, int longestMiB) => Texts.Get([ignored, most, longestMiB]);
@@ -23,11 +25,11 @@ internal static class PackageFileMessages
 
     public static Message PackAgain => Texts.Get();
 
-    public static Message AbsolutePath(string archive, string name, Message advice) => Texts.Get([archive, name, advice]);
+    public static Message AbsolutePath(string archive, string name) => Texts.Get([archive, name, PackAgain]);
 
-    public static Message NameNotPlain(string archive, string name, Message advice) => Texts.Get([archive, name, advice]);
+    public static Message NameNotPlain(string archive, string name) => Texts.Get([archive, name, PackAgain]);
 
-    public static Message ParentPath(string archive, string name, Message advice) => Texts.Get([archive, name, advice]);
+    public static Message ParentPath(string archive, string name) => Texts.Get([archive, name, PackAgain]);
 
     public static Message LinkLeadsOutside(string archive, string name, string target) => Texts.Get([archive, name, target]);
 
@@ -64,21 +66,13 @@ internal static class PackageFileMessages
 
     public static Message ForPlatforms(IEnumerable<string?> present) => Texts.Get([present]);
 
-    public static Message ImageLacksPlatform(string name, string imageArchive, Message found, string platform, Message saveAgain) =>
-        Texts.Get([name, imageArchive, found, platform, saveAgain]);
+    public static Message ImageLacksPlatform(string name, string imageArchive, Message found, string platform) =>
+        Texts.Get([name, imageArchive, found, platform, SaveAgain]);
 
     public static Message ImageConfiguration => Texts.Get();
-    public static Message HasOnlyPart => Texts.Get();
 
-    public static Message ImageIncomplete(
-        string imageArchive,
-        Message lacks,
-        string file,
-        Message what,
-        string image,
-        string platform,
-        Message saveAgain
-    ) => Texts.Get([imageArchive, lacks, file, what, image, platform, saveAgain]);
+    public static Message ImageIncomplete(bool isMissing, string file, Message what, Message image, string platform) =>
+        Texts.Variant(isMissing ? "Missing" : "Cut", [ImageArchive.Name, file, what, image, platform, SaveAgain]);
 
     public static Message MetadataInvalid => Texts.Get();
 
@@ -91,7 +85,7 @@ internal static class PackageFileMessages
     public static Message ArchiveEmpty => Texts.Get();
     public static Message NoRuntime => Texts.Get();
 
-    public static Message FilesMissing(IEnumerable<string> missing, string count) => Texts.Get([missing, count]);
+    public static Message FilesMissing(IReadOnlyList<string> missing) => Texts.Variant(missing.Count == 1 ? "One" : "Several", [missing]);
 
     public static Message ImagesAreLink(string imageArchive) => Texts.Get([imageArchive]);
 
@@ -109,8 +103,8 @@ internal static class PackageFileMessages
     public static Message ImagesOfOtherVersion(KubernetesVersion source, KubernetesVersion version, IEnumerable<string> missing) =>
         Texts.Get([source, version, missing]);
 
-    public static Message ImagesMissing(string imageArchive, IEnumerable<string> missing, KubernetesVersion version, string count) =>
-        Texts.Get([imageArchive, missing, version, count]);
+    public static Message ImagesMissing(string archive, IReadOnlyList<string> missing, KubernetesVersion version) =>
+        Texts.Variant(missing.Count == 1 ? "One" : "Several", [archive, missing, version]);
 
     public static Message OtherEtcd(string found, KubernetesVersion version, string needed) => Texts.Get([found, version, needed]);
 
@@ -133,7 +127,8 @@ internal static class PackageFileMessages
 
     public static Message FileEmpty => Texts.Get();
 
-    public static Message FileMissing(string path, Message hint) => Texts.Get([path, hint]);
+    public static Message FileMissing(string path, Message hint) =>
+        Texts.Get([path.Length > LongestPath ? InputText.Shown(path) : path, hint]);
 
     public static Message IsDirectory(string path) => Texts.Get([path]);
 
@@ -141,12 +136,12 @@ internal static class PackageFileMessages
 
     public static Message NoApiServerImage(string imageArchive) => Texts.Get([imageArchive]);
 
-    public static Message FileNameSays => Texts.Get();
+    public static Message FileName => Texts.Get();
 
     public static Message KubeletOfOtherVersion(KubernetesVersion version) => Texts.Get([version]);
 
-    public static Message VersionsDiffer(Message source, KubernetesVersion? version, KubernetesVersion otherVersion) =>
-        Texts.Get([source, version, otherVersion]);
+    public static Message VersionsDiffer(Message source, KubernetesVersion? stated, KubernetesVersion found) =>
+        Texts.Get([source, stated, found]);
 
     public static Message TooManyRuntimeFiles(string name, int maxEntries) => Texts.Get([name, maxEntries]);
 
@@ -193,9 +188,9 @@ internal static class PackageFileMessages
 
     public static Message InternalError => Texts.Get();
 
-    public static Message DirectoryEmpty(string path, Message otherPath) => Texts.Get([path, otherPath]);
+    public static Message DirectoryEmpty(string path, Message hint) => Texts.Get([path, hint]);
 
-    public static Message DirectoryForbidden(string path, Message otherPath) => Texts.Get([path, otherPath]);
+    public static Message DirectoryForbidden(string path, Message hint) => Texts.Get([path, hint]);
 
     public static Message Retrying(Message reason) => Texts.Get([reason]);
 }

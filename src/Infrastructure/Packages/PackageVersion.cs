@@ -30,9 +30,9 @@ internal static partial class PackageVersion
 
         (Message Source, KubernetesVersion? Version)[] others =
         [
-            ("kube/Metadata says", Parse(PackageMetadata.Read(layout.Text("Metadata") ?? "{}")?.KubernetesVersion)),
-            ("kube/conf/kubeadm.yaml says", Parse(Setting().Match(layout.Text("conf/kubeadm.yaml") ?? "").Groups[1].Value)),
-            (PackageFileMessages.FileNameSays, Parse(InName().Match(fileName).Value)),
+            ("kube/Metadata", Parse(PackageMetadata.Read(layout.Text("Metadata") ?? "{}")?.KubernetesVersion)),
+            ("kube/conf/kubeadm.yaml", Parse(Setting().Match(layout.Text("conf/kubeadm.yaml") ?? "").Groups[1].Value)),
+            (PackageFileMessages.FileName, Parse(InName().Match(fileName).Value)),
         ];
 
         // A package made from several versions has several tags. Kubelet has one of them.

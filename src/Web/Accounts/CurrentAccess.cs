@@ -41,7 +41,7 @@ internal sealed class CurrentAccess(
             : null;
         if (actor is null)
         {
-            throw new AccessDeniedException(false, "Your session has ended. Sign in again.");
+            throw new AccessDeniedException(false, SessionMessages.Ended);
         }
 
         actor = actor with { From = hubCaller.From ?? _from };
@@ -55,7 +55,7 @@ internal sealed class CurrentAccess(
                     role
                 )
             );
-            throw new AccessDeniedException(true, $"This requires the role {role}. Yours is {actor.Role}. Ask an administrator.");
+            throw new AccessDeniedException(true, SessionMessages.RoleMissing(role, actor.Role));
         }
 
         return actor;
@@ -69,9 +69,9 @@ internal sealed class CurrentAccess(
             return;
         }
 
-        if (page.Ask is null || !await page.Ask(act.English))
+        if (page.Ask is null || !await page.Ask(act.ToString()))
         {
-            throw new AccessDeniedException(true, $"{act} requires your password again. Nothing was changed.");
+            throw new AccessDeniedException(true, SessionMessages.PasswordRequired(act));
         }
     }
 

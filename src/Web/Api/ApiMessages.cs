@@ -70,9 +70,9 @@ internal static class ApiMessages
     public static Message TransferInvalid => Texts.Get();
     public static Message MirrorsMissing => Texts.Get();
     public static Message PackageManifestNotFound => Texts.Get();
-    public static Message OffsetInvalid => Texts.Get();
+    public static Message SkipInvalid => Texts.Get();
 
-    public static Message LimitInvalid(int maxItems) => Texts.Get([maxItems]);
+    public static Message TakeInvalid(int maxItems) => Texts.Get([maxItems]);
 
     public static Message TokenInvalid => Texts.Get();
     public static Message ValueOutOfRange => Texts.Get();

@@ -15,12 +15,12 @@ internal sealed record Page<T>(IReadOnlyList<T> Items, int Total)
     {
         if (skip is < 0)
         {
-            throw new InvalidInputException("skip", ApiMessages.OffsetInvalid);
+            throw new InvalidInputException("skip", ApiMessages.SkipInvalid);
         }
 
         if (take is < 1 or > MaxItems)
         {
-            throw new InvalidInputException("take", ApiMessages.LimitInvalid(MaxItems));
+            throw new InvalidInputException("take", ApiMessages.TakeInvalid(MaxItems));
         }
 
         return new([.. all.Skip(skip ?? 0).Take(take ?? 100).Select(select)], all.Count);

@@ -71,6 +71,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
     {
         Assert.Equal(row.Status, problem.GetProperty("status").GetInt32());
         Assert.NotEmpty(problem.GetProperty("title").GetString()!);
+        Assert.Matches(@"^\w+(\.\w+)+$", problem.GetProperty("code").GetString());
         var fields = problem.TryGetProperty("errors", out var errors)
             ? errors.EnumerateObject().ToDictionary(f => f.Name, f => f.Value.EnumerateArray().Select(m => m.GetString()!).ToList())
             : [];
@@ -81,6 +82,9 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         }
 
         Assert.Contains(row.Field, fields.Keys);
+        var codes = problem.GetProperty("errorCodes").GetProperty(row.Field).EnumerateArray().Select(c => c.GetString()).ToList();
+        Assert.Equal(fields[row.Field].Count, codes.Count);
+        Assert.DoesNotContain("Api.FieldInvalid", codes);
         Assert.All(fields.Values.SelectMany(m => m), m => Assert.EndsWith(".", m, StringComparison.Ordinal));
     }
 

@@ -27,7 +27,7 @@ public sealed class DeploymentRunnerFailureTests
         var failure = _bench.Store.AttemptOf("first", 1).Failure!;
         Assert.Equal(FailureKind.Permanent, failure.Kind);
         Assert.Equal("Change for first", failure.Command);
-        Assert.Equal(9, failure.ExitCode);
+        Assert.Equal((9, "Hosts.CommandFailed"), (failure.ExitCode, failure.Code));
         Assert.Equal(["one", "two", "disk full"], failure.LastLines);
         Assert.Equal("Change for first: exit code 9 on h1: disk full", failure.Message);
         Assert.Equal(
@@ -69,7 +69,7 @@ public sealed class DeploymentRunnerFailureTests
         _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
 
         var failure = _bench.Store.AttemptOf("first", 1).Failure!;
-        Assert.Equal(9, failure.ExitCode);
+        Assert.Equal((9, "Hosts.CommandFailed"), (failure.ExitCode, failure.Code));
         Assert.Equal([new Evidence("Evidence could not be collected", "h1 is gone.")], failure.Evidence);
     }
 
