@@ -33,8 +33,16 @@ public sealed record ClusterSpec : ClusterSettings
     public required KubernetesVersion Version { get; init; }
 
     /// <summary>True if the package contains a simulator of Kubernetes. Every page of such a cluster says so.</summary>
-    [JsonPropertyName("StandIn")]
-    public bool IsSimulator { get; init; }
+    [JsonIgnore]
+    public bool IsSimulator
+    {
+        get => StandIn;
+        init => StandIn = value;
+    }
+
+    // The stored name. An attribute could not give it a capital in the cluster's row and none in plans.
+    [JsonInclude]
+    private bool StandIn { get; init; }
 
     /// <summary>Masters in the order in which they join, then workers.</summary>
     public required IReadOnlyList<ClusterMember> Members { get; init; }

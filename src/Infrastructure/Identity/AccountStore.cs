@@ -154,16 +154,12 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
         }
     }
 
-    private static void Check(IdentityResult result)
-    {
-        if (!result.Succeeded)
-        {
-            throw new InvalidInputException([
-                .. result.Errors.Select(e => new FieldError(
-                    e.Code.Contains("Password", StringComparison.Ordinal) ? "password" : "userName",
-                    e.Description
-                )),
-            ]);
-        }
-    }
+    internal static void Check(IdentityResult result) =>
+        InvalidInputException.ThrowIfAny([
+            .. result.Errors.Select(e =>
+                e.Code.Contains("Password", StringComparison.Ordinal)
+                    ? new FieldError("password", IdentityMessages.PasswordRefused(e.Description))
+                    : new FieldError("userName", IdentityMessages.UserNameRefused(e.Description))
+            ),
+        ]);
 }

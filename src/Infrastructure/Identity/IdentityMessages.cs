@@ -12,4 +12,9 @@ internal static class IdentityMessages
     public static Message TooManySetupCodes => Texts.Get();
     public static Message SetupCodeWrong => Texts.Get();
     public static Message AlreadySetUp => Texts.Get();
+
+    // ASP.NET Core Identity gives the reasons.
+    public static Message PasswordRefused(string why) => Texts.Get([why]);
+
+    public static Message UserNameRefused(string why) => Texts.Get([why]);
 }

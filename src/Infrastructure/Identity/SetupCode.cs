@@ -113,13 +113,7 @@ public sealed class SetupCode(IServiceScopeFactory scopes, TimeProvider time)
     private static async Task CreateAsync(UserManager<AppUser> users, string userName, string password)
     {
         var user = new AppUser { UserName = userName, LockoutEnabled = true };
-        var result = await users.CreateAsync(user, password);
-        InvalidInputException.ThrowIfAny([
-            .. result.Errors.Select(e => new FieldError(
-                e.Code.Contains("Password", StringComparison.Ordinal) ? "password" : "userName",
-                e.Description
-            )),
-        ]);
+        AccountStore.Check(await users.CreateAsync(user, password));
         if (await users.AddToRoleAsync(user, nameof(Role.Administrator)) is { Succeeded: false } failed)
         {
             throw new InvalidOperationException($"The first user could not be made administrator: {failed}");

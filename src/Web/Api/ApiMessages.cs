@@ -81,4 +81,6 @@ internal static class ApiMessages
     public static Message ValueNotAllowed => Texts.Get();
 
     public static Message JsonInvalid(long? lineNumber, long? bytePositionInLine) => Texts.Get([lineNumber, bytePositionInLine]);
+
+    public static Message BodyMissing => Texts.Get();
 }

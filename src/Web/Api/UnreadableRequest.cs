@@ -26,7 +26,7 @@ internal static partial class UnreadableRequest
             { InnerException: JsonException json } => new(FieldOf(json.Path), SentenceOf(json)),
             { StatusCode: StatusCodes.Status400BadRequest } when ParameterPattern().Match(e.Message) is { Success: true } parameter =>
                 parameter.Groups[1].Value is Body
-                    ? new(Body, "Send a JSON object.")
+                    ? new(Body, ApiMessages.BodyMissing)
                     : new(parameter.Groups[1].Value, ApiMessages.ValueOutOfRange),
             _ => null,
         };
