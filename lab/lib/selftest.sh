@@ -2,6 +2,26 @@
 # Tests the lab itself: two hosts in a separate lab, and every command of `hosts` on them.
 # shellcheck disable=SC2016  # much is to be expanded on the hosts
 
+# Prints what this machine lacks to run hosts, or nothing. In a container, even root may lack the rights.
+obstacle() {
+  local trial
+  mkdir -p "$LAB_DIR"
+  trial=$(mktemp -d -p "$LAB_DIR")
+  mkdir "$trial"/{lower,upper,work}
+  if [ "$(uname -m)" != x86_64 ]; then
+    echo "needs amd64, for lab hosts"
+  elif ! debian_mirror > /dev/null; then
+    echo "needs a Debian mirror, for lab hosts: set CLUSTERPANEL_LAB_MIRROR"
+  elif ! unshare --mount --net --pid --fork ip link add trial type bridge; then
+    echo "needs the right to create namespaces and bridges, for lab hosts"
+  elif ! unshare --mount mount -t overlay overlay -o "lowerdir=$trial/lower,upperdir=$trial/upper,workdir=$trial/work" "$trial"; then
+    echo "needs overlay mounts in $LAB_DIR, for lab hosts"
+  elif [ ! -w "$CGROUP/cgroup.procs" ] && [ ! -w "$CGROUP/systemd" ]; then
+    echo "needs the right to create cgroups, for lab hosts"
+  fi 2> /dev/null
+  rm -rf "$trial"
+}
+
 selftest() { # [--net A.B.C]
   local net=10.203.250 lab=$LAB_DIR/selftest
   if [ "${1:-}" = --net ] && valid_net "${2:-}"; then net=$2; elif [ $# -gt 0 ]; then die "selftest [--net A.B.C]"; fi

@@ -11,6 +11,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// A cluster from its first master to its reset: it grows, loses masters and workers, is repaired and shrinks, while clients on a worker
 /// constantly use its API. Hosts that leave return to their original state.
 /// </summary>
+[Trait(nameof(Load), Load.Heavy)]
 public sealed class LifeOfAClusterTests
 {
     private const string Kubectl = Life.Kubectl;

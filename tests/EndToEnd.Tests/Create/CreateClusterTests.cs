@@ -9,6 +9,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Creates clusters on lab hosts with the simulator package, with errors and faults in between.</summary>
+[Trait(nameof(Load), Load.Heavy)]
 public sealed class CreateClusterTests
 {
     private static readonly CancellationToken None = CancellationToken.None;

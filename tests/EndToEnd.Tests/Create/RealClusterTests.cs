@@ -5,6 +5,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The real cluster of every day: from the first visit in a browser to a cluster that is used, changed and upgraded.</summary>
+[Trait(nameof(Load), Load.BothCores)]
 public sealed partial class RealClusterTests
 {
     [Fact]

@@ -7,6 +7,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// The creation of a cluster is disturbed in every stage and must finish by itself. Every init and join succeeds once, no two run at the
 /// same time, and the log has neither gaps nor duplicates. ./test --full runs the whole matrix, ./test a part of each fault.
 /// </summary>
+[Trait(nameof(Load), Load.Heavy)]
 public sealed class CrashMatrixTests
 {
     public static TheoryData<string, string> Whole =>

@@ -4,6 +4,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The panel or its database fails in every stage of a maintenance and of an upgrade.</summary>
+[Trait(nameof(Load), Load.Waiting)]
 public sealed class PanelFaultsTests
 {
     [Theory]

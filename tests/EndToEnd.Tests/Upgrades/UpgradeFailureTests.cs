@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>An upgrade fails on a master, which goes back by itself. The simulator exists of all versions.</summary>
+[Trait(nameof(Load), Load.Waiting)]
 public sealed class UpgradeFailureTests
 {
     private static readonly CancellationToken None = CancellationToken.None;

@@ -3,6 +3,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A cluster gets the next version of Kubernetes, while it is used.</summary>
+[Trait(nameof(Load), Load.Heavy)]
 public sealed class UpgradeTests
 {
     [Fact]

@@ -19,9 +19,9 @@ internal sealed class LabHosts : IAsyncDisposable
 
     /// <summary>Why there is no lab, or null.</summary>
     public static string? Missing =>
-        Environment.GetEnvironmentVariable("CLUSTERPANEL_LAB_DIR") is { Length: > 0 }
-            ? null
-            : "needs lab hosts: run it by ./test, which sets CLUSTERPANEL_LAB_DIR";
+        Environment.GetEnvironmentVariable("CLUSTERPANEL_TEST_NO_LAB") is { Length: > 0 } reason ? reason
+        : Environment.GetEnvironmentVariable("CLUSTERPANEL_LAB_DIR") is { Length: > 0 } ? null
+        : "needs lab hosts: run it by ./test, which sets CLUSTERPANEL_LAB_DIR";
 
     public IReadOnlyList<(string Name, string Address)> Hosts { get; }
 
