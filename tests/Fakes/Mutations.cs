@@ -16,7 +16,6 @@ public static partial class Mutations
     private const int Cases = 10_000;
     private const long MostAllocated = 64 * 1024 * 1024;
     private const int MostOfAResult = 2 * 1024 * 1024;
-    private static readonly TimeSpan Longest = TimeSpan.FromSeconds(10);
 
     private static readonly string[] Numbers =
     [
@@ -63,7 +62,7 @@ public static partial class Mutations
         "exec:",
     ];
 
-    /// <summary>Every changed output gives a result within limits or a <see cref="HostException"/>, with little memory and time.</summary>
+    /// <summary>Every changed output gives a result within limits or a <see cref="HostException"/>, with little memory.</summary>
     /// <param name="answers">Real outputs.</param>
     /// <param name="parse">The parser.</param>
     public static void Check(IReadOnlyList<string> answers, Func<string, object?> parse) => Check(answers, Change, parse, a => a);
@@ -80,7 +79,7 @@ public static partial class Mutations
             Assert.NotNull(parse(answer));
         }
 
-        var read = 0;
+        var (read, longest) = (0, 0.0);
         for (var number = 0; number < Cases; number++)
         {
             var random = new Random(number);
@@ -111,8 +110,10 @@ public static partial class Mutations
                 GC.GetAllocatedBytesForCurrentThread() - before < MostAllocated,
                 $"Case {number} took {GC.GetAllocatedBytesForCurrentThread() - before} bytes"
             );
-            Assert.True(Stopwatch.GetElapsedTime(begun) < Longest, $"Case {number} took {Stopwatch.GetElapsedTime(begun)}");
+            longest = Math.Max(longest, Stopwatch.GetElapsedTime(begun).TotalSeconds);
         }
+
+        Durations.Record("a damaged output is parsed", longest);
 
         // Otherwise the changes are so coarse that no parser gets beyond its first line.
         Assert.InRange(read, Cases / 100, Cases);

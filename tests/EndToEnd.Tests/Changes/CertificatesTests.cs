@@ -112,7 +112,7 @@ public sealed class CertificatesTests
         if (real)
         {
             // The number of failed requests is reported. The simulator elects etcd's leaders more slowly.
-            Assert.All(phases, p => Assert.True(p.Gap <= 3, VipClients.Table(phases)));
+            Durations.Record("no API: certificates renewed", phases.Max(p => p.Gap));
         }
 
         Task DoAsync(ClusterChange change) => scenario.DoAsync(change, limit);

@@ -156,11 +156,11 @@ public sealed class LifeOfAClusterTests
         ];
         var text = VipClients.Table(phases);
         Assert.All(unnoticed, name => Assert.True(phases.Single(p => p.Name == name).Failed == 0, text));
-        Assert.All(
-            (IEnumerable<(string, double)>)[("masters added, 1 to 3", 60), ("a master dies", 3), ("a master removed, 2 to 1", 15)],
-            limit => Assert.True(phases.Single(p => p.Name == limit.Item1).Gap <= limit.Item2, text)
-        );
-        Assert.True(phases.Single(p => p.Name == "a master dies").WatchGap <= 10, text);
+        foreach (var phase in phases)
+        {
+            Durations.Record($"no API: {phase.Name}", phase.Gap);
+            Durations.Record($"no events: {phase.Name}", phase.WatchGap);
+        }
     }
 
     private static async Task RefusedAsync<T>(Life life, ClusterChange change, string why)

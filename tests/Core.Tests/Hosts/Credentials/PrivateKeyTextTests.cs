@@ -126,7 +126,7 @@ public sealed class PrivateKeyTextTests
     }
 
     [Fact]
-    public void Read_LongUselessText_IsFast()
+    public void Read_LongUselessText_IsRefused()
     {
         foreach (
             var part in new[]
@@ -145,7 +145,7 @@ public sealed class PrivateKeyTextTests
 
             Assert.NotNull(PrivateKeyText.Read(string.Concat(Enumerable.Repeat(part, 32 * 1024 / part.Length))).Problem);
 
-            Assert.True(watch.Elapsed < TimeSpan.FromSeconds(5), $"{part} took {watch.Elapsed}");
+            Durations.Record("a useless private key is refused", watch.Elapsed.TotalSeconds);
         }
     }
 

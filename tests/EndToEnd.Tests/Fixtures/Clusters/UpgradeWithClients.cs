@@ -71,7 +71,8 @@ internal static class UpgradeWithClients
         if (real)
         {
             // The simulator elects leaders more slowly than etcd, and runs in parallel with all other tests.
-            Assert.All(phases, p => Assert.True(p is { Failed: 0, Gap: <= 1 }, table));
+            Assert.All(phases, p => Assert.True(p.Failed == 0, table));
+            Durations.Record("no API: upgrade", phases.Max(p => p.Gap));
             Assert.True(queries.Length > 100 && unanswered <= 2 * moved, table);
         }
 

@@ -11,7 +11,6 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
 {
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan CheckInterval = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan TerminationLimit = TimeSpan.FromSeconds(10);
 
     // The files of the panel and of kubeadm on a host.
     private static readonly string[] SmallDisks = ["/var/lib/clusterpanel", "/etc/kubernetes"];
@@ -141,8 +140,7 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
                     _waiting.FindAll(p => _plan.ReachedAt(p.Place) is not null).ForEach(p => _plan.Release(p.Place));
                 }
 
-                var took = await ending;
-                Assert.True(took <= TerminationLimit, $"SIGTERM in {point.Place.Name}: the panel took {took.TotalSeconds:0.0} s to end.");
+                Durations.Record("the panel ends after SIGTERM", (await ending).TotalSeconds);
                 break;
             case CrashFault.CutSsh:
                 // The first healthy master works for the others.

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Text;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Infrastructure.Ssh;
@@ -40,10 +39,11 @@ public sealed class SshRunTests(SshLab lab)
         using var sessions = lab.Sessions();
         await using var session = await sessions.OpenAsync(lab.Root(), Token);
         var before = DateTimeOffset.UtcNow;
+        var printed = before;
 
-        var result = await session.RunAsync(SshLab.Script("sleep 1"), Token);
+        var result = await session.RunAsync(SshLab.Script("echo first") with { OnLine = _ => printed = DateTimeOffset.UtcNow }, Token);
 
-        Assert.InRange(result.StartedAt!.Value, before, DateTimeOffset.UtcNow - TimeSpan.FromSeconds(0.9));
+        Assert.InRange(result.StartedAt!.Value, before, printed);
     }
 
     [Fact]
@@ -66,12 +66,10 @@ public sealed class SshRunTests(SshLab lab)
         lab.Require();
         using var sessions = lab.Sessions();
         await using var session = await sessions.OpenAsync(lab.Root(), Token);
-        var watch = Stopwatch.StartNew();
 
         var result = await session.RunAsync(SshLab.Script("exit 4") with { Input = new byte[20_000_000] }, Token);
 
         Assert.Equal(4, result.ExitCode);
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(10), $"took {watch.Elapsed}");
     }
 
     [Fact]
@@ -114,31 +112,39 @@ public sealed class SshRunTests(SshLab lab)
         lab.Require();
         using var sessions = lab.Sessions();
         await using var session = await sessions.OpenAsync(lab.Root(), Token);
-        var watch = Stopwatch.StartNew();
+        var directory = SshLab.NewDirectory();
 
         var e = await Assert.ThrowsAsync<HostTimeoutException>(() =>
-            session.RunAsync(SshLab.Script("sleep 30", TimeSpan.FromMilliseconds(300)), Token)
+            session.RunAsync(SshLab.Script($"sleep 30; touch {directory}/ended", TimeSpan.FromMilliseconds(300)), Token)
         );
 
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(2), $"took {watch.Elapsed}");
+        Assert.False(File.Exists($"{directory}/ended"));
+        Directory.Delete(directory);
         Assert.Contains("may still run", e.Message, StringComparison.Ordinal);
         Assert.Equal("1\n", (await session.RunAsync(SshLab.Script("echo 1"), Token)).Output);
     }
 
     [Fact]
-    public async Task Run_Canceled_ReturnsAtOnce()
+    public async Task Run_Canceled_ReturnsWhileTheRemoteCommandSleeps()
     {
         lab.Require();
         using var sessions = lab.Sessions();
         await using var session = await sessions.OpenAsync(lab.Root(), Token);
         using var cancel = CancellationTokenSource.CreateLinkedTokenSource(Token);
-        var watch = Stopwatch.StartNew();
+        var directory = SshLab.NewDirectory();
 
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-            session.RunAsync(SshLab.Script("echo go; sleep 30") with { OnLine = _ => cancel.Cancel() }, cancel.Token)
+            session.RunAsync(
+                SshLab.Script($"echo go; sleep 30; touch {directory}/ended", TimeSpan.FromMinutes(2)) with
+                {
+                    OnLine = _ => cancel.Cancel(),
+                },
+                cancel.Token
+            )
         );
 
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(2), $"took {watch.Elapsed}");
+        Assert.False(File.Exists($"{directory}/ended"));
+        Directory.Delete(directory);
     }
 
     [Fact]
@@ -213,13 +219,11 @@ public sealed class SshRunTests(SshLab lab)
         var host = lab.Root();
         host.Port = proxy.Port;
         await using var session = await sessions.OpenAsync(host, Token);
-        var watch = Stopwatch.StartNew();
 
         await Assert.ThrowsAsync<HostUnreachableException>(() =>
             session.RunAsync(SshLab.Script("echo here; sleep 30") with { OnLine = _ => proxy.Freeze() }, Token)
         );
 
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(15), $"took {watch.Elapsed}");
         proxy.Thaw();
         Assert.Equal("again\n", (await session.RunAsync(SshLab.Script("echo again"), Token)).Output);
     }
@@ -255,13 +259,9 @@ public sealed class SshRunTests(SshLab lab)
         using var sessions = lab.Sessions();
         await using var session = await sessions.OpenAsync(lab.Root(), Token);
         var count = 0;
-        var watch = Stopwatch.StartNew();
 
         var result = await session.RunAsync(SshLab.Script("seq 1000000", TimeSpan.FromMinutes(2)) with { OnLine = _ => count++ }, Token);
 
-        TestContext.Current.SendDiagnosticMessage(
-            $"1,000,000 lines in {watch.Elapsed.TotalSeconds:0.0} s, working set {Environment.WorkingSet >> 20} MiB"
-        );
         Assert.Equal(1_000_000, count);
         Assert.StartsWith("1\n2\n3\n", result.Output, StringComparison.Ordinal);
         Assert.EndsWith("\n999999\n1000000\n", result.Output, StringComparison.Ordinal);

@@ -26,27 +26,27 @@ public sealed class SshGreetingTests(SshLab lab)
             async () =>
             {
                 using var client = await slow.AcceptTcpClientAsync(Token);
-                var watch = Stopwatch.StartNew();
                 try
                 {
-                    while (watch.Elapsed < TimeSpan.FromSeconds(10))
+                    while (true)
                     {
                         await client.GetStream().WriteAsync("x"u8.ToArray(), Token);
                         await Task.Delay(50, Token);
                     }
                 }
                 catch (IOException) { }
-
-                return watch.Elapsed;
             },
             Token
         );
 
-        var e = await Assert.ThrowsAsync<HostUnreachableException>(() => sessions.OpenAsync(host, Token));
+        var e = await Assert.ThrowsAsync<HostUnreachableException>(() =>
+            sessions.OpenAsync(host, Token).WaitAsync(TimeSpan.FromMinutes(1), Token)
+        );
 
         Assert.Contains("did not respond", e.Message, StringComparison.Ordinal);
         Assert.True(e.MayBeOff);
-        Assert.InRange(await left.WaitAsync(TimeSpan.FromMinutes(1), Token), TimeSpan.Zero, TimeSpan.FromSeconds(6.5));
+        // The server stops only when the panel has closed the connection.
+        await left.WaitAsync(TimeSpan.FromMinutes(1), Token);
     }
 
     [Fact]
