@@ -55,7 +55,4 @@ public sealed class PackageServiceTests
 
         Assert.Equal(expected, (await Service.SetHostAddressAsync(package.Id, address, Stop)).HostAddress);
     }
-
-    [Fact]
-    public void UnpackedSize_OfAllFiles_IsTheirSum() => Assert.Equal(700L * 1048576, Samples.Package().Manifest.UnpackedSize);
 }

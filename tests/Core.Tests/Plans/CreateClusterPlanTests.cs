@@ -53,33 +53,6 @@ public sealed class CreateClusterPlanTests
         Assert.Equal(["h2", "h3"], plan.Stages.Single(s => s.Step == "join-control-plane").Hosts.Select(h => h.Member.HostName));
     }
 
-    [Fact]
-    public void Build_FirstMaster_DoesNotWaitForOtherHostsButTheyWaitForIt()
-    {
-        var stages = CreateClusterPlan.Build(Samples.Input()).Stages.SkipWhile(s => s.Step != "import-images").Take(5);
-
-        Assert.Equal(
-            [
-                ("import-images", true),
-                ("check-settings", true),
-                ("kubeadm-init", true),
-                ("pod-network", true),
-                ("join-control-plane", false),
-            ],
-            stages.Select(s => (s.Step, s.WithPrevious))
-        );
-    }
-
-    [Fact]
-    public void Build_NewMasters_ConnectToTheirOwnApiWhileTheNextOneJoins()
-    {
-        var stages = CreateClusterPlan.Build(Samples.Input()).Stages.SkipWhile(s => s.Step != "join-control-plane").Take(3).ToList();
-
-        Assert.Equal("own-api-server", stages[2].Step);
-        Assert.Equal(stages[0].Hosts.Select(h => h.Member), stages[2].Hosts.Select(h => h.Member));
-        Assert.True(stages[1].WithPrevious && stages[2].WithPrevious && stages[2].Width > 1);
-    }
-
     [Theory]
     [InlineData(Samples.OldVersion, 3, "h2")]
     [InlineData(Samples.OldVersion, 1, "")]

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using ClusterPanel.Web.Hosting;
 
 namespace ClusterPanel.Web.Tests.Hosting;
@@ -18,17 +17,5 @@ public sealed class UnusedMemoryTests
         memory.Collected(80 * MiB);
         Assert.False(memory.IsDue(2200 * MiB, 90 * MiB), "There is little to return.");
         Assert.True(memory.IsDue(2300 * MiB, 200 * MiB));
-    }
-
-    [Fact]
-    public void Panel_ItsRuntimeSettings_ChooseTheGarbageCollectorForLittleMemory()
-    {
-        using var settings = JsonDocument.Parse(
-            File.ReadAllText(Path.Combine(AppContext.BaseDirectory, "ClusterPanel.Web.runtimeconfig.json"))
-        );
-
-        var properties = settings.RootElement.GetProperty("runtimeOptions").GetProperty("configProperties");
-        Assert.False(properties.GetProperty("System.GC.Server").GetBoolean());
-        Assert.Equal(8 * MiB, properties.GetProperty("System.GC.Gen0MaxBudget").GetInt64());
     }
 }

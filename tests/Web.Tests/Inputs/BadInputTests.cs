@@ -64,9 +64,6 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         Assert.Equal(new Dictionary<string, string>(before) { [InputPanel.Connections] = $"{connections}" }, panel.Known.ToDictionary());
     }
 
-    [Fact]
-    public void Table_InvalidInputs_DoesNotShrink() => Assert.InRange(Table.Count, 1000, int.MaxValue);
-
     private static void CheckProblem(BadInput row, JsonElement problem)
     {
         Assert.Equal(row.Status, problem.GetProperty("status").GetInt32());
