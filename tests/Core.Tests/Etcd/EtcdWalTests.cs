@@ -86,6 +86,7 @@ public sealed class EtcdWalTests : IDisposable
     // The file has the size that etcd allocates, and is empty after the last record.
     private async Task<byte[]> CommitAllAsync(byte[] log, string awk)
     {
+        Tool.Require(awk.Split(' ')[0]);
         await File.WriteAllBytesAsync(_file, [.. log, .. new byte[4096]], TestContext.Current.CancellationToken);
         var result = await Tool.RunAsync(
             "sh",

@@ -17,8 +17,7 @@ internal sealed partial class Sandbox : IDisposable
         Directory.CreateDirectory(Folder["bin"]);
         Directory.CreateDirectory(Folder["etc"]);
         Folder.Write("proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n");
-        Directory.CreateDirectory(Folder["proc/sys/kernel/random"]);
-        File.Copy("/proc/sys/kernel/random/boot_id", Folder["proc/sys/kernel/random/boot_id"]);
+        Folder.Write("proc/sys/kernel/random/boot_id", File.ReadAllText("/proc/sys/kernel/random/boot_id"));
         File.CreateSymbolicLink(Folder["proc/uptime"], "/proc/uptime");
     }
 

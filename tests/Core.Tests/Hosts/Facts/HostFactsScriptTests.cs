@@ -270,6 +270,7 @@ public sealed class HostFactsScriptTests
     [Fact]
     public async Task Text_OrdinaryHost_StartsFewPrograms()
     {
+        Assert.SkipUnless(Environment.IsPrivilegedProcess, "needs root, for whom the system's folders are writable");
         using var box = new Sandbox();
         box.Folder.Write("proc/sys/kernel/arch", "x86_64\n");
         box.Record("date", "uname", "nproc", "systemctl", "stat", "ip", "awk", "grep", "sed", "cat", "nft");
