@@ -230,7 +230,6 @@ public sealed class PackageDownloadTests : IAsyncLifetime
 
         await Eventually.TrueAsync(() => _bench.Folder.Find(begun.Id)?.Problem?.Contains("no checksum", StringComparison.Ordinal) == true);
 
-        _server.StalledPath = null;
         _server.Files.TryRemove(Path + ".sha256", out _);
         await fetching;
         Assert.Single(_bench.Store.Packages);
