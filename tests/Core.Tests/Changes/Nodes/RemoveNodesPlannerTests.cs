@@ -8,6 +8,25 @@ public sealed class RemoveNodesPlannerTests
 {
     private readonly ClusterChangeBench _bench = new();
 
+    [Theory]
+    [InlineData(new int[0], new int[0], "workers")]
+    [InlineData(new[] { 4, 6 }, new int[0], "workers")]
+    [InlineData(new[] { 4 }, new[] { 2 }, "poweredOff")]
+    public async Task PreviewAsync_NoHostOrAWrongOne_NamesTheField(int[] workers, int[] off, string field)
+    {
+        var change = new RemoveNodes(
+            Samples.ClusterId,
+            [],
+            [.. workers.Select(Samples.HostId)],
+            [.. off.Select(Samples.HostId)],
+            new DrainOptions()
+        );
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PreviewAsync(change));
+
+        Assert.Equal(field, Assert.Single(e.Errors).Field);
+    }
+
     [Fact]
     public async Task PreviewAsync_RemoveMasterAndDeadWorker_KeepsTheSafeOrder()
     {

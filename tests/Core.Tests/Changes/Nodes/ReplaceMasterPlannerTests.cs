@@ -10,6 +10,17 @@ public sealed class ReplaceMasterPlannerTests
     private readonly ClusterChangeBench _bench = new();
 
     [Fact]
+    public async Task PreviewAsync_OnlyMaster_IsRefused()
+    {
+        _bench.Cluster.Spec = Samples.Spec(masters: 1, workers: 0);
+        var change = new ReplaceMaster(Samples.ClusterId, Samples.HostId(1), Samples.HostId(6), false, new DrainOptions());
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PreviewAsync(change));
+
+        Assert.Equal(ChangesMessages.LastMasterReplaced, Assert.Single(e.Errors).Message);
+    }
+
+    [Fact]
     public async Task PreviewAsync_ReplaceADeadMaster_RemovesTheOldOneFirst()
     {
         _bench.SwitchOff("h2");

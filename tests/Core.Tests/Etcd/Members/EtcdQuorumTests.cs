@@ -85,6 +85,16 @@ public sealed class EtcdQuorumTests
         );
     }
 
+    [Theory]
+    [InlineData("HHH", true)]
+    [InlineData("HHU", false)]
+    public void WhyNotRemove_FirstMasterHasNoMember_StillChecksTheNext(string states, bool allowed)
+    {
+        List<ClusterMember> masters = [Master(9), Master(0), Master(1), Master(2)];
+
+        Assert.Equal(allowed, EtcdQuorum.WhyNotRemove(Members(states), masters[..2], masters) is null);
+    }
+
     [Fact]
     public void Leaving_AnotherMasterHasTheNameNow_IsEmpty()
     {

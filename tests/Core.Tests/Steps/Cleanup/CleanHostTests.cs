@@ -8,6 +8,38 @@ public sealed class CleanHostTests
     public CleanHostTests() => _bench.Clusters.Records[(Samples.HostId(4), "abc")] = MachineSnapshot.Of("abc");
 
     [Fact]
+    public void RunAsync_MarkedHostHasLostItsRecord_GetsThePanelsCopyFirst()
+    {
+        _bench.On("h4", "owner", Ours).On("h4", "record", "missing").On("h4", "machine", "abc");
+
+        _bench.On("h4", "left", "clean\n").On("h4", "differences", "").Run();
+
+        Assert.Equal(["h4 restore-record", "h4 reset", "h4 undo", "h4 forget"], _bench.Changes);
+    }
+
+    [Theory]
+    [InlineData('a', 65)]
+    [InlineData('/', 3)]
+    public void RunAsync_InvalidMachineId_GetsNoRecord(char character, int length)
+    {
+        var machine = new string(character, length);
+        _bench.Clusters.Records[(Samples.HostId(4), machine)] = MachineSnapshot.Of(machine);
+
+        _bench.On("h4", "owner", Ours).On("h4", "record", "missing").On("h4", "machine", machine).RunFails();
+
+        Assert.Empty(_bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_HostReportsMoreThanClean_KeepsItsRecord()
+    {
+        var e = _bench.On("h4", "owner", Ours).On("h4", "record", "there").On("h4", "left", "clean\ninterface cni0\n").RunFails();
+
+        Assert.Contains("interface cni0", e.Message, StringComparison.Ordinal);
+        Assert.Single(_bench.Clusters.Records);
+    }
+
+    [Fact]
     public void RunAsync_Member_IsUndoneVerifiedAndItsRecordDeleted()
     {
         _bench

@@ -49,6 +49,18 @@ public sealed class VerifyNodeTests : IAsyncDisposable
         Assert.Equal("abc\n", MachineSnapshot.Read(_worker.Clusters.Records[(Samples.HostId(4), "abc")])["before/machine"]);
     }
 
+    [Fact]
+    public void RunAsync_HostReportsAnotherOriginalState_OnlyAddsWhatIsNew()
+    {
+        _worker.Clusters.Records[(Samples.HostId(4), "abc")] = MachineSnapshot.Of("abc");
+        var later = MachineSnapshot.With(("before/machine", "changed\n"), ("before/kept", "/usr/bin/kubeadm\n"));
+
+        _worker.On("h4", "read-record", MachineSnapshot.Printed(later)).Run();
+
+        var stored = MachineSnapshot.Read(_worker.Clusters.Records[(Samples.HostId(4), "abc")]);
+        Assert.Equal(("abc\n", "/usr/bin/kubeadm\n"), (stored["before/machine"], stored["before/kept"]));
+    }
+
     [Theory]
     [InlineData("Error from server (NotFound): leases.coordination.k8s.io \"h4\" not found", 3)]
     [InlineData("The connection to the server apiserver.cluster.local:6443 was refused", 4)]
