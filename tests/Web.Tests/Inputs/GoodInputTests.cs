@@ -75,7 +75,8 @@ public sealed class GoodInputTests(SeededPanel panel) : IClassFixture<SeededPane
 
     public static TheoryData<string> Names => [.. Table.Keys];
 
-    [Theory]
+    // Later rows change what earlier ones need. Runners would shuffle rows that they have enumerated.
+    [Theory(DisableDiscoveryEnumeration = true)]
     [MemberData(nameof(Names))]
     public async Task Request_ValidInput_IsAccepted(string name)
     {
