@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Builds;
-using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;

@@ -1,4 +1,3 @@
-using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;

@@ -1,11 +1,9 @@
 using Bunit;
-using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Components.Pages.Clusters;
 using ClusterPanel.Web.Tests.Fakes;
 
