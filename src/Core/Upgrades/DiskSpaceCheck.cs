@@ -29,14 +29,19 @@ internal static class DiskSpaceCheck
         var threshold = HostAnswer.NumberOrZero("threshold", used["threshold"].FirstOrDefault() ?? DefaultImageThreshold, 100);
         var images = ContainerRuntimes.Of(input.Spec).Data;
         var reserve = facts.SizeMiB.GetValueOrDefault(images) * (100 - threshold) / 100;
-        var tightest = new[]
+        var writes = new[]
         {
             (Path: HostDirectories.Root, Needed: used.Contains("package") ? 0 : RoundedUp(input.Package.Size) + unpacked),
             (Path: images, Needed: reserve + (used.Contains("images") ? 0 : unpacked)),
             // The snapshot, and kubeadm's copy.
             (Path: "/var/lib/etcd", Needed: etcd),
             (Path: "/etc/kubernetes", Needed: Math.Max(0, etcd - MiBOf("copies"))),
-        }.Where(n => n.Needed > 0 || n.Path == HostDirectories.Root).GroupBy(n => NodeRules.DiskOf(facts, n.Path)).Select(g => (g.Key.Free, Needed: g.Sum(n => n.Needed), g.First().Path, HasImages: g.Any(n => n.Path == images))).MinBy(d => d.Free - d.Needed);
+        };
+        var tightest = writes
+            .Where(n => n.Needed > 0 || n.Path == HostDirectories.Root)
+            .GroupBy(n => NodeRules.DiskOf(facts, n.Path))
+            .Select(g => (g.Key.Free, Needed: g.Sum(n => n.Needed), g.First().Path, HasImages: g.Any(n => n.Path == images)))
+            .MinBy(d => d.Free - d.Needed);
         var found = UpgradeChecks.Disk.Found(UpgradesMessages.DiskFree(tightest.Free), UpgradesMessages.DiskFree(tightest.Needed));
         var fix = UpgradesMessages.FreeDisk(tightest.Path, tightest.HasImages && reserve > 0 ? threshold : null);
         return tightest.Free >= tightest.Needed ? found : found.Fails(fix);

@@ -15,6 +15,9 @@ internal static class PodChecks
     // A namespace, a slash and a name.
     private const int MaximumWordLength = 63 + 1 + 253;
 
+    // Created once, and not for each word of a long answer.
+    private static readonly Message Word = UpgradesMessages.ObjectWord;
+
     /// <summary>
     /// A drain can move all pods. Parses lines <c>alone POD</c>, <c>local POD</c> and <c>budget NAME ALLOWED DESIRED EXPECTED</c>.
     /// </summary>
@@ -85,7 +88,7 @@ internal static class PodChecks
             UpgradesMessages.ObjectList,
             output
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Select(l => l.Split(' ').Select(w => HostAnswer.Text(UpgradesMessages.ObjectWord, w, MaximumWordLength)).ToArray()),
+                .Select(l => l.Split(' ').Select(w => HostAnswer.Text(Word, w, MaximumWordLength)).ToArray()),
             MaximumItems
         );
 
@@ -93,6 +96,6 @@ internal static class PodChecks
         lines.Where(w => w.Length == 2 && w[0] == kind).Select(w => w[1]);
 
     private static bool IsStrict(string[] budget) =>
-        HostAnswer.NumberOrZero(UpgradesMessages.ObjectWord, budget[4], int.MaxValue) is > 0 and var expected
-        && HostAnswer.NumberOrZero(UpgradesMessages.ObjectWord, budget[3], int.MaxValue) >= expected;
+        HostAnswer.NumberOrZero(Word, budget[4], int.MaxValue) is > 0 and var expected
+        && HostAnswer.NumberOrZero(Word, budget[3], int.MaxValue) >= expected;
 }

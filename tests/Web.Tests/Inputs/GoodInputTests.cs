@@ -20,6 +20,7 @@ public sealed class GoodInputTests(SeededPanel panel) : IClassFixture<SeededPane
         ["approve a key"] = (BadHosts.Trust.WithText("fingerprint", Fakes.SampleSessions.KeyOf("10.0.0.51").Fingerprint), 200),
         ["fix a host"] = (BadHosts.Fix, 200),
         ["undo a fix"] = (BadHosts.UndoFix, 200),
+        ["undo a fix by key"] = (BadHosts.UndoFix.WithText("check", "pod-traffic"), 200),
         ["add a credential"] = (BadCredentials.Add.WithKey("good-1"), 201),
         ["create a key pair"] = (BadCredentials.CreateKey, 201),
         ["change a credential"] = (BadCredentials.Change, 200),

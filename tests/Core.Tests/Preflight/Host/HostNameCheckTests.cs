@@ -30,8 +30,7 @@ public sealed class HostNameCheckTests
         var result = Judge(new HostNameCheck(), Samples.Facts(1) with { HostName = name }, NodeRole.Worker);
 
         var command = result.Commands.SingleOrDefault();
-        Assert.Equal(expected, command is not null);
-        Assert.StartsWith(expected ? "echo h1 |" : "", command?.Script ?? "", StringComparison.Ordinal);
+        Assert.Equal(expected ? "echo h1 | tee /etc/hostname > /proc/sys/kernel/hostname" : null, command?.Script);
         Assert.StartsWith(expected ? $"echo {name} |" : "", command?.Undo ?? "", StringComparison.Ordinal);
     }
 }

@@ -46,6 +46,23 @@ public sealed class CreateClusterPreflightTests : CreateClusterPageContext
         Assert.StartsWith("Swap of worker2: /swapfile. ", warning, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("10.0.0.22", true)]
+    [InlineData("10.0.0.21", false)]
+    public async Task Wizard_WarningIsMeasuredAgain_StaysAcceptedOnlyOnItsHost(string address, bool isAccepted)
+    {
+        Sessions.Extra["10.0.0.22"] = "swap /swapfile";
+        var page = await OpenAsync();
+        ToPreflight(page);
+        await page.InvokeAsync(() => page.Find(".notice.tone-warn input").Change(true));
+
+        Sessions.Extra[address] = "swap /dev/sda5";
+        await page.InvokeAsync(() => Button(page, "Check again").ClickAsync(new()));
+
+        Assert.Contains("/dev/sda5", page.Markup, StringComparison.Ordinal);
+        Assert.Equal(!isAccepted, Button(page, "Review plan").HasAttribute("disabled"));
+    }
+
     [Fact]
     public async Task Wizard_FixInPreflight_ShowsTheCommandRunsItAndReadsOnlyThisHostAgain()
     {

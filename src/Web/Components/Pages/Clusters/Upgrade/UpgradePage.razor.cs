@@ -49,7 +49,7 @@ public sealed partial class UpgradePage
     private bool IsBlocked => _findings!.Any(f => f.Blocks);
 
     private IReadOnlyList<string> Warnings =>
-        [.. _findings!.Where(f => f.Verdict == Verdict.Warning).Select(f => $"{f.Check.Title}: {f.Measured}")];
+        [.. _findings!.Where(f => f.Verdict == Verdict.Warning).Select(f => $"{f.Check.Title.English}: {f.Measured.English}")];
 
     protected override Task OnLoadedAsync() => LoadTargetsAsync();
 
@@ -124,7 +124,7 @@ public sealed partial class UpgradePage
         }
     }
 
-    // The worst result of each check. Of equal ones, the last version's names the most. A check that was not checked for all has not passed.
+    // The worst result of each check. Of equal ones, the last version's names the most. One that was skipped for some has not passed.
     private static IReadOnlyList<Finding> Combine(IEnumerable<Finding> ofVersions) =>
         [
             .. ofVersions
