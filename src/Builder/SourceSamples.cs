@@ -32,7 +32,10 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
         var patches = await Task.WhenAll(minors.Select(m => ReadVersionAsync(Upstream.NewestPatch(m), cancellationToken)));
         return patches.OfType<KubernetesVersion>().Distinct().OrderDescending().ToList() is { Count: > 0 } found
             ? found
-            : throw new SourceException(BuilderMessages.NoSupportedVersion(Mirrors.NameOf(AddressOf(Upstream.Newest))), passes: false);
+            : throw new SourceException(
+                BuilderMessages.NoSupportedVersion(Mirrors.NameOf(mirrors.AddressOf(Upstream.Newest))),
+                passes: false
+            );
     }
 
     /// <summary>Asks the source of each of upstream's servers for a part of the newest version.</summary>
@@ -57,11 +60,11 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
             Image(BuilderMessages.KubernetesImages, $"registry.k8s.io/kube-apiserver:{version}"),
             Image(BuilderMessages.CalicoImages, $"quay.io/calico/node:v{versions[BuildRequest.Calico]}"),
             Image(BuilderMessages.FlannelImages, $"ghcr.io/flannel-io/flannel:v{versions[BuildRequest.Flannel]}"),
-            Image(BuilderMessages.DockerHubImages, "docker.io/library/busybox:1.37.0")
+            Image(BuilderMessages.DockerHubImages, PackedManifest.Busybox)
         );
 
         Task<SourceTest> File(Message purpose, string url) =>
-            TestAsync(purpose, url["https://".Length..], AddressOf(url), cancellationToken);
+            TestAsync(purpose, url["https://".Length..], mirrors.AddressOf(url), cancellationToken);
 
         Task<SourceTest> Image(Message purpose, string name) =>
             TestAsync(purpose, name, new Repository(name, mirrors).Manifest(null), cancellationToken);
@@ -86,7 +89,7 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
         try
         {
             var text = Encoding.UTF8.GetString(
-                await _downloader.ReadAsync(BuilderMessages.VersionList.English, AddressOf(url), cancellationToken)
+                await _downloader.ReadAsync(BuilderMessages.VersionList.English, mirrors.AddressOf(url), cancellationToken)
             );
             return KubernetesVersion.TryParse(text.Trim(), out var version) && version.Minor >= BuildOrder.OldestMinor ? version : null;
         }
@@ -95,6 +98,4 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
             return null;
         }
     }
-
-    private Uri AddressOf(string url) => mirrors.OfFile(url) ?? new Uri(url);
 }

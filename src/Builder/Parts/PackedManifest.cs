@@ -6,7 +6,7 @@ namespace ClusterPanel.Builder.Parts;
 /// <summary>The manifest of a pod network or an add-on as the package has it, and the images that it needs.</summary>
 internal sealed partial record PackedManifest(string Text, IReadOnlyList<string> Images)
 {
-    private const string Busybox = "docker.io/library/busybox:1.37.0";
+    public const string Busybox = "docker.io/library/busybox:1.37.0";
 
     /// <exception cref="FormatException">The text cannot be used. The message completes a sentence about the file.</exception>
     public static PackedManifest Of(Part part, string original)

@@ -34,7 +34,7 @@ internal sealed class PartFetcher(Mirrors mirrors, Downloader downloader, Cache 
 
     private async Task<string> ReadChecksumAsync(string name, string url, string file, CancellationToken cancellationToken)
     {
-        var address = mirrors.OfFile(url) ?? new Uri(url);
+        var address = mirrors.AddressOf(url);
         return ChecksumFile.Find(Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken)), file)
             ?? throw new SourceException(BuilderMessages.ChecksumMissing(address, file), passes: false);
     }

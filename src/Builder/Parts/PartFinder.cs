@@ -63,7 +63,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
     private async Task<T> ReadAsync<T>(string name, string url, Func<string, T?> parse, CancellationToken cancellationToken)
         where T : class
     {
-        var address = mirrors.OfFile(url) ?? new Uri(url);
+        var address = mirrors.AddressOf(url);
         return parse(Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken)))
             ?? throw new SourceException(BuilderMessages.VersionNotDescribed(address, name), passes: false);
     }

@@ -50,6 +50,8 @@ public sealed partial class Mirrors
     /// <summary>Where a mirror has the file at this HTTPS URL, or null.</summary>
     internal Uri? OfFile(string url) => Find(url["https://".Length..], AllFiles);
 
+    internal Uri AddressOf(string url) => OfFile(url) ?? new Uri(url);
+
     /// <summary>Where a mirror has a repository such as <c>registry.k8s.io/etcd</c>, or null.</summary>
     internal Uri? OfRepository(string repository) => Find(repository, AllImages);
 

@@ -35,8 +35,7 @@ internal sealed class BuildFolder(IOptions<PanelOptions> options) : IBuilds
     /// <summary>Has an item when this panel has queued a build.</summary>
     public ChannelReader<bool> Queued => _queued.Reader;
 
-    /// <summary>Checks the disk space. Tests replace it.</summary>
-    public DiskRoom Room { get; init; } = new(options.Value.EffectivePackageDirectory);
+    public DiskRoom Room { get; } = new(options.Value.EffectivePackageDirectory);
 
     public string Root => Path.Combine(_packages, "builds");
 
