@@ -71,6 +71,8 @@ internal static class ShellTexts
                 ("install-debs", DistributionPackages.Install(Samples.Facts(1) with { Commands = ["apt-get", "dpkg"] }, "conntrack")[0]),
                 ("install-rpms", DistributionPackages.Install(Samples.Facts(1) with { Commands = ["dnf"] }, "conntrack")[0]),
                 ("start-docker", docker.Adapt(new("dockerd", "", "stopped"), CgroupDriver.Systemd)!),
+                ("fix-hostname", new HostNameCheck().Fixes(Samples.Host(1), Samples.Facts(1) with { HostName = "localhost" }).Single()),
+                ("fix-source-filter", new PodTrafficCheck().Fixes(Samples.Host(1), Samples.Facts(1)).First()),
             }
         )
         {

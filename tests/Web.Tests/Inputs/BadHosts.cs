@@ -270,7 +270,7 @@ internal static class BadHosts
         [
             .. Nasty.NoTextIn(Fix, "check", "check to fix"),
             Fix.Without("check").Bad("check to fix: missing", "check"),
-            Fix.WithText("check", "files").Bad("check to fix: none there is", "check"),
+            Fix.WithText("check", "FILES").Bad("check to fix: none there is", "check"),
             .. Nasty.NoTextIn(Fix, "command", "fix"),
             Fix.Without("command").Bad("fix: no command", "command"),
             Fix.WithText("command", "").Refused("fix: an empty command", 409),
