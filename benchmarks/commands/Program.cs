@@ -91,8 +91,8 @@ async Task<TimeSpan> PanelAsync(string run)
                 $"stage-{s}",
                 "swap-off",
                 ports.Count,
-                PlannedCommand.Read("swap", "Check", scripts[0]),
-                PlannedCommand.Change("swap-off", "Change", scripts[1] + LoopbackHosts.Release)
+                new ReadCommand("swap").Plan("Check", scripts[0]),
+                new ChangeCommand("swap-off").Plan("Change", scripts[1] + LoopbackHosts.Release)
             );
         });
     var deployment = await hosts.EndAsync(await hosts.StartAsync(run, [.. stages]));

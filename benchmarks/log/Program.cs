@@ -114,7 +114,7 @@ await EndAsync(stream);
 Task<Guid> PrintAsync(string name, int count, string script) =>
     hosts.StartAsync(
         name,
-        [hosts.Stage("print", "run-command", count, PlannedCommand.Background("run", "Print lines", script + LoopbackHosts.Release, 10))]
+        [hosts.Stage("print", "run-command", count, new BackgroundCommand("run").Plan("Print lines", script + LoopbackHosts.Release, 10))]
     );
 
 Task<Deployment> EndAsync(Guid id) => hosts.EndAsync(id);

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Compatibility;
 
@@ -52,7 +53,7 @@ internal static class EarlierCommands
     private static PlannedCommand[] Socket => [Read("socket"), Change("annotate-socket")];
 
     private static PlannedCommand NeedsForwarding(string key) =>
-        Read(key, $"{DiscardInput}; echo '{CompatibilityMessages.NeedsForwarding.English}' >&2; exit 1");
+        Read(key, ShellScript.Text("refuse-command", ("REASON", CompatibilityMessages.NeedsForwarding.English)));
 
     private static PlannedCommand Read(string key, string script = ":") =>
         new(key, CommandKind.Read, CompatibilityMessages.CommandSkipped(key), script);

@@ -19,12 +19,11 @@ internal sealed class JoinAndUseOwnApiServer : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [.. _join.Commands(input, target).UnionBy(_useOwn.Commands(input, target), c => c.Key)];
 
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        await _join.RunAsync(context, cancellationToken);
-        await _useOwn.RunAsync(context, cancellationToken);
+        await _join.RunAsync(context);
+        await _useOwn.RunAsync(context);
     }
 
-    public Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
-        _join.AfterStopAsync(context, cancellationToken);
+    public Task AfterStopAsync(StepContext context) => _join.AfterStopAsync(context);
 }

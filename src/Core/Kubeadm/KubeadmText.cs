@@ -10,6 +10,10 @@ public static class KubeadmText
     /// <summary>kubectl with the admin kubeconfig. For masters.</summary>
     public const string Kubectl = "kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=20s";
 
+    /// <summary>A script about a Node, which has the arguments <c>KUBECTL</c> and <c>NODE</c> besides these.</summary>
+    public static string NodeScript(string name, ClusterMember node, params (string, object)[] arguments) =>
+        ShellScript.Text(name, [("KUBECTL", Kubectl), ("NODE", node.NodeName), .. arguments]);
+
     /// <summary>
     /// The arguments of <c>kubeadm upgrade</c>. kubeadm must not renew certificates, because its own would only be valid for a year.
     /// </summary>

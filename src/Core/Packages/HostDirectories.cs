@@ -1,5 +1,3 @@
-using ClusterPanel.Core.Hosts;
-
 namespace ClusterPanel.Core.Packages;
 
 /// <summary>The panel's directories on hosts.</summary>
@@ -29,9 +27,6 @@ public static class HostDirectories
     /// <summary>The unpacked package, which contains <c>bin</c>, <c>conf</c>, <c>images</c> and so on.</summary>
     public static string Unpacked(OfflinePackage package) => $"{Folder(package)}/kube";
 
-    /// <summary>A shell condition that is true on a host with the unpacked package.</summary>
-    public static string IsUnpacked(OfflinePackage package) =>
-        ShellScript.Text("is-unpacked", ("FOLDER", Folder(package)), ("SHA256", package.Sha256));
-
-    private static string Folder(OfflinePackage package) => $"{Root}/package/{package.Sha256[..16]}";
+    /// <summary>The folder with all that is unpacked or derived from a package.</summary>
+    public static string Folder(OfflinePackage package) => $"{Root}/package/{package.Sha256[..16]}";
 }

@@ -12,9 +12,9 @@ namespace ClusterPanel.Core.Programs;
 /// <summary>Runs the programs of a package on a host that has unpacked it. Only masters have the images of the control plane.</summary>
 internal static class PackagePrograms
 {
-    private const string KubeadmKey = "ask-kubeadm",
-        KubeletKey = "ask-kubelet",
-        ImageKey = "ask-image";
+    private static readonly ReadCommand AskKubeadm = new("ask-kubeadm");
+    private static readonly ReadCommand AskImage = new("ask-image");
+    private static readonly ReadCommand AskKubelet = new("ask-kubelet");
 
     /// <summary>The commands, for plans.</summary>
     public static IEnumerable<PlannedCommand> Commands(PlanInput input, ClusterMember target)
@@ -31,32 +31,21 @@ internal static class PackagePrograms
                     .. MasterConfiguration.Arguments(input.Spec, target),
                 ]
             );
-            yield return Read(KubeadmKey, ProgramsMessages.AskKubeadm, images, ProgramsMessages.KubeadmInput);
+            yield return AskKubeadm.Plan(ProgramsMessages.AskKubeadm, images, input: ProgramsMessages.KubeadmInput);
             var run = ShellScript.Text("ask-image", ("RUN", runtime.RunProgram));
-            yield return Read(ImageKey, ProgramsMessages.AskImage, run, ProgramsMessages.ImageInput);
+            yield return AskImage.Plan(ProgramsMessages.AskImage, run, input: ProgramsMessages.ImageInput);
         }
 
         var kubelet = ShellScript.Text("ask-kubelet", ("KUBELET", $"{bin}/kubelet"));
-        yield return Read(KubeletKey, ProgramsMessages.AskKubelet, kubelet, ProgramsMessages.Flags);
-
-        static PlannedCommand Read(string key, Message sentence, string script, Message gets) =>
-            PlannedCommand.Read(key, sentence, script) with
-            {
-                Input = gets,
-            };
+        yield return AskKubelet.Plan(ProgramsMessages.AskKubelet, kubelet, input: ProgramsMessages.Flags);
     }
 
     /// <summary>Lets kubeadm check a ClusterConfiguration. <see cref="NeededImages"/> parses the output.</summary>
-    public static Task<CommandResult> AskKubeadmAsync(StepContext context, string cluster, CancellationToken cancellationToken) =>
-        context.TryReadAsync(KubeadmKey, cancellationToken, input: Encoding.UTF8.GetBytes(cluster));
+    public static Task<CommandResult> AskKubeadmAsync(StepContext context, string cluster) =>
+        context.TryReadAsync(AskKubeadm, input: Encoding.UTF8.GetBytes(cluster));
 
     /// <summary>What a program rejects. Null if it accepts the settings, or if it cannot be asked, which is logged.</summary>
-    public static async Task<Message?> AskAsync(
-        StepContext context,
-        Question question,
-        NeededImages images,
-        CancellationToken cancellationToken
-    )
+    public static async Task<Message?> AskAsync(StepContext context, Question question, NeededImages images)
     {
         var (isKubelet, image) = (question.Program == Question.Kubelet, images.Of(question.Program));
         if (!isKubelet && image is null)
@@ -73,7 +62,7 @@ internal static class PackagePrograms
         // The settings are not the reason if the time is up, or if the program also fails without them.
         if (result.ExitCode is 124 or 137 || question.Error(await RunAsync([])) is not null)
         {
-            await context.SayAsync(ProgramsMessages.NotAsked(question, error), cancellationToken);
+            await context.SayAsync(ProgramsMessages.NotAsked(question, error));
             return null;
         }
 
@@ -83,7 +72,7 @@ internal static class PackagePrograms
         {
             var lines = (isKubelet ? flags : flags.Prepend($"{image} {question.Program}")).Concat(question.Ending);
             var input = Encoding.UTF8.GetBytes(string.Concat(lines.Select(l => l + "\n")));
-            return context.TryReadAsync(isKubelet ? KubeletKey : ImageKey, cancellationToken, input: input);
+            return context.TryReadAsync(isKubelet ? AskKubelet : AskImage, input: input);
         }
     }
 }

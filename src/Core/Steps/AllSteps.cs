@@ -5,6 +5,9 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>The panel's steps.</summary>
 public static class AllSteps
 {
+    /// <summary>Key of the step that applies an add-on. Pages offer another way out if it fails.</summary>
+    public const string AddOnKey = "add-on";
+
     /// <summary>Every step. Add new ones here.</summary>
     public static StepCatalog Catalog { get; } =
         new([

@@ -7,36 +7,27 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Runs steps that consist of one check and one change, after which the check is repeated.</summary>
 internal static class CheckChangeVerify
 {
-    /// <summary>Runs the check, and if necessary the change.</summary>
-    /// <param name="context">The step's context.</param>
-    /// <param name="check">
-    /// Key of the check. It prints <paramref name="expected"/> if nothing must change, otherwise what is missing.
-    /// </param>
-    /// <param name="expected">Output of the check if the postcondition is met.</param>
-    /// <param name="change">Key of the change. It runs in the background if the plan says so.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
-    /// <param name="on">The member that runs both. The default is the target.</param>
-    /// <exception cref="CommandFailedException">The postcondition is not met after the change.</exception>
-    public static async Task RunAsync(
-        StepContext context,
-        string check,
-        string expected,
-        string change,
-        CancellationToken cancellationToken,
-        ClusterMember? on = null
-    )
+    /// <summary>Runs the check, and if necessary the change, on the target or another member.</summary>
+    /// <exception cref="CommandFailedException">The condition does not hold after the change.</exception>
+    public static Task EnsureAsync(this StepContext context, CheckCommand check, ChangeCommand change, ClusterMember? on = null) =>
+        RunAsync(context, check, () => context.ChangeAsync(change, on), on);
+
+    /// <summary>The same with a change in the background, which only the target can run.</summary>
+    public static Task EnsureAsync(this StepContext context, CheckCommand check, BackgroundCommand change) =>
+        RunAsync(context, check, () => context.RunInBackgroundAsync(change), null);
+
+    private static async Task RunAsync(StepContext context, CheckCommand check, Func<Task> change, ClusterMember? on)
     {
-        if (await context.ReadAsync(check, cancellationToken, on) == expected)
+        if (await context.HoldsAsync(check, on))
         {
-            await context.SayAsync(HostStepMessages.AlreadyUpToDate, cancellationToken);
+            await context.SayAsync(HostStepMessages.AlreadyUpToDate);
             return;
         }
 
-        await context.ApplyAsync(change, cancellationToken, on);
-        var after = await context.ReadAsync(check, cancellationToken, on);
-        if (after != expected)
+        await change();
+        if (await context.WhyNotAsync(check, on) is { } missing)
         {
-            throw new CommandFailedException(context.Target.HostName, HostStepMessages.ChangeHadNoEffect, 1, [after]);
+            throw new CommandFailedException(context.Target.HostName, HostStepMessages.ChangeHadNoEffect, 1, [missing]);
         }
     }
 }

@@ -13,17 +13,16 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>The checks that a cluster must pass before an upgrade, read through one of its masters.</summary>
 internal static class ClusterChecks
 {
-    private const string NodesKey = "nodes",
-        EtcdKey = "etcd",
-        RestoredKey = "restored",
-        NetworkKey = "pod-network",
-        ConfigurationKey = "configuration",
-        ObjectsKey = "objects",
-        PodsKey = "pods";
-
     // Before, kubeadm refuses an upgrade while any kubelet is more than one minor version older than the new version. Since then, it allows
     // three, one version later than Kubernetes itself: https://github.com/kubernetes/kubernetes/pull/120825
     private const int MinorOfWiderSkew = 29;
+
+    private static readonly ReadCommand ReadEtcd = new("etcd");
+    private static readonly ReadCommand CheckRestored = new("restored");
+    private static readonly ReadCommand ReadNetwork = new("pod-network");
+    private static readonly ReadCommand ReadConfiguration = new("configuration");
+    private static readonly ReadCommand ReadPods = new("pods");
+    private static readonly ReadCommand FindObjects = new("objects");
 
     /// <summary>The commands that read the cluster on a master.</summary>
     /// <param name="version">The new version.</param>
@@ -33,37 +32,29 @@ internal static class ClusterChecks
         var (apis, resources) = RemovedObjects.Between(before, version.Minor);
         return
         [
-            NodeVersions.Command(NodesKey),
-            PlannedCommand.Read(EtcdKey, UpgradesMessages.ReadEtcd, EtcdHealthScript.Text),
-            PlannedCommand.Read(RestoredKey, UpgradesMessages.CheckRestored, EtcdRestore.HasHappened),
-            PlannedCommand.Read(NetworkKey, PodNetworkMessages.ReadRunning, RunningPodNetwork.Script),
-            PlannedCommand.Read(
-                ConfigurationKey,
+            NodeVersions.Plan,
+            ReadEtcd.Plan(UpgradesMessages.ReadEtcd, EtcdHealthScript.Text),
+            CheckRestored.Plan(UpgradesMessages.CheckRestored, EtcdRestore.HasHappened),
+            ReadNetwork.Plan(PodNetworkMessages.ReadRunning, RunningPodNetwork.Script),
+            ReadConfiguration.Plan(
                 UpgradesMessages.ReadConfiguration,
                 ShellScript.Text("cluster-configuration", ("KUBECTL", KubeadmText.Kubectl))
             ),
-            PlannedCommand.Read(
-                PodsKey,
-                UpgradesMessages.ReadImmovablePods,
-                ShellScript.Text("immovable-pods", ("KUBECTL", KubeadmText.Kubectl))
-            ),
+            ReadPods.Plan(UpgradesMessages.ReadImmovablePods, ShellScript.Text("immovable-pods", ("KUBECTL", KubeadmText.Kubectl))),
             .. resources.Count == 0
                 ? []
                 : new[]
                 {
-                    PlannedCommand.Read(
-                        ObjectsKey,
+                    FindObjects.Plan(
                         UpgradesMessages.FindObjects(apis),
                         ShellScript.Text(
                             "removed-objects",
                             ("KUBECTL", KubeadmText.Kubectl),
                             ("RESOURCES", string.Join(' ', resources)),
                             ("APIS", string.Join(' ', apis))
-                        )
-                    ) with
-                    {
-                        Timeout = TimeSpan.FromMinutes(5),
-                    },
+                        ),
+                        minutes: 5
+                    ),
                 },
         ];
     }
@@ -75,7 +66,6 @@ internal static class ClusterChecks
     /// <param name="commands">The result of <see cref="Commands"/>.</param>
     /// <param name="update">The patch of etcd that the upgrade installs first, or null.</param>
     /// <param name="read">Runs a command on the master.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="HostException">The master does not respond, or its output is invalid.</exception>
     public static async Task<IReadOnlyList<Finding>> CheckAsync(
         PlanInput input,
@@ -83,25 +73,21 @@ internal static class ClusterChecks
         ClusterMember master,
         IReadOnlyList<PlannedCommand> commands,
         EtcdUpdate? update,
-        CheckReader read,
-        CancellationToken cancellationToken
+        CheckReader read
     )
     {
         var spec = input.Spec;
-        var nodes = NodeVersions.Parse(master.HostName, await ReadAsync(NodesKey));
-        var etcd = await ReadTextAsync(EtcdKey, UpgradesMessages.EtcdState, EtcdHealthScript.Parse);
-        var configuration = await ReadTextAsync(ConfigurationKey, UpgradesMessages.ClusterConfiguration, output =>
+        var nodes = NodeVersions.Parse(master.HostName, await ReadAsync(NodeVersions.List));
+        var etcd = await ReadTextAsync(ReadEtcd, UpgradesMessages.EtcdState, EtcdHealthScript.Parse);
+        var configuration = await ReadTextAsync(ReadConfiguration, UpgradesMessages.ClusterConfiguration, output =>
             ConfigurationChecks.Of(spec.Version, output)
         );
-        var pods = await ReadTextAsync(PodsKey, UpgradesMessages.PodList, output => PodChecks.OfPods(spec, output));
-        var objects = commands.Any(c => c.Key == ObjectsKey)
-            ? await ReadTextAsync(ObjectsKey, UpgradesMessages.ObjectList, output => PodChecks.OfObjects(spec.Version, output))
+        var pods = await ReadTextAsync(ReadPods, UpgradesMessages.PodList, output => PodChecks.OfPods(spec, output));
+        var objects = commands.Any(c => c.Key == FindObjects.Key)
+            ? await ReadTextAsync(FindObjects, UpgradesMessages.ObjectList, output => PodChecks.OfObjects(spec.Version, output))
             : UpgradeChecks.Objects.Found(UpgradesMessages.None);
-        // Plans from earlier versions do not have these commands.
-        var wasRestored = commands.Any(c => c.Key == RestoredKey) && (await ReadAsync(RestoredKey)).Output.Trim() == "yes";
-        Finding[] network = commands.Any(c => c.Key == NetworkKey)
-            ? [PodChecks.OfNetwork(input, await ReadTextAsync(NetworkKey, PodNetworkMessages.Running, RunningPodNetwork.Parse))]
-            : [];
+        var wasRestored = (await ReadAsync(CheckRestored)).Output.Trim() == "yes";
+        var network = PodChecks.OfNetwork(input, await ReadTextAsync(ReadNetwork, PodNetworkMessages.Running, RunningPodNetwork.Parse));
         return
         [
             OfPackage(input.Package),
@@ -113,21 +99,24 @@ internal static class ClusterChecks
             .. configuration,
             objects,
             pods,
-            .. network,
+            network,
         ];
 
-        async Task<CommandResult> ReadAsync(string key) =>
-            await read(key, cancellationToken) is var result && result.Succeeded
+        async Task<CommandResult> ReadAsync(ReadCommand command) =>
+            await read(command) is var result && result.Succeeded
                 ? result
                 : throw new CommandFailedException(
                     master.HostName,
-                    commands.Single(c => c.Key == key).Sentence,
+                    commands.Single(c => c.Key == command.Key).Sentence,
                     result.ExitCode,
                     result.FailureLines
-                );
+                )
+                {
+                    CommandKey = command.Key,
+                };
 
-        async Task<T> ReadTextAsync<T>(string key, Message what, Func<string, T> parse) =>
-            HostAnswer.Read(master.HostName, what, (await ReadAsync(key)).Output, parse);
+        async Task<T> ReadTextAsync<T>(ReadCommand command, Message what, Func<string, T> parse) =>
+            HostAnswer.Read(master.HostName, what, (await ReadAsync(command)).Output, parse);
     }
 
     private static Finding OfPackage(OfflinePackage package)

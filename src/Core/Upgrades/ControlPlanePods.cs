@@ -11,17 +11,13 @@ internal static class ControlPlanePods
     private const int MaximumPods = 4;
     private const int MaximumImageLength = 512;
 
-    /// <summary>The command, for plans.</summary>
-    /// <param name="key">Its key.</param>
-    /// <param name="master">The master.</param>
-    public static PlannedCommand Command(string key, ClusterMember master) =>
-        PlannedCommand.Read(
-            key,
-            UpgradesMessages.ReadPods,
-            ShellScript.Text("control-plane-pods", ("KUBECTL", KubeadmText.Kubectl), ("NODE", master.NodeName))
-        );
+    public static readonly ReadCommand List = new("pods");
 
-    /// <summary>Parses the output of <see cref="Command"/>.</summary>
+    /// <summary>The command, for plans.</summary>
+    public static PlannedCommand Plan(ClusterMember master) =>
+        List.Plan(UpgradesMessages.ReadPods, KubeadmText.NodeScript("control-plane-pods", master));
+
+    /// <summary>Parses the output of <see cref="Plan"/>.</summary>
     /// <exception cref="HostAnswerException">The output is invalid.</exception>
     public static IReadOnlyList<ControlPlanePod> Parse(string hostName, CommandResult result) =>
         HostAnswer.Read(hostName, UpgradesMessages.Pods, result.Output, Parse);

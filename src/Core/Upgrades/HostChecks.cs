@@ -12,33 +12,34 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>The checks that each host must pass before an upgrade.</summary>
 internal static class HostChecks
 {
-    private const string FactsKey = "facts",
-        FlagsKey = "kubelet-flags",
-        CertificatesKey = "certificates",
-        DiskKey = "used-disk";
-
     private const int MaximumFlagLength = 1024;
     private const int ShownItems = 100;
+
+    private static readonly ReadCommand ReadFacts = new("facts");
+    private static readonly ReadCommand ReadFlags = new("kubelet-flags");
+    private static readonly ReadCommand ReadCertificates = new("certificates");
+    private static readonly ReadCommand ReadUsedDisk = new("used-disk");
 
     private static readonly TimeSpan Soon = TimeSpan.FromDays(30);
 
     /// <summary>The commands that read a host.</summary>
     public static IReadOnlyList<PlannedCommand> Commands(PlanInput input) =>
         [
-            PlannedCommand.Read(FactsKey, HostFactsScript.Command.Summary, HostFactsScript.Command.Script),
-            PlannedCommand.Read(
-                FlagsKey,
+            ReadFacts.Plan(HostFactsScript.Command.Summary, HostFactsScript.Command.Script),
+            ReadFlags.Plan(
                 UpgradesMessages.ReadKubeletFlags,
                 ShellScript.Text("kubelet-flags", ("MARK", ContainerRuntimes.Of(input.Spec).Mark()))
             ),
-            PlannedCommand.Read(CertificatesKey, UpgradesMessages.ReadCertificates, CertificateScript.Text),
-            PlannedCommand.Read(
-                DiskKey,
+            ReadCertificates.Plan(UpgradesMessages.ReadCertificates, CertificateScript.Text),
+            ReadUsedDisk.Plan(
                 UpgradesMessages.ReadUsedDisk,
                 ShellScript.Text(
                     "used-disk",
                     ("MISSING", ContainerRuntimes.Of(input.Spec).MissingFunction(input.Package.Manifest)),
-                    ("UNPACKED", HostDirectories.IsUnpacked(input.Package))
+                    (
+                        "UNPACKED",
+                        ShellScript.Text("is-unpacked", ("FOLDER", HostDirectories.Folder(input.Package)), ("SHA256", input.Package.Sha256))
+                    )
                 )
             ),
         ];
@@ -48,22 +49,15 @@ internal static class HostChecks
     /// <param name="member">The host.</param>
     /// <param name="read">Runs <see cref="Commands"/> on the host.</param>
     /// <param name="now">The current time.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="HostException">The host does not respond, or its output is invalid.</exception>
-    public static async Task<IReadOnlyList<Finding>> CheckAsync(
-        PlanInput input,
-        ClusterMember member,
-        CheckReader read,
-        DateTimeOffset now,
-        CancellationToken cancellationToken
-    )
+    public static async Task<IReadOnlyList<Finding>> CheckAsync(PlanInput input, ClusterMember member, CheckReader read, DateTimeOffset now)
     {
-        var result = await read(FactsKey, cancellationToken);
+        var result = await read(ReadFacts);
         var facts = HostFactsScript.Parse(member.HostName, result, now).Clean(result.Redactor);
-        var flags = await read(FlagsKey, cancellationToken);
+        var flags = await read(ReadFlags);
         var lines = HostAnswer.Read(member.HostName, UpgradesMessages.KubeletFlags, flags.Output, HostAnswer.Lines);
-        var certificates = CertificateScript.Parse(member, await read(CertificatesKey, cancellationToken));
-        var used = (await read(DiskKey, cancellationToken)).Output;
+        var certificates = CertificateScript.Parse(member, await read(ReadCertificates));
+        var used = (await read(ReadUsedDisk)).Output;
         return
         [
             .. OfKernel(input.Spec.Version, facts),

@@ -11,11 +11,13 @@ internal static class NodeVersions
     private const int MaximumNodes = 10_000;
     private const int MaximumNameLength = 253;
 
-    /// <summary>The command, for plans.</summary>
-    public static PlannedCommand Command(string key) =>
-        PlannedCommand.Read(key, UpgradesMessages.ReadNodes, ShellScript.Text("node-versions", ("KUBECTL", KubeadmText.Kubectl)));
+    public static readonly ReadCommand List = new("nodes");
 
-    /// <summary>Parses the output of <see cref="Command"/>.</summary>
+    /// <summary>The command, for plans.</summary>
+    public static PlannedCommand Plan =>
+        List.Plan(UpgradesMessages.ReadNodes, ShellScript.Text("node-versions", ("KUBECTL", KubeadmText.Kubectl)));
+
+    /// <summary>Parses the output of <see cref="Plan"/>.</summary>
     /// <exception cref="HostAnswerException">The output is invalid.</exception>
     public static IReadOnlyList<NodeVersion> Parse(string hostName, CommandResult result) =>
         HostAnswer.Read(hostName, UpgradesMessages.Nodes, result.Output, Parse);

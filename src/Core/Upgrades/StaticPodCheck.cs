@@ -12,7 +12,6 @@ namespace ClusterPanel.Core.Upgrades;
 /// </summary>
 internal static class StaticPodCheck
 {
-    private const string Key = "manifests";
     private const string Encryption = "encryption-provider-config";
     private const int MaximumItemLength = 1024;
     private const int ShownItems = 100;
@@ -20,28 +19,32 @@ internal static class StaticPodCheck
     // Ten times the manifests of a master.
     private const int MaximumLength = 128 * 1024;
 
+    private static readonly ReadCommand ReadManifests = new("manifests");
+
     // They depend on the members at the time of the join, and etcd only reads them at its first start.
     private static readonly string[] OfFirstStart = ["initial-cluster", "initial-cluster-state"];
 
     /// <summary>The command that reads a master.</summary>
     public static PlannedCommand Command(ClusterSpec spec, ClusterMember master) =>
-        PlannedCommand.Read(
-            Key,
+        ReadManifests.Plan(
             UpgradesMessages.ReadManifests,
             ShellScript.Text("render-manifests", [("KUBECTL", KubeadmText.Kubectl), .. MasterConfiguration.Arguments(spec, master)])
         );
 
     /// <summary>Reads a master and runs the check.</summary>
     /// <exception cref="HostException">The master does not respond, or its output is invalid.</exception>
-    public static async Task<Finding> CheckAsync(ClusterMember master, CheckReader read, CancellationToken cancellationToken) =>
-        await read(Key, cancellationToken) is var result && result.Succeeded
+    public static async Task<Finding> CheckAsync(ClusterMember master, CheckReader read) =>
+        await read(ReadManifests) is var result && result.Succeeded
             ? HostAnswer.Read(master.HostName, UpgradesMessages.Manifests, result.Output, Of)
             : throw new CommandFailedException(
                 master.HostName,
                 UpgradesMessages.ReadManifests,
                 result.ExitCode,
                 (result with { Output = "" }).FailureLines
-            );
+            )
+            {
+                CommandKey = ReadManifests.Key,
+            };
 
     /// <summary>The finding, from the output of <see cref="Command"/>. If it is invalid, exceptions have several types.</summary>
     internal static Finding Of(string output)

@@ -60,7 +60,7 @@ internal sealed class ClusterApi(
                     // maintenance, the next one does not uncordon a node that a user has cordoned.
                     var patch = schedulable
                         ? """{"spec":{"unschedulable":null}}"""
-                        : $$$"""{"metadata":{"annotations":{"{{{EnterMaintenance.Mark}}}":null}},"spec":{"unschedulable":true}}""";
+                        : $$$"""{"metadata":{"annotations":{"{{{MaintenanceLimits.CordonMark}}}":null}},"spec":{"unschedulable":true}}""";
                     await connection.Client.CoreV1.PatchNodeAsync(
                         new V1Patch(patch, V1Patch.PatchType.MergePatch),
                         node,

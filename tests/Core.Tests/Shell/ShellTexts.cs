@@ -59,6 +59,7 @@ internal static class ShellTexts
             ["install-crictl"] = Samples.Fence.Guard(Planned(new InstallKubernetes(), "install-binaries", Samples.Spec(), withoutCrictl)),
             ["install-pod-network"] = Samples.Fence.Guard(Planned(new InstallPodNetwork(), "apply", Samples.Spec(Samples.NewVersion))),
             ["node-own-network"] = Planned(new VerifyNode(), "own-network", Samples.Spec() with { CniManifest = ClusterSpec.OwnNetwork }),
+            ["node-earlier-plan"] = ShellScript.Text("refuse-command", ("REASON", "the reason")),
             ["node-twin"] = Planned(new DeleteNode(), "whose", Samples.Spec() with { Members = [twin] }),
             ["evidence-full-disks"] = FullDisk.Script,
         };

@@ -165,7 +165,7 @@ internal sealed class StepBench
             };
             await EarlierPlans
                 .Catalog.Find(_stage.Step)
-                .RunAsync(new StepContext(new AttemptScope(run, _stage, _work, attempt)), CancellationToken.None);
+                .RunAsync(new StepContext(new AttemptScope(run, _stage, _work, attempt), CancellationToken.None));
         });
 
     /// <summary>Runs the step, which must fail with a command.</summary>

@@ -346,10 +346,10 @@ public sealed class ClusterChecksTests
             Spec.Members[0],
             ClusterChecks.Commands(input.Spec.Version, Spec.Version.Minor),
             null,
-            (key, _) =>
+            command =>
                 Task.FromResult(
                     FakeSessions.Ok(
-                        key switch
+                        command.Key switch
                         {
                             "nodes" => nodes,
                             "restored" => restored,
@@ -358,8 +358,7 @@ public sealed class ClusterChecksTests
                             _ => "",
                         }
                     )
-                ),
-            TestContext.Current.CancellationToken
+                )
         );
     }
 }

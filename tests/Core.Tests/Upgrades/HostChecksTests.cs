@@ -229,10 +229,10 @@ public sealed class HostChecksTests
         return await HostChecks.CheckAsync(
             input,
             input.Spec.Members[3],
-            (key, _) =>
+            command =>
                 Task.FromResult(
                     FakeSessions.Ok(
-                        key switch
+                        command.Key switch
                         {
                             "facts" => facts,
                             "kubelet-flags" => flags,
@@ -241,8 +241,7 @@ public sealed class HostChecksTests
                         }
                     )
                 ),
-            now ?? Samples.Now,
-            TestContext.Current.CancellationToken
+            now ?? Samples.Now
         );
     }
 }

@@ -97,13 +97,19 @@ public sealed class UpgradeService(
         var results = await sessions.ReadAllAsync(
             hosts,
             input.Spec.Members,
-            (member, session) => ReadAsync(session, [.. commands, StaticPodCheck.Command(input.Spec, member)], async read =>
-                {
-                    var findings = await HostChecks.CheckAsync(input, member, read, time.GetUtcNow(), cancellationToken);
-                    return member.Role == NodeRole.ControlPlane
-                        ? [.. findings, await StaticPodCheck.CheckAsync(member, read, cancellationToken)]
-                        : findings;
-                }),
+            (member, session) =>
+                ReadAsync(
+                    session,
+                    [.. commands, StaticPodCheck.Command(input.Spec, member)],
+                    async read =>
+                    {
+                        var findings = await HostChecks.CheckAsync(input, member, read, time.GetUtcNow());
+                        return member.Role == NodeRole.ControlPlane
+                            ? [.. findings, await StaticPodCheck.CheckAsync(member, read)]
+                            : findings;
+                    },
+                    cancellationToken
+                ),
             cancellationToken
         );
         return
@@ -135,8 +141,11 @@ public sealed class UpgradeService(
                     hosts,
                     [master],
                     (_, session) =>
-                        ReadAsync(session, commands, read =>
-                            ClusterChecks.CheckAsync(input, input.Spec.Members, master, commands, update, read, cancellationToken)
+                        ReadAsync(
+                            session,
+                            commands,
+                            read => ClusterChecks.CheckAsync(input, input.Spec.Members, master, commands, update, read),
+                            cancellationToken
                         ),
                     cancellationToken
                 )
@@ -157,19 +166,18 @@ public sealed class UpgradeService(
     private static async Task<IReadOnlyList<Finding>> ReadAsync(
         IHostSession session,
         IReadOnlyList<PlannedCommand> commands,
-        Func<CheckReader, Task<IReadOnlyList<Finding>>> check
+        Func<CheckReader, Task<IReadOnlyList<Finding>>> check,
+        CancellationToken cancellationToken
     )
     {
         var redactor = Redactor.OfShapes;
-        var findings = await check(
-            async (key, token) =>
-            {
-                var command = commands.Single(c => c.Key == key);
-                var result = await session.RunAsync(new HostCommand(command.Sentence, command.Script, command.Timeout), token);
-                redactor = result.Redactor;
-                return result;
-            }
-        );
+        var findings = await check(async read =>
+        {
+            var command = commands.Single(c => c.Key == read.Key);
+            var result = await session.RunAsync(new HostCommand(command.Sentence, command.Script, command.Timeout), cancellationToken);
+            redactor = result.Redactor;
+            return result;
+        });
         return [.. findings.Select(f => f.Clean(redactor))];
     }
 }

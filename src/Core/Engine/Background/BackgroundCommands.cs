@@ -16,10 +16,9 @@ internal sealed class BackgroundCommands(AttemptScope scope)
     /// </summary>
     /// <exception cref="CommandFailedException">The command failed.</exception>
     /// <exception cref="CommandInterruptedException">The command stopped early.</exception>
-    public async Task RunAsync(string key, CancellationToken cancellationToken, ReadOnlyMemory<byte> input = default)
+    public async Task RunAsync(PlannedCommand command, ReadOnlyMemory<byte> input, CancellationToken cancellationToken)
     {
-        var command = scope.Find(key, CommandKind.Background);
-        var unit = scope.UnitOf(key);
+        var unit = scope.UnitOf(command.Key);
         await scope.BeginAsync(command, scope.Target, cancellationToken);
         var session = await scope.SessionAsync(scope.Target, cancellationToken);
         var start = new HostCommand(
@@ -53,9 +52,6 @@ internal sealed class BackgroundCommands(AttemptScope scope)
             throw;
         }
     }
-
-    /// <summary>Deletes the result of a background command, so that this attempt can run it again after its effects were undone.</summary>
-    public Task ForgetAsync(string key, CancellationToken cancellationToken) => ForgetAsync(scope.UnitOf(key), cancellationToken);
 
     /// <summary>
     /// Follows every background command that this attempt started before the panel stopped or the connection was lost, and reads the rest
@@ -116,7 +112,7 @@ internal sealed class BackgroundCommands(AttemptScope scope)
         return [.. planned.Where(c => names.Contains(scope.UnitOf(c.Key).Name))];
     }
 
-    private async Task ForgetAsync(BackgroundUnit unit, CancellationToken cancellationToken)
+    public async Task ForgetAsync(BackgroundUnit unit, CancellationToken cancellationToken)
     {
         scope.ForgetStart(unit);
         await HousekeepAsync(EngineMessages.RemoveUnit(unit), scope.Run.Fence.Guard(unit.Forget()), cancellationToken);
@@ -128,7 +124,7 @@ internal sealed class BackgroundCommands(AttemptScope scope)
     {
         var session = await scope.SessionAsync(scope.Target, cancellationToken);
         var result = await session.RunAsync(new HostCommand(sentence, script, HousekeepingTimeout), cancellationToken);
-        await scope.ThrowIfFailedAsync(result, scope.Target, PlannedCommand.Change("housekeeping", sentence, script), cancellationToken);
+        await scope.ThrowIfFailedAsync(result, scope.Target, new("housekeeping", CommandKind.Change, sentence, script), cancellationToken);
     }
 
     private async Task<UnitFollower> FollowAsync(

@@ -3,10 +3,10 @@ using ClusterPanel.Core.Pki;
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>The cluster's admin kubeconfig, which the panel stores encrypted.</summary>
-public sealed class ClusterKubeconfig(IClusterStore store, Guid clusterId)
+public sealed class ClusterKubeconfig(IClusterStore store, Guid clusterId, CancellationToken cancellationToken)
 {
     /// <summary>The stored kubeconfig, or null if there is none or it cannot be decrypted.</summary>
-    public async Task<AdminKubeconfig?> OpenAsync(CancellationToken cancellationToken)
+    public async Task<AdminKubeconfig?> OpenAsync()
     {
         try
         {
@@ -19,9 +19,8 @@ public sealed class ClusterKubeconfig(IClusterStore store, Guid clusterId)
     }
 
     /// <summary>Replaces the stored kubeconfig.</summary>
-    public Task SaveAsync(AdminKubeconfig kubeconfig, CancellationToken cancellationToken) =>
-        store.SaveKubeconfigAsync(clusterId, kubeconfig, cancellationToken);
+    public Task SaveAsync(AdminKubeconfig kubeconfig) => store.SaveKubeconfigAsync(clusterId, kubeconfig, cancellationToken);
 
     /// <summary>Deletes the stored kubeconfig, because the cluster will get another CA.</summary>
-    public Task DropAsync(CancellationToken cancellationToken) => store.DropKubeconfigAsync(clusterId, cancellationToken);
+    public Task DropAsync() => store.DropKubeconfigAsync(clusterId, cancellationToken);
 }

@@ -13,7 +13,7 @@ internal static partial class LostApi
     public static bool IsCauseOf(HostException e, IEnumerable<PlannedCommand> commands) =>
         e is CommandFailedException { LastLines: [.., var last] } failed
         && Error().IsMatch(last)
-        && commands.Any(c => c.Sentence == failed.Summary && c.Kind != CommandKind.Background);
+        && commands.Any(c => c.Key == failed.CommandKey && c.Kind != CommandKind.Background);
 
     [GeneratedRegex(
         """

@@ -24,11 +24,11 @@ public interface IStep
 
     /// <summary>Brings the host to the step's postcondition. Returns only after the step has observed it.</summary>
     /// <exception cref="Hosts.HostException">The step failed. The exception's kind decides what happens next.</exception>
-    Task RunAsync(StepContext context, CancellationToken cancellationToken);
+    Task RunAsync(StepContext context);
 
     /// <summary>
     /// Called after a user has stopped the step's commands on the host. Restores what must not stay incomplete until the deployment
     /// resumes. Most steps need nothing.
     /// </summary>
-    Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) => Task.CompletedTask;
+    Task AfterStopAsync(StepContext context) => Task.CompletedTask;
 }

@@ -13,7 +13,6 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
     private Attempt _attempt = null!;
     private AttemptScope _scope = null!;
     private BackgroundCommands _background = null!;
-    private StepContext _context = null!;
 
     /// <summary>
     /// Runs an attempt, or resumes one that an earlier process has not completed. The returned attempt has ended and is stored.
@@ -28,7 +27,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         _attempt = resumed ? last! : await BeginAsync(last, stop);
         _scope = new AttemptScope(run, stage, host, _attempt);
         _background = new BackgroundCommands(_scope);
-        _context = new StepContext(_scope);
+
         using var work = CancellationTokenSource.CreateLinkedTokenSource(
             stop,
             undoes ? CancellationToken.None : run.Requests.Stopped,
@@ -77,7 +76,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         try
         {
             await _background.StopAsync(cancellationToken);
-            await steps.Find(stage.Step).AfterStopAsync(_context, cancellationToken);
+            await steps.Find(stage.Step).AfterStopAsync(new StepContext(_scope, cancellationToken));
         }
         catch (HostException e)
         {
@@ -138,7 +137,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
                     await _background.ReattachAsync(cancellationToken);
                 }
 
-                await steps.Find(stage.Step).RunAsync(_context, cancellationToken);
+                await steps.Find(stage.Step).RunAsync(new StepContext(_scope, cancellationToken));
                 return;
             }
             catch (HostException e)

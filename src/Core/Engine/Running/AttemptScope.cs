@@ -38,9 +38,9 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
     public string UnitPrefix => BackgroundUnit.Prefix(run.Lease.DeploymentId, stage.Key, Target.HostName, attempt.Number);
 
     /// <summary>Finds a planned command. Steps cannot run any other.</summary>
-    public PlannedCommand Find(string key, CommandKind kind) =>
-        stageHost.Commands.SingleOrDefault(c => c.Key == key && c.Kind == kind)
-        ?? throw new InvalidOperationException(EngineMessages.CommandNotPlanned(stage, key, kind).English);
+    public PlannedCommand Find(StepCommand command) =>
+        stageHost.Commands.SingleOrDefault(c => c.Key == command.Key && c.Kind == command.Kind)
+        ?? throw new InvalidOperationException(EngineMessages.CommandNotPlanned(stage, command.Key, command.Kind).English);
 
     public Task<IHostSession> SessionAsync(ClusterMember member, CancellationToken cancellationToken) =>
         run.Sessions.GetAsync(member.HostId, member.HostName, cancellationToken);
@@ -101,7 +101,10 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
             throw new LeaseLostException(run.Lease);
         }
 
-        throw new CommandFailedException(member.HostName, command.Sentence, result.ExitCode, run.Fence.Disputed(result.LastLine));
+        throw new CommandFailedException(member.HostName, command.Sentence, result.ExitCode, run.Fence.Disputed(result.LastLine))
+        {
+            CommandKey = command.Key,
+        };
     }
 
     /// <summary>Throws if a command has failed.</summary>
@@ -120,6 +123,9 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
             _ when member != Target => FailureKind.Network,
             _ => FailureKind.Permanent,
         };
-        throw new CommandFailedException(member.HostName, command.Sentence, result.ExitCode, result.FailureLines, kind);
+        throw new CommandFailedException(member.HostName, command.Sentence, result.ExitCode, result.FailureLines, kind)
+        {
+            CommandKey = command.Key,
+        };
     }
 }

@@ -13,7 +13,7 @@ internal sealed class Polling(AttemptScope scope)
     /// <param name="check">Returns null if the condition is met, otherwise the reason why not.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="CommandFailedException">The time limit was exceeded. The exception contains the last reason.</exception>
-    public async Task UntilAsync(Wait wait, Func<CancellationToken, Task<Message?>> check, CancellationToken cancellationToken)
+    public async Task UntilAsync(Wait wait, Func<Task<Message?>> check, CancellationToken cancellationToken)
     {
         var notices = new WaitNotices(scope, wait.What);
         var polling = PollAsync(wait, check, notices, cancellationToken);
@@ -21,19 +21,14 @@ internal sealed class Polling(AttemptScope scope)
         await polling;
     }
 
-    private async Task PollAsync(
-        Wait wait,
-        Func<CancellationToken, Task<Message?>> check,
-        WaitNotices notices,
-        CancellationToken cancellationToken
-    )
+    private async Task PollAsync(Wait wait, Func<Task<Message?>> check, WaitNotices notices, CancellationToken cancellationToken)
     {
         var startTime = scope.Run.Time.GetTimestamp();
         var since = scope.Run.Time.GetUtcNow();
         while (true)
         {
             var checkStart = scope.Run.Time.GetTimestamp();
-            var reason = await check(cancellationToken);
+            var reason = await check();
             var pause = 2 * scope.Run.Time.GetElapsedTime(checkStart);
             if (reason is null)
             {

@@ -7,25 +7,17 @@ using ClusterPanel.Core.Pki;
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>
-/// Everything that a running step may use. Steps refer to commands by their keys in the plan and cannot run any other. The plan that users
-/// see is therefore the plan that runs.
+/// Everything that a running step may use. It runs only commands of the stored plan, so the plan that users see is the plan that runs.
+/// A command runs in the target's <see cref="IHostSession"/> unless <c>on</c> names another member. All calls end with the attempt.
 /// </summary>
 public sealed class StepContext
 {
     private readonly AttemptScope _scope;
-    private readonly PlannedCommands _commands;
-    private readonly BackgroundCommands _background;
-    private readonly Polling _polling;
 
-    internal StepContext(AttemptScope scope)
-    {
-        _scope = scope;
-        _commands = new PlannedCommands(scope);
-        _background = new BackgroundCommands(scope);
-        _polling = new Polling(scope);
-        Kubeconfig = new ClusterKubeconfig(scope.Run.Clusters, scope.Run.Lease.ClusterId);
-        Snapshot = new TargetSnapshot(scope.Run.Clusters, scope.Run.Lease.ClusterId, Target.HostId);
-    }
+    internal StepContext(AttemptScope scope, CancellationToken stopped) => (_scope, Stopped) = (scope, stopped);
+
+    /// <summary>Canceled when the attempt must end, for calls that do not go through this class.</summary>
+    public CancellationToken Stopped { get; }
 
     /// <summary>
     /// ID of the deployment. With it, a host recognizes what this deployment has already done there, and not an earlier one.
@@ -51,10 +43,10 @@ public sealed class StepContext
     public RsaKeys Keys => _scope.Run.Keys;
 
     /// <summary>The cluster's admin kubeconfig.</summary>
-    public ClusterKubeconfig Kubeconfig { get; }
+    public ClusterKubeconfig Kubeconfig => new(_scope.Run.Clusters, _scope.Run.Lease.ClusterId, Stopped);
 
     /// <summary>The panel's record of the target's original state.</summary>
-    public TargetSnapshot Snapshot { get; }
+    public TargetSnapshot Snapshot => new(_scope.Run.Clusters, _scope.Run.Lease.ClusterId, Target.HostId, Stopped);
 
     /// <summary>Name of the user who requested to take over the target from another panel or cluster, or null.</summary>
     public string? TakenOverBy => _scope.Run.Requests.TakenOverBy(Target.HostId);
@@ -66,7 +58,7 @@ public sealed class StepContext
     public IReadOnlyList<PlannedCommand> Commands => _scope.Commands;
 
     /// <summary>Whether the plan has this command, which depends on the panel that computed it.</summary>
-    public bool HasCommand(string key) => Commands.Any(c => c.Key == key);
+    public bool HasCommand(StepCommand command) => Commands.Any(c => c.Key == command.Key);
 
     /// <summary>The arguments of the step.</summary>
     public T Arguments<T>()
@@ -75,81 +67,126 @@ public sealed class StepContext
     /// <summary>True for a host that the plan adds to the cluster. While it replaces itself, it also leaves.</summary>
     public bool IsJoining(ClusterMember member) => _scope.Run.Joining.Contains(member.HostId);
 
-    /// <summary>True if the exception is the failure of this planned command.</summary>
-    public bool IsOf(string key, CommandFailedException failure) => _scope.Commands.Any(c => c.Key == key && c.Sentence == failure.Summary);
-
-    /// <summary>The time limit of a planned command.</summary>
-    public TimeSpan TimeLimit(string key) => _scope.Commands.Single(c => c.Key == key).Timeout;
+    /// <summary>The timeout of a command in the plan.</summary>
+    public TimeSpan TimeLimit(StepCommand command) => _scope.Find(command).Timeout;
 
     /// <summary>Writes a message of the panel to the log.</summary>
-    public ValueTask SayAsync(Message text, CancellationToken cancellationToken) => _scope.SayAsync(text, cancellationToken);
+    public ValueTask SayAsync(Message text) => _scope.SayAsync(text, Stopped);
 
-    /// <inheritdoc cref="PlannedCommands.TryReadAsync"/>
-    public Task<CommandResult> TryReadAsync(
-        string key,
-        CancellationToken cancellationToken,
-        ClusterMember? on = null,
-        ReadOnlyMemory<byte> input = default
-    ) => _commands.TryReadAsync(key, cancellationToken, on, input);
+    /// <summary>A failure on the target that the step has found itself: what is wrong, and why.</summary>
+    public CommandFailedException Failure(Message what, Message why, FailureKind kind = FailureKind.Permanent) =>
+        new(Target.HostName, what, 1, why, kind);
 
-    /// <inheritdoc cref="PlannedCommands.ReadAsync"/>
-    public Task<string> ReadAsync(string key, CancellationToken cancellationToken, ClusterMember? on = null) =>
-        _commands.ReadAsync(key, cancellationToken, on);
+    /// <summary>Runs a command whose exit code and output the step evaluates. The log does not contain them.</summary>
+    public Task<CommandResult> TryReadAsync(ReadCommand command, ClusterMember? on = null, ReadOnlyMemory<byte> input = default) =>
+        SendAsync(_scope.Find(command), on ?? Target, input);
 
-    /// <inheritdoc cref="PlannedCommands.FetchAsync"/>
-    public Task<CommandResult> FetchAsync(string key, CancellationToken cancellationToken, ClusterMember? on = null) =>
-        _commands.FetchAsync(key, cancellationToken, on);
-
-    /// <summary>Runs a planned change behind the fence and logs its output.</summary>
+    /// <summary>Runs a command and parses the first line of its output.</summary>
     /// <exception cref="CommandFailedException">The command failed.</exception>
-    public Task<CommandResult> ChangeAsync(
-        string key,
-        CancellationToken cancellationToken,
-        ClusterMember? on = null,
-        ReadOnlyMemory<byte> input = default
-    ) => _commands.ChangeAsync(key, cancellationToken, on, input);
+    public async Task<T> ReadAsync<T>(ReadCommand<T> command, ClusterMember? on = null, ReadOnlyMemory<byte> input = default)
+    {
+        var (planned, host) = (_scope.Find(command), on ?? Target);
+        var result = await SendAsync(planned, host, input);
+        _scope.ThrowIfFailed(result, host, planned);
+        return HostAnswer.Read(host.HostName, EngineMessages.CommandOutput, result.Output, o => command.Parse(o.Split('\n', 2)[0].Trim()));
+    }
 
-    /// <inheritdoc cref="PlannedCommands.SecretChangeAsync"/>
-    public Task<string> SecretChangeAsync(string key, Regex form, CancellationToken cancellationToken, ClusterMember? on = null) =>
-        _commands.SecretChangeAsync(key, form, cancellationToken, on);
-
-    /// <inheritdoc cref="PlannedCommands.TakeOverAsync"/>
-    public Task TakeOverAsync(string key, CancellationToken cancellationToken) => _commands.TakeOverAsync(key, cancellationToken);
-
-    /// <inheritdoc cref="BackgroundCommands.RunAsync"/>
-    public Task RunInBackgroundAsync(string key, CancellationToken cancellationToken, ReadOnlyMemory<byte> input = default) =>
-        _background.RunAsync(key, cancellationToken, input);
-
-    /// <summary>Deletes the result of a background command, so that this attempt can run it again after its effects were undone.</summary>
-    public Task ForgetBackgroundAsync(string key, CancellationToken cancellationToken) => _background.ForgetAsync(key, cancellationToken);
-
-    /// <summary>Runs a planned change, in the background if the plan says so. Only the target runs commands in the background.</summary>
+    /// <summary>Why the condition of a check does not hold, or null if it does.</summary>
     /// <exception cref="CommandFailedException">The command failed.</exception>
-    public Task ApplyAsync(string key, CancellationToken cancellationToken, ClusterMember? on = null) =>
-        _scope.Commands.Any(c => c.Key == key && c.Kind == CommandKind.Background)
-            ? RunInBackgroundAsync(key, cancellationToken)
-            : ChangeAsync(key, cancellationToken, on);
+    public Task<string?> WhyNotAsync(CheckCommand check, ClusterMember? on = null) => ReadAsync(check, on);
 
-    /// <inheritdoc cref="PlannedUpload.RunAsync"/>
-    public Task UploadAsync(string key, string localPath, string remotePath, string sha256, CancellationToken cancellationToken) =>
-        new PlannedUpload(_scope).RunAsync(key, localPath, remotePath, sha256, cancellationToken);
+    /// <summary>True if the condition of a check holds.</summary>
+    /// <exception cref="CommandFailedException">The command failed.</exception>
+    public async Task<bool> HoldsAsync(CheckCommand check, ClusterMember? on = null) => await ReadAsync(check, on) is null;
 
-    /// <summary>Forwards a local port to an address that the member can reach.</summary>
-    public async Task<IPortForward> ForwardAsync(ClusterMember from, string address, int port, CancellationToken cancellationToken) =>
-        await (await _scope.SessionAsync(from, cancellationToken)).ForwardAsync(address, port, cancellationToken);
+    /// <summary>Runs a command that prints a file or a secret. Errors do not contain its output.</summary>
+    /// <exception cref="CommandFailedException">The command failed, or printed more than the panel keeps.</exception>
+    public async Task<CommandResult> FetchAsync(ReadCommand command, ClusterMember? on = null)
+    {
+        var (planned, host) = (_scope.Find(command), on ?? Target);
+        var result = await SendAsync(planned, host, default);
+        _scope.ThrowIfFailed(result with { Output = "" }, host, planned);
+        return result.IsCut
+            ? throw new CommandFailedException(host.HostName, planned.Sentence, result.ExitCode, EngineMessages.OutputTooLarge)
+            : result;
+    }
+
+    /// <summary>Runs a change behind the fence and logs its output.</summary>
+    /// <exception cref="CommandFailedException">The command failed.</exception>
+    public Task ChangeAsync(ChangeCommand command, ClusterMember? on = null, ReadOnlyMemory<byte> input = default) =>
+        SendFencedAsync(_scope.Find(command), _scope.Run.Fence.Guard, on ?? Target, input, logOutput: true);
+
+    /// <summary>Runs a change on a target that belongs to another panel or cluster, and marks the target as this cluster's.</summary>
+    /// <exception cref="CommandFailedException">The command failed.</exception>
+    public Task TakeOverAsync(ChangeCommand command) =>
+        SendFencedAsync(_scope.Find(command), _scope.Run.Fence.TakeOver, Target, default, logOutput: true);
 
     /// <summary>
-    /// Repeats a planned command that changes nothing until it succeeds. The last line of its output is the reason for waiting.
+    /// Runs a change that prints a secret. Returns the secret, and masks it in the log from now on. The output must match the secret's
+    /// format: if a host printed only "e", the redactor would make the whole log unreadable.
     /// </summary>
+    /// <exception cref="CommandFailedException">The command failed, or its output has another format.</exception>
+    public async Task<string> SecretChangeAsync(ChangeCommand command, Regex form, ClusterMember on)
+    {
+        var planned = _scope.Find(command);
+        var secret = (await SendFencedAsync(planned, _scope.Run.Fence.Guard, on, default, logOutput: false)).Output.Trim();
+        if (!form.IsMatch(secret))
+        {
+            throw new CommandFailedException(on.HostName, planned.Sentence, 0, EngineMessages.OutputMalformed);
+        }
+
+        _scope.Run.Log.Redactor.Add(secret);
+        return secret;
+    }
+
+    /// <inheritdoc cref="BackgroundCommands.RunAsync"/>
+    public Task RunInBackgroundAsync(BackgroundCommand command, ReadOnlyMemory<byte> input = default) =>
+        new BackgroundCommands(_scope).RunAsync(_scope.Find(command), input, Stopped);
+
+    /// <summary>Deletes the result of a background command, so that this attempt can run it again after its effects were undone.</summary>
+    public Task ForgetBackgroundAsync(BackgroundCommand command) =>
+        new BackgroundCommands(_scope).ForgetAsync(_scope.UnitOf(command.Key), Stopped);
+
+    /// <inheritdoc cref="PlannedUpload.RunAsync"/>
+    public Task UploadAsync(UploadCommand command, string localPath, string remotePath, string sha256) =>
+        new PlannedUpload(_scope).RunAsync(_scope.Find(command), localPath, remotePath, sha256, Stopped);
+
+    /// <summary>Forwards a local port to an address that the member can reach.</summary>
+    public async Task<IPortForward> ForwardAsync(ClusterMember from, string address, int port) =>
+        await (await _scope.SessionAsync(from, Stopped)).ForwardAsync(address, port, Stopped);
+
+    /// <summary>Repeats a command until it succeeds. The last line of its output is the reason for waiting.</summary>
     /// <exception cref="CommandFailedException">The time limit was exceeded.</exception>
-    public Task UntilAsync(Wait wait, string key, CancellationToken cancellationToken, ClusterMember? on = null) =>
-        UntilAsync(
-            wait,
-            async token => await TryReadAsync(key, token, on) is { Succeeded: false } result ? result.LastLine : null,
-            cancellationToken
-        );
+    public Task UntilAsync(Wait wait, ReadCommand command, ClusterMember? on = null) =>
+        UntilAsync(wait, async () => await TryReadAsync(command, on) is { Succeeded: false } result ? result.LastLine : null);
 
     /// <inheritdoc cref="Polling.UntilAsync"/>
-    public Task UntilAsync(Wait wait, Func<CancellationToken, Task<Message?>> check, CancellationToken cancellationToken) =>
-        _polling.UntilAsync(wait, check, cancellationToken);
+    public Task UntilAsync(Wait wait, Func<Task<Message?>> check) => new Polling(_scope).UntilAsync(wait, check, Stopped);
+
+    private async Task<CommandResult> SendAsync(PlannedCommand command, ClusterMember host, ReadOnlyMemory<byte> input)
+    {
+        var session = await _scope.SessionAsync(host, Stopped);
+        return await session.RunAsync(new HostCommand(command.Sentence, command.Script, command.Timeout) { Input = input }, Stopped);
+    }
+
+    private async Task<CommandResult> SendFencedAsync(
+        PlannedCommand command,
+        Func<string, string> fence,
+        ClusterMember host,
+        ReadOnlyMemory<byte> input,
+        bool logOutput
+    )
+    {
+        await _scope.BeginAsync(command, host, Stopped);
+        var session = await _scope.SessionAsync(host, Stopped);
+        var notices = new WaitNotices(_scope, EngineMessages.EndOfCommand(command));
+        var fenced = new HostCommand(command.Sentence, fence(command.Script), command.Timeout);
+        var running = session.RunAsync(fenced with { Input = input, OnLine = logOutput ? notices.See : null }, Stopped);
+        await notices.DuringAsync(running, Stopped);
+        var result = await running;
+        await _scope.LogAsync(host, LineSource.Output, logOutput ? result.Output : "", Stopped);
+        await _scope.LogAsync(host, LineSource.Error, result.Error, Stopped);
+        await _scope.ThrowIfFailedAsync(logOutput ? result : result with { Output = "" }, host, command, Stopped);
+        return result;
+    }
 }

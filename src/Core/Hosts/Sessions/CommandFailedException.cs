@@ -26,6 +26,9 @@ public sealed class CommandFailedException(
     /// <summary>The purpose of the command.</summary>
     public Message Summary { get; } = summary;
 
+    /// <summary>Key of the planned command that returned the exit code. Null for other failures, such as a timeout.</summary>
+    public string? CommandKey { get; init; }
+
     /// <summary>Its exit code.</summary>
     public int ExitCode { get; } = exitCode;
 

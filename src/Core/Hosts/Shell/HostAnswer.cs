@@ -66,6 +66,10 @@ public static class HostAnswer
             .ToLookup(p => p[0], p => p[1].Trim());
     }
 
+    /// <summary>The member of an enum whose name in lowercase is this word. Any other text gives the first member.</summary>
+    public static T Word<T>(string word)
+        where T : struct, Enum => Enum.GetValues<T>().ToDictionary(m => m.ToString().ToLowerInvariant()).GetValueOrDefault(word);
+
     /// <summary>Checks a text that the panel shows to users.</summary>
     /// <param name="field">Name of the field, for the message.</param>
     /// <param name="value">The text.</param>

@@ -7,23 +7,19 @@ using ClusterPanel.Core.Packages;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Applies an add-on of the package on a master, and waits until it runs.</summary>
-public sealed class ApplyAddOn : IStep<AddOnOptions>
+internal sealed class ApplyAddOn : IStep<AddOnOptions>
 {
-    /// <summary>The value of <see cref="Key"/>.</summary>
-    public const string StepKey = "add-on";
+    private static readonly BackgroundCommand Apply = new("apply");
+    private static readonly ReadCommand CheckRunning = new("running");
 
     private static readonly Wait Running = new(AddOnMessages.Running, TimeSpan.FromMinutes(5), AddOnMessages.WhyNotRunning);
 
-    /// <inheritdoc/>
-    public string Key => StepKey;
+    public string Key => AllSteps.AddOnKey;
 
-    /// <inheritdoc/>
     public Message Title => AddOnMessages.ApplyAddOnTitle;
 
-    /// <inheritdoc/>
     public AddOnOptions DefaultArguments(PlanInput input) => new("", Overwrite: false);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, AddOnOptions arguments)
     {
         var manifest = ("MANIFEST", $"{HostDirectories.Unpacked(input.Package)}/addons/{arguments.Name}.yaml");
@@ -37,17 +33,16 @@ public sealed class ApplyAddOn : IStep<AddOnOptions>
         );
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            PlannedCommand.Background("apply", AddOnMessages.Apply(arguments), apply, 10),
-            PlannedCommand.Read("running", AddOnMessages.CheckRunning, ShellScript.Text("add-on-state", kubectl, manifest)),
+            ApiReady.Plan(input.Spec),
+            Apply.Plan(AddOnMessages.Apply(arguments), apply, minutes: 10),
+            CheckRunning.Plan(AddOnMessages.CheckRunning, ShellScript.Text("add-on-state", kubectl, manifest)),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
-        await context.RunInBackgroundAsync("apply", cancellationToken);
-        await context.UntilAsync(Running, "running", cancellationToken);
+        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
+        await context.RunInBackgroundAsync(Apply);
+        await context.UntilAsync(Running, CheckRunning);
     }
 }

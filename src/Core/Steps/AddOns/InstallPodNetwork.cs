@@ -10,19 +10,20 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>
 /// Applies the package's CNI manifest after adapting it to the cluster. The network's pods start on each node when it joins.
 /// </summary>
-public sealed class InstallPodNetwork : IStep
+internal sealed class InstallPodNetwork : IStep
 {
-    /// <inheritdoc/>
+    private static readonly ChangeCommand Adapt = new("fit");
+    private static readonly ChangeCommand Apply = new("apply");
+    private static readonly ReadCommand FindObjects = new("applied");
+
     public string Key => "pod-network";
 
-    /// <inheritdoc/>
     public Message Title => AddOnMessages.InstallPodNetworkTitle;
 
     /// <summary>The panel's changes to the package's manifest in the unified diff format. Empty if there are none.</summary>
     public static string Diff(PlanInput input) =>
         PodNetworkManifest.Of(input.Package.Manifest, input.Spec.CniManifest)?.Fit(input.Spec) ?? "";
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var name = input.Spec.CniManifest;
@@ -31,38 +32,33 @@ public sealed class InstallPodNetwork : IStep
         var manifest = diff.Length > 0 ? HostDirectories.PodNetwork(input.Package) : original;
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            .. diff.Length == 0
-                ? []
-                : new[] { PlannedCommand.Change("fit", NodeStepMessages.AdaptPodNetwork(name), Patch(original, manifest, diff)) },
-            PlannedCommand.Change("apply", NodeStepMessages.ApplyPodNetwork(name), Apply(input.Spec, manifest)) with
-            {
-                Timeout = TimeSpan.FromMinutes(5),
-            },
-            PlannedCommand.Read(
-                "applied",
+            ApiReady.Plan(input.Spec),
+            .. diff.Length == 0 ? [] : new[] { Adapt.Plan(NodeStepMessages.AdaptPodNetwork(name), Patch(original, manifest, diff)) },
+            Apply.Plan(NodeStepMessages.ApplyPodNetwork(name), ApplyScript(input.Spec, manifest), minutes: 5),
+            FindObjects.Plan(
                 NodeStepMessages.CheckPodNetwork,
                 ShellScript.Text("pod-network-applied", ("KUBECTL", KubeadmText.Kubectl), ("MANIFEST", manifest))
             ),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
-        // Adapts the manifest if the plan contains changes of it, and applies it. kubectl apply checks and changes the objects itself.
-        foreach (var change in context.Commands.Where(c => c.Kind == CommandKind.Change))
+        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
+        if (context.HasCommand(Adapt))
         {
-            await context.ChangeAsync(change.Key, cancellationToken);
+            await context.ChangeAsync(Adapt);
         }
 
-        await context.ReadAsync("applied", cancellationToken);
+        // kubectl apply checks and changes the objects itself.
+        await context.ChangeAsync(Apply);
+
+        await context.FetchAsync(FindObjects);
     }
 
     // Server-side apply is stable from 1.22 on. The owner updates the network with kubectl, so its fields get kubectl's own manager.
     // In a new cluster, they can only conflict with kubeadm or an earlier attempt.
-    private static string Apply(ClusterSpec spec, string manifest) =>
+    private static string ApplyScript(ClusterSpec spec, string manifest) =>
         spec.Version.IsAtLeast(1, 22)
             ? ShellScript.Text("apply-pod-network", ("MANIFEST", manifest), ("KUBECTL", KubeadmText.Kubectl))
             : $"{KubeadmText.Kubectl} apply -f {manifest}";

@@ -5,17 +5,16 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Checks whether a master's own API server is ready, at the master's own address.</summary>
-public static class ApiReady
+internal static class ApiReady
 {
+    public static readonly ReadCommand Check = new("api-ready");
+
     // A physical server needs minutes to boot.
     private static readonly Wait ForMaster = new(
         HostStepMessages.HealthyMaster,
         TimeSpan.FromMinutes(5),
         HostStepMessages.NoMasterIsHealthy
     );
-
-    /// <summary>Key of <see cref="Command"/>.</summary>
-    public const string Key = "api-ready";
 
     /// <summary>The wait for the target's own API server. Long enough for a reboot during the step.</summary>
     public static Wait ForOwn { get; } =
@@ -25,68 +24,56 @@ public static class ApiReady
     /// The check, for plans. An API server can forbid anonymous requests, or allow them only other paths. It is then asked with a
     /// certificate that every master has.
     /// </summary>
-    public static PlannedCommand Command(int port, bool onControlPlane = true) =>
-        PlannedCommand.Read(Key, HostStepMessages.CheckApiServer, ShellScript.Text("api-ready", ("PORT", port))) with
-        {
-            OnControlPlane = onControlPlane,
-            Timeout = TimeSpan.FromSeconds(15),
-        };
+    public static PlannedCommand Plan(ClusterSpec spec) =>
+        Check.Plan(HostStepMessages.CheckApiServer, ShellScript.Text("api-ready", ("PORT", spec.ApiServerPort)), minutes: 0.25);
 
     /// <summary>Waits until the target's own API server has been ready for some time without an interruption.</summary>
-    public static Task UntilApiStaysReadyAsync(this StepContext context, TimeSpan time, CancellationToken cancellationToken)
+    public static Task UntilApiStaysReadyAsync(this StepContext context, TimeSpan time)
     {
         long? since = null;
-        return context.UntilAsync(
-            ForOwn,
-            async token =>
-            {
-                var result = await context.TryReadAsync(Key, token);
-                since = result.Succeeded ? since ?? context.Time.GetTimestamp() : null;
-                return since is null ? result.LastLine
-                    : context.Time.GetElapsedTime(since.Value) < time ? HostStepMessages.ApiServerMustStayReady
-                    : null;
-            },
-            cancellationToken
-        );
+        return context.UntilAsync(ForOwn, async () =>
+        {
+            var result = await context.TryReadAsync(Check);
+            since = result.Succeeded ? since ?? context.Time.GetTimestamp() : null;
+            return since is null ? result.LastLine
+                : context.Time.GetElapsedTime(since.Value) < time ? HostStepMessages.ApiServerMustStayReady
+                : null;
+        });
     }
 
     /// <summary>
     /// Finds a master whose own API server is ready, other than the target. All masters are equal. The plan must contain <see
-    /// cref="Command"/>.
+    /// cref="Plan"/>.
     /// </summary>
     /// <exception cref="CommandFailedException">No master was ready within five minutes.</exception>
-    public static async Task<ClusterMember> HealthyControlPlaneAsync(this StepContext context, CancellationToken cancellationToken)
+    public static async Task<ClusterMember> HealthyControlPlaneAsync(this StepContext context)
     {
         var masters = context.Spec.ControlPlane.ToList();
         ClusterMember? ready = null;
-        await context.UntilAsync(
-            ForMaster,
-            async token =>
+        await context.UntilAsync(ForMaster, async () =>
+        {
+            var reasons = new List<string>();
+            foreach (var master in masters.Where(m => m.HostId != context.Target.HostId || masters.Count == 1))
             {
-                var reasons = new List<string>();
-                foreach (var master in masters.Where(m => m.HostId != context.Target.HostId || masters.Count == 1))
+                try
                 {
-                    try
+                    var result = await context.TryReadAsync(Check, master);
+                    if (result.Succeeded)
                     {
-                        var result = await context.TryReadAsync(Key, token, master);
-                        if (result.Succeeded)
-                        {
-                            ready = master;
-                            return null;
-                        }
+                        ready = master;
+                        return null;
+                    }
 
-                        reasons.Add($"{master.NodeName}: {result.LastLine}");
-                    }
-                    catch (HostException e)
-                    {
-                        reasons.Add(e.Message);
-                    }
+                    reasons.Add($"{master.NodeName}: {result.LastLine}");
                 }
+                catch (HostException e)
+                {
+                    reasons.Add(e.Message);
+                }
+            }
 
-                return string.Join("; ", reasons);
-            },
-            cancellationToken
-        );
+            return string.Join("; ", reasons);
+        });
         return ready!;
     }
 }

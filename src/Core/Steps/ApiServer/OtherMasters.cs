@@ -11,9 +11,9 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal static class OtherMasters
 {
-    public const string Key = "connections";
+    public static readonly ReadCommand Check = new("connections");
 
-    /// <summary>The wait for <see cref="Command"/>.</summary>
+    /// <summary>The wait for <see cref="Plan"/>.</summary>
     public static Wait ToEnd(TimeSpan limit) => new(HostStepMessages.ConnectionsToClose, limit, HostStepMessages.ConnectionsStayOpen);
 
     /// <summary>
@@ -31,13 +31,12 @@ internal static class OtherMasters
     }
 
     /// <summary>The check, for plans.</summary>
-    public static PlannedCommand Command(ClusterSpec spec, ClusterMember target)
+    public static PlannedCommand Plan(ClusterSpec spec, ClusterMember target)
     {
         var addresses = spec.ControlPlane.Where(m => m.HostId != target.HostId).Select(m => m.Address.Replace(".", "\\."));
         var others = string.Join('|', addresses.DefaultIfEmpty("none"));
         var (name, port) = (spec.ApiServerName.Replace(".", "\\."), spec.ApiServerPort);
-        return PlannedCommand.Read(
-            Key,
+        return Check.Plan(
             HostStepMessages.CheckConnections,
             ShellScript.Text("no-other-masters", ("OTHERS", others), ("PORT", port), ("NAME", name))
         );

@@ -14,7 +14,7 @@ internal static class ClusterCa
 {
     /// <summary>Reads the administrator's credentials from a kubeconfig of the target.</summary>
     /// <exception cref="CommandFailedException">The kubeconfig is incomplete, or has another CA.</exception>
-    public static async Task<AdminKubeconfig> TakeAsync(StepContext context, string kubeconfig, CancellationToken cancellationToken)
+    public static async Task<AdminKubeconfig> TakeAsync(StepContext context, string kubeconfig)
     {
         AdminKubeconfig administrator;
         try
@@ -26,30 +26,24 @@ internal static class ClusterCa
             throw Refused(context.Target, CertificateStepMessages.AdminKubeconfigIsInvalid(e.Reason));
         }
 
-        return await context.Kubeconfig.OpenAsync(cancellationToken) is { } stored && !stored.HasCaOf(administrator)
+        return await context.Kubeconfig.OpenAsync() is { } stored && !stored.HasCaOf(administrator)
             ? throw Refused(context.Target, CertificateStepMessages.AdminKubeconfigHasOtherAuthority)
             : administrator;
     }
 
-    /// <summary>The cluster's CA certificate, read from a master with the planned command <c>ca</c>.</summary>
+    /// <summary>The cluster's CA certificate, read from a master with <see cref="JoinCommands.ReadCa"/>.</summary>
     /// <exception cref="CommandFailedException">The master has another CA.</exception>
-    public static async Task<string> ReadAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken) =>
-        await CheckAsync(context, master, (await context.FetchAsync("ca", cancellationToken, master)).Output, cancellationToken);
+    public static async Task<string> ReadAsync(StepContext context, ClusterMember master) =>
+        await CheckAsync(context, master, (await context.FetchAsync(JoinCommands.ReadCa, master)).Output);
 
     /// <summary>Checks the CAs and service account keys of a master before they sign certificates of another host.</summary>
     /// <param name="context">The step's context.</param>
     /// <param name="master">The master that has sent them.</param>
     /// <param name="pki">An archive of files from its <c>/etc/kubernetes/pki</c>.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="CommandFailedException">
     /// A CA and its key do not belong together, or the master has another CA than the cluster.
     /// </exception>
-    public static async Task CheckAsync(
-        StepContext context,
-        ClusterMember master,
-        ReadOnlyMemory<byte> pki,
-        CancellationToken cancellationToken
-    )
+    public static async Task CheckAsync(StepContext context, ClusterMember master, ReadOnlyMemory<byte> pki)
     {
         Message problem = "";
         try
@@ -68,7 +62,7 @@ internal static class ClusterCa
             }
 
             problem = CertificateStepMessages.AuthorityIsUnusable(MasterCertificates.ClusterAuthority);
-            await CheckAsync(context, master, files[MasterCertificates.ClusterAuthority + ".crt"], cancellationToken);
+            await CheckAsync(context, master, files[MasterCertificates.ClusterAuthority + ".crt"]);
         }
         catch (Exception e) when (e is CryptographicException or KeyNotFoundException or InvalidDataException)
         {
@@ -77,17 +71,12 @@ internal static class ClusterCa
     }
 
     // If the file contains several certificates, the key belongs to the first one.
-    private static async Task<string> CheckAsync(
-        StepContext context,
-        ClusterMember master,
-        string certificate,
-        CancellationToken cancellationToken
-    )
+    private static async Task<string> CheckAsync(StepContext context, ClusterMember master, string certificate)
     {
         try
         {
             var certificates = CertificateBundle.Read(certificate);
-            return await context.Kubeconfig.OpenAsync(cancellationToken) is { } stored && !stored.Trusts(certificates[0])
+            return await context.Kubeconfig.OpenAsync() is { } stored && !stored.Trusts(certificates[0])
                 ? throw Refused(master, CertificateStepMessages.MasterHasOtherAuthority)
                 : CertificateBundle.Text(certificates);
         }

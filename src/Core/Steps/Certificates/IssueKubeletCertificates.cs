@@ -12,26 +12,24 @@ namespace ClusterPanel.Core.Steps;
 /// cref="MasterFiles"/>, <see cref="JoinWorker"/>). kubelet renews its client certificate itself through the controller manager. The step
 /// renews it only on request, or if it is valid for less time than the cluster's other certificates.
 /// </summary>
-public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
+internal sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
 {
-    private const string Right = "right";
     private const string ServingFile = "/var/lib/kubelet/pki/kubelet.crt";
 
-    /// <inheritdoc/>
+    private static readonly CheckCommand IsServed = new("served");
+    private static readonly ReadCommand ReadCurrent = new("current");
+    private static readonly ChangeCommand Write = new("write");
+
     public string Key => "kubelet-certificate";
 
-    /// <inheritdoc/>
     public Message Title => CertificateStepMessages.IssueKubeletCertificatesTitle;
 
-    /// <inheritdoc/>
     public CertificateRenewal DefaultArguments(PlanInput input) => new([]);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, CertificateRenewal arguments) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read(
-                "served",
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            IsServed.Plan(
                 CertificateStepMessages.CheckKubeletCertificate,
                 ShellScript.Text(
                     "kubelet-certificate-state",
@@ -39,63 +37,57 @@ public sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
                     ("FOREIGN", CertificateStepMessages.ForeignCertificate.English)
                 )
             ),
-            KubeletFiles.Authority,
-            PlannedCommand.Read("current", CertificateStepMessages.ReadKubeletValidity, CertificateScript.Text),
-            PlannedCommand.Change(
-                "write",
+            KubeletFiles.PlanAuthority,
+            ReadCurrent.Plan(CertificateStepMessages.ReadKubeletValidity, CertificateScript.Text),
+            Write.Plan(
                 CertificateStepMessages.WriteKubeletCertificates,
-                ShellScript.Text("write-kubelet-certificates")
-            ) with
-            {
-                Input = CertificateStepMessages.KubeletCertificatesAsArchive,
-            },
+                ShellScript.Text("write-kubelet-certificates"),
+                input: CertificateStepMessages.KubeletCertificatesAsArchive
+            ),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var served = await ReadServedAsync(context, cancellationToken) == Right;
-        var current = CertificateScript.Parse(context.Target, await context.FetchAsync("current", cancellationToken));
+        var served = await IsServedAsync(context);
+        var current = CertificateScript.Parse(context.Target, await context.FetchAsync(ReadCurrent));
         var ca = current.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
         bool IsShort(string file) => current.Any(c => c.File == file && c.IsShort(context.Spec.CertificateYears, ca));
         var replace = context.Arguments<CertificateRenewal>().Names.Contains(RenewableCertificate.Kubelet);
         if (served && !replace && !IsShort(ServingFile) && !IsShort(KubeletFiles.ClientFile))
         {
-            await context.SayAsync(CertificateStepMessages.KubeletCertificateIsValid, cancellationToken);
+            await context.SayAsync(CertificateStepMessages.KubeletCertificateIsValid);
             return;
         }
 
         var extent = replace || IsShort(KubeletFiles.ClientFile) ? KubeletFiles.Extent.Client : KubeletFiles.Extent.Serving;
-        var master =
-            context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync(cancellationToken);
-        var signed = await KubeletFiles.SignAsync(context, master, extent, cancellationToken);
-        await context.ChangeAsync("write", cancellationToken, input: signed);
+        var master = context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync();
+        var signed = await KubeletFiles.SignAsync(context, master, extent);
+        await context.ChangeAsync(Write, input: signed);
         await context.UntilAsync(
             new Wait(
                 CertificateStepMessages.KubeletServesNewCertificate,
                 TimeSpan.FromMinutes(2),
                 CertificateStepMessages.KubeletIsStarting
             ),
-            async token => await context.ReadAsync("served", token) is var result && result == Right ? null : result,
-            cancellationToken
+            async () => await context.WhyNotAsync(IsServed)
         );
     }
 
     // kubeadm init ends with a restart of kubelet, which then needs some seconds. If it does not respond at all, its certificate can be the
     // reason.
-    private static async Task<string> ReadServedAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<bool> IsServedAsync(StepContext context)
     {
-        var (startTime, served) = (context.Time.GetTimestamp(), "");
+        var (startTime, isServed) = (context.Time.GetTimestamp(), false);
         await context.UntilAsync(
             new Wait(CertificateStepMessages.KubeletResponds, TimeSpan.FromMinutes(2), CertificateStepMessages.KubeletIsStarting),
-            async token =>
+            async () =>
             {
-                served = await context.ReadAsync("served", token);
-                var isSigned = served == Right || served == CertificateStepMessages.ForeignCertificate.English;
-                return isSigned || context.Time.GetElapsedTime(startTime) > TimeSpan.FromMinutes(1) ? null : served;
-            },
-            cancellationToken
+                var whyNot = await context.WhyNotAsync(IsServed);
+                isServed = whyNot is null;
+                var isForeign = whyNot == CertificateStepMessages.ForeignCertificate.English;
+                return isForeign || context.Time.GetElapsedTime(startTime) > TimeSpan.FromMinutes(1) ? null : whyNot;
+            }
         );
-        return served;
+        return isServed;
     }
 }

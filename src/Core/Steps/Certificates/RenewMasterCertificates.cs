@@ -3,7 +3,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Steps;
@@ -13,41 +12,43 @@ namespace ClusterPanel.Core.Steps;
 /// present. The contents stay the same, as with <c>kubeadm certs renew</c>. Needs no API server, because an expired certificate may have
 /// stopped it.
 /// </summary>
-public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
+internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
 {
-    private const string Renew = "renew-",
-        Restart = "restart-",
-        Served = "served",
-        Admin = "admin.conf";
+    private const string Admin = "admin.conf";
 
-    /// <inheritdoc/>
+    private static readonly ReadCommand ReadFiles = new("files");
+    private static readonly ReadCommand ReadServed = new("served");
+    private static readonly ChangeCommand BackUp = new("backup");
+
     public string Key => "renew-certificates";
 
-    /// <inheritdoc/>
     public Message Title => CertificateStepMessages.RenewMasterCertificatesTitle;
 
-    /// <inheritdoc/>
     public CertificateRenewal DefaultArguments(PlanInput input) => new([]);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, CertificateRenewal arguments)
     {
         var selected = Selected(input.Spec, arguments);
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            EtcdCommands.Command,
-            PlannedCommand.Read("files", CertificateStepMessages.ReadMasterCertificates, ShellScript.Text("read-master-files")),
-            .. arguments.NewSans ? [MasterFiles.Sans] : Array.Empty<PlannedCommand>(),
-            .. selected.Count > 0 ? [Backup] : Array.Empty<PlannedCommand>(),
-            .. selected.Select(Write),
-            .. RenewableCertificate.Restarted(arguments.Names).Select(RestartOf),
-            PlannedCommand.Read(Served, CertificateStepMessages.ReadServedCertificate, ServedCertificate.Script) with
-            {
-                Input = CertificateStepMessages.PortAndServerName,
-            },
+            ApiReady.Plan(input.Spec),
+            EtcdCommands.PlanMembers,
+            ReadFiles.Plan(CertificateStepMessages.ReadMasterCertificates, ShellScript.Text("read-master-files")),
+            .. arguments.NewSans ? [MasterFiles.PlanSans] : Array.Empty<PlannedCommand>(),
+            .. selected.Count > 0 ? [PlanBackUp] : Array.Empty<PlannedCommand>(),
+            .. selected.Select(PlanRenew),
+            .. RenewableCertificate.Restarted(arguments.Names).Select(PlanRestart),
+            ReadServed.Plan(
+                CertificateStepMessages.ReadServedCertificate,
+                ServedCertificate.Script,
+                input: CertificateStepMessages.PortAndServerName
+            ),
         ];
     }
+
+    private static ChangeCommand Renew(RenewableCertificate certificate) => new("renew-" + certificate.Name);
+
+    private static ChangeCommand Restart(string component) => new("restart-" + component);
 
     private static List<RenewableCertificate> Selected(ClusterSpec spec, CertificateRenewal arguments) =>
         [
@@ -56,69 +57,54 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             ),
         ];
 
-    private static PlannedCommand Backup { get; } =
-        PlannedCommand.Change("backup", CertificateStepMessages.BackUpFiles, ShellScript.Text("back-up-certificates"));
+    private static PlannedCommand PlanBackUp { get; } =
+        BackUp.Plan(CertificateStepMessages.BackUpFiles, ShellScript.Text("back-up-certificates"));
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        RenewAsync(context, context.Arguments<CertificateRenewal>(), cancellationToken);
+    public Task RunAsync(StepContext context) => RenewAsync(context, context.Arguments<CertificateRenewal>());
 
     /// <summary>Renews certificates for which the plan has the commands of this step.</summary>
-    internal static async Task RenewAsync(StepContext context, CertificateRenewal arguments, CancellationToken cancellationToken)
+    public static async Task RenewAsync(StepContext context, CertificateRenewal arguments)
     {
         var restarted = RenewableCertificate.Restarted(arguments.Names).ToList();
         if (restarted.Contains("etcd"))
         {
             // The other members need a majority while this master's etcd restarts. If its etcd is down anyway, there is no wait.
-            await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
+            await EtcdCommands.OthersHealthyAsync(context);
         }
 
-        var signed = await WriteAsync(context, arguments, cancellationToken);
+        var signed = await WriteAsync(context, arguments);
         foreach (var component in restarted)
         {
-            await context.ChangeAsync(Restart + component, cancellationToken);
-            await WaitForComponentAsync(context, component, cancellationToken);
+            await context.ChangeAsync(Restart(component));
+            await WaitForComponentAsync(context, component);
         }
 
-        await VerifyServedAsync(context, arguments, signed, cancellationToken);
+        await VerifyServedAsync(context, arguments, signed);
     }
 
-    private static PlannedCommand Write(RenewableCertificate certificate)
+    private static PlannedCommand PlanRenew(RenewableCertificate certificate)
     {
         string[] files = certificate.IsKubeconfig ? [certificate.File] : [certificate.File + ".key", certificate.File + ".crt"];
-        return PlannedCommand.Change(
-            Renew + certificate.Name,
-            CertificateStepMessages.Renew(certificate),
-            ShellScript.Text(
-                "write-renewed-files",
-                ("MOVE_FILES", string.Join('\n', files.Select(f => $"mv -f \"$new/{f[(f.LastIndexOf('/') + 1)..]}\" /etc/kubernetes/{f}")))
-            )
-        ) with
-        {
-            Input = certificate.IsKubeconfig ? CertificateStepMessages.KubeconfigAsArchive : CertificateStepMessages.CertificateAsArchive,
-        };
+        var moves = files.Select(f => $"mv -f \"$new/{f[(f.LastIndexOf('/') + 1)..]}\" /etc/kubernetes/{f}");
+        var script = ShellScript.Text("write-renewed-files", ("MOVE_FILES", string.Join('\n', moves)));
+        var input = certificate.IsKubeconfig ? CertificateStepMessages.KubeconfigAsArchive : CertificateStepMessages.CertificateAsArchive;
+        return Renew(certificate).Plan(CertificateStepMessages.Renew(certificate), script, input: input);
     }
 
     // kubelet restarts the container of a static pod. Moving the manifest away and back would take three times as long.
-    private static PlannedCommand RestartOf(string component) =>
-        PlannedCommand.Change(
-            Restart + component,
-            CertificateStepMessages.Restart(component),
-            ShellScript.Text(
-                "restart-component",
-                ("FUNCTIONS", component == "etcd" ? EtcdText.HandOver : ShellScript.Text("container-functions")),
-                ("COMPONENT", component)
-            )
-        ) with
-        {
-            Timeout = TimeSpan.FromMinutes(4),
-        };
+    private static PlannedCommand PlanRestart(string component) =>
+        Restart(component)
+            .Plan(
+                CertificateStepMessages.Restart(component),
+                ShellScript.Text(
+                    "restart-component",
+                    ("FUNCTIONS", component == "etcd" ? EtcdText.HandOver : ShellScript.Text("container-functions")),
+                    ("COMPONENT", component)
+                ),
+                minutes: 4
+            );
 
-    private static async Task<FileArchive> WriteAsync(
-        StepContext context,
-        CertificateRenewal arguments,
-        CancellationToken cancellationToken
-    )
+    private static async Task<FileArchive> WriteAsync(StepContext context, CertificateRenewal arguments)
     {
         var signed = new FileArchive();
         var selected = Selected(context.Spec, arguments);
@@ -127,13 +113,10 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             return signed;
         }
 
-        var archive = (await context.FetchAsync("files", cancellationToken)).RawOutput;
+        var archive = (await context.FetchAsync(ReadFiles)).RawOutput;
         var currentFiles = HostAnswer.Read(context.Target.HostName, "/etc/kubernetes", () => FileArchive.Read(archive));
         var sans = arguments.NewSans
-            ? MasterFiles.ReadSans(
-                context.Target,
-                (await context.FetchAsync(MasterFiles.SansKey, cancellationToken, context.Target)).Output
-            )
+            ? MasterFiles.ReadSans(context.Target, (await context.FetchAsync(MasterFiles.ListSans, context.Target)).Output)
             : null;
         var renewed = HostAnswer.Read(context.Target.HostName, "/etc/kubernetes", () =>
             selected.ToDictionary(
@@ -144,18 +127,18 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
 
         // Checked before any change. If this fails, the file does not come from this cluster's kubeadm.
         var admin = renewed.FirstOrDefault(m => m.Key.Name == Admin).Value is { } adminFiles
-            ? await ClusterCa.TakeAsync(context, adminFiles[Admin], cancellationToken)
+            ? await ClusterCa.TakeAsync(context, adminFiles[Admin])
             : null;
-        await context.ChangeAsync("backup", cancellationToken);
+        await context.ChangeAsync(BackUp);
         foreach (var certificate in selected)
         {
             if (renewed[certificate] is not { } files)
             {
-                await context.SayAsync(CertificateStepMessages.CertificateIsNotOnMaster(certificate), cancellationToken);
+                await context.SayAsync(CertificateStepMessages.CertificateIsNotOnMaster(certificate));
                 continue;
             }
 
-            await context.ChangeAsync(Renew + certificate.Name, cancellationToken, input: files.ToTar());
+            await context.ChangeAsync(Renew(certificate), input: files.ToTar());
             foreach (var name in files.Names)
             {
                 signed[$"{certificate.Name}/{name}"] = files[name];
@@ -163,28 +146,23 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
 
             if (certificate.Name == Admin)
             {
-                await context.Kubeconfig.SaveAsync(admin!, cancellationToken);
+                await context.Kubeconfig.SaveAsync(admin!);
             }
         }
 
         return signed;
     }
 
-    private static Task WaitForComponentAsync(StepContext context, string component, CancellationToken cancellationToken) =>
+    private static Task WaitForComponentAsync(StepContext context, string component) =>
         component switch
         {
-            "etcd" => EtcdCommands.HealthyAsync(context, cancellationToken),
-            "kube-apiserver" => context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken),
-            "kube-controller-manager" => WaitForPortAsync(context, component, "127.0.0.1", 10257, null, cancellationToken),
-            _ => WaitForPortAsync(context, component, "127.0.0.1", 10259, null, cancellationToken),
+            "etcd" => EtcdCommands.HealthyAsync(context),
+            "kube-apiserver" => context.UntilAsync(ApiReady.ForOwn, ApiReady.Check),
+            "kube-controller-manager" => WaitForPortAsync(context, component, "127.0.0.1", 10257, null),
+            _ => WaitForPortAsync(context, component, "127.0.0.1", 10259, null),
         };
 
-    private static async Task VerifyServedAsync(
-        StepContext context,
-        CertificateRenewal arguments,
-        FileArchive signed,
-        CancellationToken cancellationToken
-    )
+    private static async Task VerifyServedAsync(StepContext context, CertificateRenewal arguments, FileArchive signed)
     {
         (string Name, string File, int Port)[] served =
         [
@@ -194,19 +172,12 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         ];
         foreach (var (name, file, port) in served.Where(s => arguments.Names.Contains(s.Name)))
         {
-            await WaitForPortAsync(context, name, context.Target.Address, port, signed[$"{name}/{file}"], cancellationToken);
+            await WaitForPortAsync(context, name, context.Target.Address, port, signed[$"{name}/{file}"]);
         }
     }
 
     // Checks the presented certificate, because a process may not have read the new file.
-    private static Task WaitForPortAsync(
-        StepContext context,
-        string what,
-        string address,
-        int port,
-        string? expected,
-        CancellationToken cancellationToken
-    ) =>
+    private static Task WaitForPortAsync(StepContext context, string what, string address, int port, string? expected) =>
         context.UntilAsync(
             new Wait(
                 expected is null
@@ -215,33 +186,27 @@ public sealed class RenewMasterCertificates : IStep<CertificateRenewal>
                 TimeSpan.FromMinutes(2),
                 CertificateStepMessages.ComponentIsStarting
             ),
-            async token =>
+            async () =>
             {
-                using var presented = await ReadServedAsync(context, address, port, token);
+                using var presented = await ReadServedAsync(context, address, port);
                 return presented is null ? CertificateStepMessages.PortIsUnresponsive(port)
                     : expected is not null && presented.ExportCertificatePem() != expected.TrimEnd('\n')
                         ? CertificateStepMessages.PortServesOldCertificate(port, presented.NotAfter)
                     : null;
-            },
-            cancellationToken
+            }
         );
 
-    private static async Task<X509Certificate2?> ReadServedAsync(
-        StepContext context,
-        string address,
-        int port,
-        CancellationToken cancellationToken
-    )
+    private static async Task<X509Certificate2?> ReadServedAsync(StepContext context, string address, int port)
     {
         var (host, name) = (context.Target.HostName, context.Spec.ApiServerName);
         try
         {
-            await using var forward = await context.ForwardAsync(context.Target, address, port, cancellationToken);
-            return await ServedCertificate.ReadAsync(forward, name, context.Time, cancellationToken);
+            await using var forward = await context.ForwardAsync(context.Target, address, port);
+            return await ServedCertificate.ReadAsync(forward, name, context.Time, context.Stopped);
         }
         catch (ForwardingForbiddenException)
         {
-            var result = await context.TryReadAsync(Served, cancellationToken, input: ServedCertificate.Input(address, port, name));
+            var result = await context.TryReadAsync(ReadServed, input: ServedCertificate.Input(address, port, name));
             return result.Succeeded
                 ? ServedCertificate.Parse(host, result)
                 : throw new CommandFailedException(

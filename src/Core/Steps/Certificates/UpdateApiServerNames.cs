@@ -9,50 +9,44 @@ namespace ClusterPanel.Core.Steps;
 /// The names of the cluster in its API servers' certificates: <c>certSANs</c> in kubeadm's ConfigMap, which joins, upgrades and renewals
 /// read. The arguments are the previous additional names, which it removes. Names that others have added stay.
 /// </summary>
-public sealed class UpdateApiServerNames : IStep<IReadOnlyList<string>>
+internal sealed class UpdateApiServerNames : IStep<IReadOnlyList<string>>
 {
-    private const string Right = "right";
+    private static readonly CheckCommand HasNames = new("names");
+    private static readonly ChangeCommand WriteNames = new("write-names");
 
-    /// <inheritdoc/>
     public string Key => "api-server-names";
 
-    /// <inheritdoc/>
     public Message Title => CertificateStepMessages.UpdateApiServerNamesTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<string> DefaultArguments(PlanInput input) => [];
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, IReadOnlyList<string> arguments)
     {
         var names = MasterCertificates.Sans(input.Spec).ToList();
         var removed = arguments.Except(names).ToList();
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            PlannedCommand.Read(
-                "names",
+            ApiReady.Plan(input.Spec),
+            HasNames.Plan(
                 CertificateStepMessages.CheckApiServerNames,
                 ShellScript.Text(
                     "api-server-names-state",
-                    ("READ", MasterFiles.Sans.Script),
+                    ("READ", MasterFiles.PlanSans.Script),
                     ("WANTED", ShellNames(names)),
                     ("GONE", ShellNames(removed))
                 )
             ),
-            PlannedCommand.Change(
-                "write-names",
+            WriteNames.Plan(
                 CertificateStepMessages.WriteApiServerNames(names, removed),
                 ShellScript.Text("write-api-server-names", ("WANTED", string.Join(' ', names)), ("GONE", string.Join(' ', removed)))
             ),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
-        await CheckChangeVerify.RunAsync(context, "names", Right, "write-names", cancellationToken);
+        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
+        await context.EnsureAsync(HasNames, WriteNames);
     }
 
     private static string ShellNames(IEnumerable<string> names) => string.Join(' ', names.Select(n => $"'{n}'"));

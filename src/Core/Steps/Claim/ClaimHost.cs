@@ -9,56 +9,45 @@ namespace ClusterPanel.Core.Steps;
 /// Claims a host for the cluster. The fence writes the owner, and the host's original state is recorded on the host and in the panel.
 /// Refuses a host with another Kubernetes installation, and a host of another panel or cluster until an administrator takes it over.
 /// </summary>
-public sealed class ClaimHost : IStep
+internal sealed class ClaimHost : IStep
 {
-    /// <inheritdoc/>
+    public static readonly ReadCommand<string> Owner = new("owner", mark => mark);
+    private static readonly CheckCommand IsUnused = new("leftover", expected: "");
+    private static readonly ChangeCommand TakeOver = new("take-over");
+    private static readonly ChangeCommand Claim = new("claim");
+
     public string Key => "claim-host";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.ClaimHostTitle;
 
     /// <summary>Reads the fence's mark: panel, cluster and last writer, separated by blanks. Empty if there is none.</summary>
-    internal static PlannedCommand Owner => PlannedCommand.Read("owner", HostStepMessages.ReadOwner, ShellScript.Text("read-owner"));
+    public static PlannedCommand PlanOwner => Owner.Plan(HostStepMessages.ReadOwner, ShellScript.Text("read-owner"));
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            Owner,
-            PlannedCommand.Read(
-                "leftover",
+            PlanOwner,
+            IsUnused.Plan(
                 HostStepMessages.FindKubernetes,
                 ShellScript.Text(
                     "find-kubernetes",
                     ("PATHS", string.Join(' ', HostFactsScript.LeftoverPaths.Prepend(HostFactsScript.InstalledPanel)))
                 )
             ),
-            PlannedCommand.Change(
-                "take-over",
-                HostStepMessages.TakeOverHost,
-                $"cp -p {HostDirectories.Root}/lease {HostDirectories.Root}/lease.taken-over"
-            ),
-            HostSnapshot.Machine,
-            HostSnapshot.Read,
-            HostSnapshot.Restore,
-            PlannedCommand.Change("claim", HostStepMessages.RecordHost, HostSnapshot.Make) with
-            {
-                Timeout = TimeSpan.FromMinutes(2),
-            },
-            PlannedCommand.Read("read-record", HostStepMessages.ReadRecord, HostSnapshot.Pack),
+            TakeOver.Plan(HostStepMessages.TakeOverHost, $"cp -p {HostDirectories.Root}/lease {HostDirectories.Root}/lease.taken-over"),
+            .. HostSnapshot.PlanRestore,
+            Claim.Plan(HostStepMessages.RecordHost, HostSnapshot.Make, minutes: 2),
+            HostSnapshot.PlanSave(HostStepMessages.ReadRecord),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var owner = await context.ReadAsync("owner", cancellationToken);
+        var owner = await context.ReadAsync(Owner);
         var foreign = owner.Length > 0 && !context.IsOurs(owner);
-        var leftover = owner.Length > 0 && !foreign ? "" : await context.ReadAsync("leftover", cancellationToken);
-        if (leftover.Length > 0)
+        var leftover = owner.Length > 0 && !foreign ? null : await context.WhyNotAsync(IsUnused);
+        if (leftover is not null)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
+            throw context.Failure(
                 HostStepMessages.HostInUse,
-                1,
                 leftover == HostFactsScript.InstalledPanel
                     ? HostStepMessages.PanelInstalled
                     : HostStepMessages.KubernetesFound(leftover, foreign),
@@ -77,30 +66,30 @@ public sealed class ClaimHost : IStep
                     HostStepMessages.HostIsForeign(mark),
                     FailureKind.Foreign
                 );
-            await context.SayAsync(HostStepMessages.HostTakenOver(user, mark), cancellationToken);
-            await context.TakeOverAsync("take-over", cancellationToken);
+            await context.SayAsync(HostStepMessages.HostTakenOver(user, mark));
+            await context.TakeOverAsync(TakeOver);
         }
 
         // A second record would contain the panel's changes as the original state.
-        var isRecorded = await context.Snapshot.ExistsAsync(cancellationToken);
-        if (isRecorded && await context.ReadAsync("record", cancellationToken) == "missing")
+        var isRecorded = await context.Snapshot.ExistsAsync();
+        if (isRecorded && await context.ReadAsync(HostSnapshot.State) == RecordState.Missing)
         {
-            if (await HostSnapshot.OpenAsync(context, cancellationToken) is { } record)
+            if (await HostSnapshot.OpenAsync(context) is { } record)
             {
-                await context.ChangeAsync("restore-record", cancellationToken, input: record);
+                await context.ChangeAsync(HostSnapshot.Restore, input: record);
             }
             else
             {
-                await context.SayAsync(HostStepMessages.RecordCreatedAgain, cancellationToken);
+                await context.SayAsync(HostStepMessages.RecordCreatedAgain);
                 isRecorded = false;
             }
         }
 
         // Necessary even if the host is already this cluster's, because the fence raises the token that the host has seen.
-        await context.ChangeAsync("claim", cancellationToken);
+        await context.ChangeAsync(Claim);
         if (!isRecorded)
         {
-            await HostSnapshot.SaveAsync(context, cancellationToken);
+            await HostSnapshot.SaveAsync(context);
         }
 
         // The keys are ready when the host has received the package.

@@ -17,6 +17,13 @@ internal static class HostSnapshot
     /// <summary>Path of the record on the host.</summary>
     public const string Directory = HostDirectories.Root + "/before";
 
+    public static readonly ReadCommand<RecordState> State = new("record", HostAnswer.Word<RecordState>);
+    public static readonly ChangeCommand Restore = new("restore-record");
+    private static readonly ReadCommand Pack = new("read-record");
+    private static readonly ReadCommand<string> MachineId = new("machine", id =>
+        id.Length <= 64 && id.All(c => char.IsAsciiLetterOrDigit(c) || c == '-') ? id : ""
+    );
+
     /// <summary>
     /// Folders that kubeadm, kubelet, etcd, pod networks and the panel fill. Cleaning a host deletes what they did not contain before.
     /// Sources: the list of kubeadm reset, kubelet's --root-dir, the defaults of the CNI specification, and the manifests of calico and
@@ -180,33 +187,26 @@ internal static class HostSnapshot
         );
 
     /// <summary>
-    /// A script that prints the record as an archive for the panel's database. Contains the copies of files except programs, and the marks
+    /// Prints the record as an archive for the panel's database. Contains the copies of files except programs, and the marks
     /// of what the panel has installed.
     /// </summary>
-    public static string Pack => ShellScript.Text("pack-record");
+    public static PlannedCommand PlanSave(Message sentence) => Pack.Plan(sentence, ShellScript.Text("pack-record"));
 
-    /// <summary>Prints "there" or "missing". An incomplete record counts as missing.</summary>
-    public static PlannedCommand Read { get; } =
-        PlannedCommand.Read("record", HostStepMessages.CheckRecord, ShellScript.Text("record-state"));
-
-    /// <summary>Reads the machine ID, which changes when the host is reinstalled.</summary>
-    public static PlannedCommand Machine { get; } =
-        PlannedCommand.Read("machine", HostStepMessages.ReadMachineId, ShellScript.Text("machine-id"));
-
-    /// <summary>Replaces the rest of a record on the host by the output of <see cref="Pack"/>.</summary>
-    public static PlannedCommand Restore { get; } =
-        PlannedCommand.Change("restore-record", HostStepMessages.RestoreRecord, ShellScript.Text("restore-record")) with
-        {
-            Input = HostStepMessages.RecordInput,
-        };
+    /// <summary>The commands that replace a lost record by the panel's copy, unless a new machine ID shows a reinstallation.</summary>
+    public static PlannedCommand[] PlanRestore =>
+        [
+            MachineId.Plan(HostStepMessages.ReadMachineId, ShellScript.Text("machine-id")),
+            State.Plan(HostStepMessages.CheckRecord, ShellScript.Text("record-state")),
+            Restore.Plan(HostStepMessages.RestoreRecord, ShellScript.Text("restore-record"), input: HostStepMessages.RecordInput),
+        ];
 
     /// <summary>
     /// The panel's copy. Null if it has none for this machine ID, because the host was reinstalled or does not report its ID.
     /// </summary>
-    public static async Task<byte[]?> OpenAsync(StepContext context, CancellationToken cancellationToken)
+    public static async Task<byte[]?> OpenAsync(StepContext context)
     {
-        var machine = await MachineAsync(context, cancellationToken);
-        if (machine.Length == 0 || await context.Snapshot.OpenAsync(machine, cancellationToken) is not { } stored)
+        var machine = await context.ReadAsync(MachineId);
+        if (machine.Length == 0 || await context.Snapshot.OpenAsync(machine) is not { } stored)
         {
             return null;
         }
@@ -218,18 +218,18 @@ internal static class HostSnapshot
         }
         catch (InvalidDataException e)
         {
-            await context.SayAsync(HostStepMessages.PanelRecordUnusable(e.Message), cancellationToken);
+            await context.SayAsync(HostStepMessages.PanelRecordUnusable(e.Message));
             return null;
         }
     }
 
     /// <summary>Stores the output of <see cref="Pack"/>. If the machine ID already has a record, only adds what is new.</summary>
     /// <exception cref="CommandFailedException">The record is invalid or too large.</exception>
-    public static async Task SaveAsync(StepContext context, CancellationToken cancellationToken)
+    public static async Task SaveAsync(StepContext context)
     {
-        var machine = await MachineAsync(context, cancellationToken);
-        var archive = await context.FetchAsync("read-record", cancellationToken);
-        var stored = await context.Snapshot.OpenAsync(machine, cancellationToken);
+        var machine = await context.ReadAsync(MachineId);
+        var archive = await context.FetchAsync(Pack);
+        var stored = await context.Snapshot.OpenAsync(machine);
         if (stored is not null && machine.Length == 0)
         {
             return;
@@ -245,23 +245,11 @@ internal static class HostSnapshot
                 record = first;
             }
 
-            await context.Snapshot.SaveAsync(machine, record.Pack(), cancellationToken);
+            await context.Snapshot.SaveAsync(machine, record.Pack());
         }
         catch (InvalidDataException e)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                HostStepMessages.StoreRecord,
-                1,
-                HostStepMessages.RecordRejected(e.Message),
-                FailureKind.Configuration
-            );
+            throw context.Failure(HostStepMessages.StoreRecord, HostStepMessages.RecordRejected(e.Message), FailureKind.Configuration);
         }
     }
-
-    private static async Task<string> MachineAsync(StepContext context, CancellationToken cancellationToken) =>
-        await context.ReadAsync(Machine.Key, cancellationToken) is { Length: <= 64 } machine
-        && machine.All(c => char.IsAsciiLetterOrDigit(c) || c == '-')
-            ? machine
-            : "";
 }

@@ -22,7 +22,7 @@ internal sealed class SnapshotArchive
 
     private SnapshotArchive() { }
 
-    /// <summary>Reads the output of <see cref="HostSnapshot.Pack"/>. Ignores everything that is not listed.</summary>
+    /// <summary>Reads the output of <see cref="HostSnapshot.PlanSave"/>. Ignores everything that is not listed.</summary>
     /// <exception cref="InvalidDataException">
     /// The data is not an archive, or too large. The message has no subject and no full stop.
     /// </exception>

@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -9,116 +8,100 @@ namespace ClusterPanel.Core.Steps;
 /// Restores a host's state from before the panel's first change: resets Kubernetes, removes the files and settings of panel and cluster,
 /// restores the originals from the record, and verifies the result. Skips a host that does not belong to the cluster or was reinstalled.
 /// </summary>
-public sealed class CleanHost : IStep
+internal sealed class CleanHost : IStep
 {
-    /// <inheritdoc/>
+    private static readonly ReadCommand ListLeftovers = new("left");
+    private static readonly BackgroundCommand Reset = new("reset");
+    private static readonly BackgroundCommand Undo = new("undo");
+    private static readonly ReadCommand ListDifferences = new("differences");
+    private static readonly ChangeCommand Release = new("forget");
+
     public string Key => "clean-host";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.CleanHostTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.CleansHost;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ClaimHost.Owner,
-            HostSnapshot.Machine,
-            HostSnapshot.Read,
-            HostSnapshot.Restore,
-            PlannedCommand.Read("left", HostStepMessages.ListLeftovers, HostRestore.Left(input.Spec)) with
-            {
-                Timeout = TimeSpan.FromMinutes(2),
-            },
-            PlannedCommand.Background("reset", HostStepMessages.ResetKubernetes, HostRestore.Reset(input.Spec), 10),
-            PlannedCommand.Background("undo", HostStepMessages.RemoveLeftovers, HostRestore.Undo(input.Spec), 10),
-            PlannedCommand.Read("differences", HostStepMessages.CompareWithOriginalState, HostRestore.Differences) with
-            {
-                Timeout = TimeSpan.FromMinutes(2),
-            },
-            PlannedCommand.Change("forget", HostStepMessages.ReleaseHost, ShellScript.Text("release-host")),
+            ClaimHost.PlanOwner,
+            .. HostSnapshot.PlanRestore,
+            ListLeftovers.Plan(HostStepMessages.ListLeftovers, HostRestore.Left(input.Spec), minutes: 2),
+            Reset.Plan(HostStepMessages.ResetKubernetes, HostRestore.Reset(input.Spec), minutes: 10),
+            Undo.Plan(HostStepMessages.RemoveLeftovers, HostRestore.Undo(input.Spec), minutes: 10),
+            ListDifferences.Plan(HostStepMessages.CompareWithOriginalState, HostRestore.Differences, minutes: 2),
+            Release.Plan(HostStepMessages.ReleaseHost, ShellScript.Text("release-host")),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var isRecorded = await context.Snapshot.ExistsAsync(cancellationToken);
-        var owner = await context.ReadAsync("owner", cancellationToken);
+        var isRecorded = await context.Snapshot.ExistsAsync();
+        var owner = await context.ReadAsync(ClaimHost.Owner);
         if (owner.Length > 0 ? !context.IsOurs(owner) : !isRecorded)
         {
-            await context.SayAsync(
-                owner.Length > 0 ? HostStepMessages.ForeignHostSkipped : HostStepMessages.UnusedHostSkipped,
-                cancellationToken
-            );
+            await context.SayAsync(owner.Length > 0 ? HostStepMessages.ForeignHostSkipped : HostStepMessages.UnusedHostSkipped);
             return;
         }
 
-        var record = owner.Length == 0 ? await HostSnapshot.OpenAsync(context, cancellationToken) : null;
+        var record = owner.Length == 0 ? await HostSnapshot.OpenAsync(context) : null;
         if (owner.Length == 0 && record is null)
         {
-            await context.SayAsync(HostStepMessages.ReinstalledHostSkipped, cancellationToken);
+            await context.SayAsync(HostStepMessages.ReinstalledHostSkipped);
             return;
         }
 
-        if (owner.Length == 0 && (await LeftAsync(context, cancellationToken)).Count == 0)
+        if (owner.Length == 0 && (await LeftAsync(context)).Count == 0)
         {
-            await context.SayAsync(HostStepMessages.HostIsClean, cancellationToken);
+            await context.SayAsync(HostStepMessages.HostIsClean);
             return;
         }
 
-        if (await context.ReadAsync("record", cancellationToken) == "missing")
+        if (await context.ReadAsync(HostSnapshot.State) == RecordState.Missing)
         {
             if (!isRecorded)
             {
                 // The record is created before the first change. Without one, the panel has changed nothing but what preflight fixed.
-                await context.SayAsync(HostStepMessages.HostWasOnlyClaimed, cancellationToken);
-                await context.ChangeAsync("forget", cancellationToken);
+                await context.SayAsync(HostStepMessages.HostWasOnlyClaimed);
+                await context.ChangeAsync(Release);
                 return;
             }
 
-            record ??= await HostSnapshot.OpenAsync(context, cancellationToken)
-                ?? throw new CommandFailedException(
-                    context.Target.HostName,
-                    HostStepMessages.OriginalStateLost,
-                    1,
-                    HostStepMessages.RecordLost,
-                    FailureKind.Configuration
-                );
-            await context.ChangeAsync("restore-record", cancellationToken, input: record);
+            record ??= await HostSnapshot.OpenAsync(context)
+                ?? throw context.Failure(HostStepMessages.OriginalStateLost, HostStepMessages.RecordLost, FailureKind.Configuration);
+            await context.ChangeAsync(HostSnapshot.Restore, input: record);
         }
 
-        foreach (var line in await LeftAsync(context, cancellationToken))
+        foreach (var line in await LeftAsync(context))
         {
-            await context.SayAsync(HostStepMessages.LeftoverFound(line), cancellationToken);
+            await context.SayAsync(HostStepMessages.LeftoverFound(line));
         }
 
-        await context.RunInBackgroundAsync("reset", cancellationToken);
-        await context.RunInBackgroundAsync("undo", cancellationToken);
-        await VerifyAsync(context, cancellationToken);
+        await context.RunInBackgroundAsync(Reset);
+        await context.RunInBackgroundAsync(Undo);
+        await VerifyAsync(context);
 
         // Without the two records, another run skips the host, and does not undo later changes of its owner.
-        await context.Snapshot.DropAsync(cancellationToken);
-        await context.ChangeAsync("forget", cancellationToken);
+        await context.Snapshot.DropAsync();
+        await context.ChangeAsync(Release);
     }
 
-    private static async Task<IReadOnlyList<string>> LeftAsync(StepContext context, CancellationToken cancellationToken) =>
-        HostRestore.ParseLeft(await context.FetchAsync("left", cancellationToken));
+    private static async Task<IReadOnlyList<string>> LeftAsync(StepContext context) =>
+        HostRestore.ParseLeft(await context.FetchAsync(ListLeftovers));
 
-    private static async Task VerifyAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task VerifyAsync(StepContext context)
     {
-        var remains = await LeftAsync(context, cancellationToken);
+        var remains = await LeftAsync(context);
         if (remains.Count > 0)
         {
             // The next attempt must run the commands again and not read these results.
-            await context.ForgetBackgroundAsync("reset", cancellationToken);
-            await context.ForgetBackgroundAsync("undo", cancellationToken);
+            await context.ForgetBackgroundAsync(Reset);
+            await context.ForgetBackgroundAsync(Undo);
             throw new CommandFailedException(context.Target.HostName, HostStepMessages.HostNotCleanYet, 1, remains);
         }
 
-        foreach (var line in (await context.FetchAsync("differences", cancellationToken)).FirstLines(HostRestore.MostLines))
+        foreach (var line in (await context.FetchAsync(ListDifferences)).FirstLines(HostRestore.MostLines))
         {
-            await context.SayAsync(HostStepMessages.DifferenceFound(line), cancellationToken);
+            await context.SayAsync(HostStepMessages.DifferenceFound(line));
         }
     }
 }

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 
@@ -10,57 +9,48 @@ namespace ClusterPanel.Core.Steps;
 /// Deletes a Node. Up to Kubernetes 1.21, also removes the master from kubeadm's <c>ClusterStatus</c>. The cluster's garbage collection
 /// deletes the Node's mirror pods and its Lease.
 /// </summary>
-public sealed class DeleteNode : IStep
+internal sealed class DeleteNode : IStep
 {
-    /// <inheritdoc/>
+    private static readonly ChangeCommand Delete = new("delete");
+    private static readonly ChangeCommand ForgetEndpoint = new("forget-endpoint");
+
     public string Key => "delete-node";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.DeleteNodeTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.DeletesNode;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            .. NodeTwin.Read(input, target),
-            PlannedCommand.Change(
-                "delete",
-                NodeStepMessages.DeleteNode(target),
-                $"{KubeadmText.Kubectl} delete node {target.NodeName} --ignore-not-found"
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            .. IsInClusterStatus(input.Spec, target) ? new[] { ForgetEndpoint(target) } : [],
-            RegisterNode.Node(target) with
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            .. NodeTwin.Plan(input, target),
+            Delete
+                .Plan(NodeStepMessages.DeleteNode(target), $"{KubeadmText.Kubectl} delete node {target.NodeName} --ignore-not-found")
+                .OnAnyMaster(),
+            .. IsInClusterStatus(input.Spec, target) ? new[] { PlanForgetEndpoint(target) } : [],
+            RegisterNode.PlanFindNode(target) with
             {
                 Sentence = NodeStepMessages.CheckNodeDeleted,
             },
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        if (await NodeTwin.OwnsAsync(context, master, cancellationToken))
+        var master = await context.HealthyControlPlaneAsync();
+        if (await NodeTwin.OwnsAsync(context, master))
         {
             return;
         }
 
-        await context.ChangeAsync("delete", cancellationToken, master);
+        await context.ChangeAsync(Delete, master);
         if (IsInClusterStatus(context.Spec, context.Target))
         {
-            await context.ChangeAsync("forget-endpoint", cancellationToken, master);
+            await context.ChangeAsync(ForgetEndpoint, master);
         }
 
         await context.UntilAsync(
             new Wait(NodeStepMessages.NodeDeletion, TimeSpan.FromMinutes(1), NodeStepMessages.KubeletRegisteredAgain),
-            async token =>
-                await context.ReadAsync("node", token, master) is { Length: > 0 } node ? NodeStepMessages.NodeStillExists(node) : null,
-            cancellationToken
+            async () => await context.ReadAsync(RegisterNode.FindNode, master) is { } node ? NodeStepMessages.NodeStillExists(node) : null
         );
     }
 
@@ -68,13 +58,8 @@ public sealed class DeleteNode : IStep
         target.Role == NodeRole.ControlPlane && spec.Version.Release.HasClusterStatus;
 
     // kubeadm join requests etcd's members from every API server in ClusterStatus, and would wait for one that no longer exists.
-    private static PlannedCommand ForgetEndpoint(ClusterMember target) =>
-        PlannedCommand.Change(
-            "forget-endpoint",
-            NodeStepMessages.RemoveFromClusterStatus(target),
-            ShellScript.Text("forget-api-endpoint", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    private static PlannedCommand PlanForgetEndpoint(ClusterMember target) =>
+        ForgetEndpoint
+            .Plan(NodeStepMessages.RemoveFromClusterStatus(target), KubeadmText.NodeScript("forget-api-endpoint", target))
+            .OnAnyMaster();
 }

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 
 namespace ClusterPanel.Core.Steps;
@@ -10,38 +9,28 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal static class NodeTwin
 {
-    private const string Key = "whose";
+    private static readonly ReadCommand<string[]> Addresses = new("whose", line => line.Split(' '));
 
     /// <summary>Reads the Node's address. Empty if there is no such member.</summary>
-    public static IReadOnlyList<PlannedCommand> Read(PlanInput input, ClusterMember target) =>
+    public static IReadOnlyList<PlannedCommand> Plan(PlanInput input, ClusterMember target) =>
         input.Spec.TwinOf(target) is { } twin
-            ?
-            [
-                PlannedCommand.Read(
-                    Key,
-                    NodeStepMessages.CheckOwnerOfNode(twin),
-                    ShellScript.Text("node-address", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-                ) with
-                {
-                    OnControlPlane = true,
-                },
-            ]
+            ? [Addresses.Plan(NodeStepMessages.CheckOwnerOfNode(twin), KubeadmText.NodeScript("node-address", target)).OnAnyMaster()]
             : [];
 
     /// <summary>True if the Node belongs to the other member. Logs that it is skipped.</summary>
-    public static async Task<bool> OwnsAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    public static async Task<bool> OwnsAsync(StepContext context, ClusterMember master)
     {
         // A host that this plan adds has no Node yet.
         if (
             context.Spec.TwinOf(context.Target) is not { } twin
             || context.IsJoining(twin)
-            || !(await context.ReadAsync(Key, cancellationToken, master)).Split(' ').Contains(twin.Address)
+            || !(await context.ReadAsync(Addresses, master)).Contains(twin.Address)
         )
         {
             return false;
         }
 
-        await context.SayAsync(NodeStepMessages.NodeBelongsToTwin(twin), cancellationToken);
+        await context.SayAsync(NodeStepMessages.NodeBelongsToTwin(twin));
         return true;
     }
 }

@@ -9,48 +9,40 @@ namespace ClusterPanel.Core.Steps;
 /// Removes old revisions from etcd after a verified snapshot. Works with a full database and without an API server. API servers do the same
 /// every five minutes, but only for older revisions.
 /// </summary>
-public sealed class CompactEtcd : IStep
+internal sealed class CompactEtcd : IStep
 {
-    private const string CompactKey = "compact";
+    private static readonly ChangeCommand Compact = new("compact");
 
-    /// <inheritdoc/>
     public string Key => "compact-etcd";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.CompactEtcdTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            EtcdCommands.Command,
-            EtcdCommands.Alarms,
-            PlannedCommand.Change(
-                CompactKey,
+            EtcdCommands.PlanMembers,
+            EtcdCommands.PlanAlarms,
+            Compact.Plan(
                 EtcdStepMessages.CompactAfterSnapshot,
                 ShellScript.Text(
                     "compact-etcd",
                     ("SNAPSHOT", EtcdText.Snapshot("before-freeing-space")),
                     ("MINUTES", EtcdText.SnapshotMinutes)
-                )
-            ) with
-            {
-                Timeout = 2 * EtcdCommands.SnapshotTime,
-            },
+                ),
+                minutes: 2 * EtcdCommands.SnapshotMinutes
+            ),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         // The members may have restarted a moment ago.
         await context.UntilAsync(
             new Wait(EtcdStepMessages.MajorityIsHealthy, TimeSpan.FromMinutes(5), EtcdStepMessages.MasterIsDown),
-            async token =>
-                await EtcdCommands.TryReadAsync(context, context.Target, token) is { } members
+            async () =>
+                await EtcdCommands.TryReadAsync(context, context.Target) is { } members
                     ? EtcdQuorum.WhyLost(members)
-                    : EtcdStepMessages.EtcdIsUnresponsive,
-            cancellationToken
+                    : EtcdStepMessages.EtcdIsUnresponsive
         );
-        await EtcdCommands.AlarmsToEndAsync(context, cancellationToken);
-        await context.ChangeAsync(CompactKey, cancellationToken);
+        await EtcdCommands.AlarmsToEndAsync(context);
+        await context.ChangeAsync(Compact);
     }
 }

@@ -10,75 +10,62 @@ namespace ClusterPanel.Core.Steps;
 /// The step therefore runs on one master at a time and only with a quorum of responding members. The next master waits until this one is
 /// healthy again.
 /// </summary>
-public sealed class DefragmentEtcd : IStep
+internal sealed class DefragmentEtcd : IStep
 {
-    private const string StatusKey = "status";
-    private const string DefragmentKey = "defragment";
-
     // A file is never completely full. Less free space than this does not justify a defragmentation.
     private const long MinimumFreeBytes = 16L << 20;
 
-    /// <inheritdoc/>
+    private static readonly ReadCommand ReadStatus = new("status");
+    private static readonly ChangeCommand Defragment = new("defragment");
+
     public string Key => "defragment-etcd";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.DefragmentEtcdTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            EtcdCommands.Command,
-            PlannedCommand.Read(StatusKey, EtcdStepMessages.ReadDatabaseSize, ShellScript.Text("etcd-status")),
-            PlannedCommand.Change(
-                DefragmentKey,
+            EtcdCommands.PlanMembers,
+            ReadStatus.Plan(EtcdStepMessages.ReadDatabaseSize, ShellScript.Text("etcd-status")),
+            Defragment.Plan(
                 EtcdStepMessages.DefragmentMember,
-                ShellScript.Text("defragment-etcd", ("MINUTES", EtcdText.SnapshotMinutes))
-            ) with
-            {
-                Timeout = EtcdCommands.SnapshotTime,
-            },
+                ShellScript.Text("defragment-etcd", ("MINUTES", EtcdText.SnapshotMinutes)),
+                minutes: EtcdCommands.SnapshotMinutes
+            ),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         await context.UntilAsync(
             new Wait(EtcdStepMessages.MemberAndMajorityAreHealthy, TimeSpan.FromMinutes(5), EtcdStepMessages.MasterIsDown),
-            async token =>
-                await EtcdCommands.TryReadAsync(context, context.Target, token) is not { } members ? EtcdStepMessages.EtcdIsUnresponsive
+            async () =>
+                await EtcdCommands.TryReadAsync(context, context.Target) is not { } members ? EtcdStepMessages.EtcdIsUnresponsive
                 : EtcdMemberList.Of(members, context.Target) is { Healthy: true } && EtcdQuorum.WhyLost(members) is null ? null
-                : EtcdMemberList.Describe(members),
-            cancellationToken
+                : EtcdMemberList.Describe(members)
         );
-        var before = await StatusAsync(context, cancellationToken);
+        var before = await StatusAsync(context);
         if (IsSmall(before))
         {
-            await context.SayAsync(EtcdStepMessages.NothingToFree(before), cancellationToken);
+            await context.SayAsync(EtcdStepMessages.NothingToFree(before));
             return;
         }
 
-        await context.ChangeAsync(DefragmentKey, cancellationToken);
-        await EtcdCommands.HealthyAsync(context, cancellationToken);
-        var after = await StatusAsync(context, cancellationToken);
+        await context.ChangeAsync(Defragment);
+        await EtcdCommands.HealthyAsync(context);
+        var after = await StatusAsync(context);
         if (!IsSmall(after))
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                EtcdStepMessages.DefragmentationHadNoEffect,
-                1,
-                EtcdStepMessages.FileIsStillLarge(after)
-            );
+            throw context.Failure(EtcdStepMessages.DefragmentationHadNoEffect, EtcdStepMessages.FileIsStillLarge(after));
         }
 
-        await context.SayAsync(EtcdStepMessages.FileShrank(before, after), cancellationToken);
+        await context.SayAsync(EtcdStepMessages.FileShrank(before, after));
     }
 
     private static bool IsSmall(EtcdStatus status) =>
         status.SizeBytes - status.InUseBytes is not { } free || free < Math.Max(MinimumFreeBytes, status.SizeBytes!.Value / 10);
 
-    private static async Task<EtcdStatus> StatusAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<EtcdStatus> StatusAsync(StepContext context)
     {
-        var result = await context.TryReadAsync(StatusKey, cancellationToken);
+        var result = await context.TryReadAsync(ReadStatus);
         try
         {
             return EtcdStatus.Parse(result.Output) is [var status, ..]

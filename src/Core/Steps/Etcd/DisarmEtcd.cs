@@ -1,43 +1,33 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Disarms the alarm NOSPACE, and verifies that etcd accepts writes again.</summary>
-public sealed class DisarmEtcd : IStep
+internal sealed class DisarmEtcd : IStep
 {
-    private const string DisarmKey = "disarm";
+    private static readonly ChangeCommand Disarm = new("disarm");
 
-    /// <inheritdoc/>
     public string Key => "disarm-etcd";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.DisarmEtcdTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
-        [EtcdCommands.Alarms, PlannedCommand.Change(DisarmKey, EtcdStepMessages.DisarmNoSpaceAlarm, ShellScript.Text("disarm-etcd"))];
+        [EtcdCommands.PlanAlarms, Disarm.Plan(EtcdStepMessages.DisarmNoSpaceAlarm, ShellScript.Text("disarm-etcd"))];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        if ((await EtcdCommands.AlarmsToEndAsync(context, cancellationToken)).Count == 0)
+        if ((await EtcdCommands.AlarmsToEndAsync(context)).Count == 0)
         {
-            await context.SayAsync(EtcdStepMessages.NoAlarmIsActive, cancellationToken);
+            await context.SayAsync(EtcdStepMessages.NoAlarmIsActive);
             return;
         }
 
-        await context.ChangeAsync(DisarmKey, cancellationToken);
-        if (await EtcdCommands.AlarmsToEndAsync(context, cancellationToken) is { Count: > 0 } remaining)
+        await context.ChangeAsync(Disarm);
+        if (await EtcdCommands.AlarmsToEndAsync(context) is { Count: > 0 } remaining)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                EtcdStepMessages.AlarmReturned,
-                1,
-                EtcdStepMessages.DataExceedsQuota(remaining)
-            );
+            throw context.Failure(EtcdStepMessages.AlarmReturned, EtcdStepMessages.DataExceedsQuota(remaining));
         }
     }
 }

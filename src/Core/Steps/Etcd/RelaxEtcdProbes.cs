@@ -8,78 +8,76 @@ namespace ClusterPanel.Core.Steps;
 /// Prevents kubelet from restarting a master's etcd while an alarm is active. Works without a quorum, because these restarts may have
 /// interrupted it.
 /// </summary>
-public sealed class RelaxEtcdProbes : IStep
+internal sealed class RelaxEtcdProbes : IStep
 {
-    private const string ProbesKey = "probes";
-    private const string RelaxKey = "relax";
-    private const string Relaxed = "relaxed";
+    private static readonly ReadCommand<(bool AreRelaxed, string? Container)> Probes = new("probes", ParseProbes);
+    private static readonly ChangeCommand Relax = new("relax");
 
-    /// <inheritdoc/>
     public string Key => "etcd-probes";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.RelaxEtcdProbesTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            EtcdCommands.Command,
-            EtcdCommands.Alarms,
-            PlannedCommand.Read(ProbesKey, EtcdStepMessages.CheckProbes, EtcdText.Probes),
-            PlannedCommand.Change(RelaxKey, EtcdStepMessages.RelaxProbes, EtcdText.RelaxProbes),
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
+            EtcdCommands.PlanMembers,
+            EtcdCommands.PlanAlarms,
+            Probes.Plan(EtcdStepMessages.CheckProbes, EtcdText.Probes),
+            Relax.Plan(EtcdStepMessages.RelaxProbes, EtcdText.RelaxProbes),
+            ApiReady.Plan(input.Spec),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         var wasServing = false;
-        var before = await context.ReadAsync(ProbesKey, cancellationToken);
-        if (before.Split(' ')[0] == Relaxed)
+        var before = await context.ReadAsync(Probes);
+        if (before.AreRelaxed)
         {
-            await context.SayAsync(EtcdStepMessages.ProbesAreAlreadyRelaxed, cancellationToken);
+            await context.SayAsync(EtcdStepMessages.ProbesAreAlreadyRelaxed);
         }
         else
         {
             // During an alarm, kubelet restarts all members anyway until their probes are changed.
-            if (!await EtcdCommands.HasAlarmAsync(context, cancellationToken))
+            if (!await EtcdCommands.HasAlarmAsync(context))
             {
-                await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
-                wasServing = (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded;
+                await EtcdCommands.OthersHealthyAsync(context);
+                wasServing = (await context.TryReadAsync(ApiReady.Check)).Succeeded;
             }
 
-            await context.ChangeAsync(RelaxKey, cancellationToken);
+            await context.ChangeAsync(Relax);
             await context.UntilAsync(
                 new Wait(EtcdStepMessages.EtcdRunsWithNewProbes, TimeSpan.FromMinutes(5), EtcdStepMessages.KubeletIsBusy),
-                async token =>
-                    (await context.ReadAsync(ProbesKey, token)).Split(' ') is [Relaxed, var container]
-                    && !before.EndsWith(container, StringComparison.Ordinal)
+                async () =>
+                    await context.ReadAsync(Probes) is (true, { } container) && container != before.Container
                         ? null
-                        : EtcdStepMessages.EtcdIsNotRestartedYet,
-                cancellationToken
+                        : EtcdStepMessages.EtcdIsNotRestartedYet
             );
         }
 
-        await HealthyAsync(context, cancellationToken);
+        await HealthyAsync(context);
         if (wasServing)
         {
             // It connects to the new etcd only after a pause, during which the next master must keep serving.
-            await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
+            await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
         }
     }
 
+    private static (bool, string?) ParseProbes(string line)
+    {
+        var words = line.Split(' ');
+        return (words[0] == "relaxed", words is [_, var container] ? container : null);
+    }
+
     // Without a quorum no member is healthy, and it may need the masters that follow in this stage.
-    private static Task HealthyAsync(StepContext context, CancellationToken cancellationToken)
+    private static Task HealthyAsync(StepContext context)
     {
         var start = context.Time.GetTimestamp();
         return context.UntilAsync(
             new Wait(EtcdStepMessages.MemberIsHealthy, TimeSpan.FromMinutes(5), EtcdStepMessages.MemberIsCopyingData),
-            async token =>
-                await EtcdCommands.TryReadAsync(context, context.Target, token) is not { } members ? EtcdStepMessages.EtcdIsUnresponsive
+            async () =>
+                await EtcdCommands.TryReadAsync(context, context.Target) is not { } members ? EtcdStepMessages.EtcdIsUnresponsive
                 : EtcdMemberList.Of(members, context.Target) is { Started: true, Healthy: true } ? null
                 : EtcdQuorum.WhyLost(members) is not null && context.Time.GetElapsedTime(start) > TimeSpan.FromMinutes(1) ? null
-                : EtcdMemberList.Describe(members),
-            cancellationToken
+                : EtcdMemberList.Describe(members)
         );
     }
 }

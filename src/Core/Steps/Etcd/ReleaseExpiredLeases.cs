@@ -11,12 +11,13 @@ namespace ClusterPanel.Core.Steps;
 /// member started, so both could not renew their Leases and have exited. New candidates do not trust the time in a Lease, and would watch
 /// it for its whole duration. The first master's clock wrote that time, so it can tell that the Lease has expired.
 /// </summary>
-public sealed class ReleaseExpiredLeases : IStep
+internal sealed class ReleaseExpiredLeases : IStep
 {
-    /// <inheritdoc/>
+    private static readonly ReadCommand CheckLeases = new("expiring");
+    private static readonly ChangeCommand Release = new("release");
+
     public string Key => "expired-leases";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.ReleaseExpiredLeasesTitle;
 
     /// <summary>
@@ -24,31 +25,22 @@ public sealed class ReleaseExpiredLeases : IStep
     /// </summary>
     public static bool IsNeeded(KubernetesVersion version) => version.IsAtLeast(1, 20) && !version.IsAtLeast(1, 29);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read("expiring", NodeStepMessages.CheckLeasesOfLeaders, Script("expiring-leases")) with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change("release", NodeStepMessages.ReleaseExpiredLeases, Script("release-expired-leases")) with
-            {
-                OnControlPlane = true,
-            },
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            CheckLeases.Plan(NodeStepMessages.CheckLeasesOfLeaders, Script("expiring-leases")).OnAnyMaster(),
+            Release.Plan(NodeStepMessages.ReleaseExpiredLeases, Script("release-expired-leases")).OnAnyMaster(),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var first = await context.HealthyControlPlaneAsync(cancellationToken);
+        var first = await context.HealthyControlPlaneAsync();
         await context.UntilAsync(
             new Wait(NodeStepMessages.LeasesOfLeaders, TimeSpan.FromMinutes(10), NodeStepMessages.LeaderHasExited),
-            "expiring",
-            cancellationToken,
+            CheckLeases,
             first
         );
-        await context.ChangeAsync("release", cancellationToken, first);
+        await context.ChangeAsync(Release, first);
     }
 
     private static string Script(string name) => ShellScript.Text(name, ("KUBECTL", KubeadmText.Kubectl));

@@ -1,57 +1,49 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
-using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Restores etcd from one master's data after a permanent loss of the quorum, and waits for that master's API server.</summary>
-public sealed class RestoreEtcd : IStep
+internal sealed class RestoreEtcd : IStep
 {
+    private static readonly CheckCommand NoRestoreBegun = new("unfinished", expected: "no");
+    private static readonly BackgroundCommand Restore = new("restore");
+
     /// <summary>Longer than the five minutes after which kubelet restarts a container that has failed repeatedly.</summary>
-    internal static Wait ForTheApi { get; } =
+    public static Wait ForTheApi { get; } =
         new(EtcdStepMessages.ApiServerOfRestoredEtcd, TimeSpan.FromMinutes(10), EtcdStepMessages.KubeletDelaysRestart);
 
-    /// <inheritdoc/>
     public string Key => "restore-etcd";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.RestoreEtcdTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            EtcdCommands.Command,
-            PlannedCommand.Read("unfinished", EtcdStepMessages.CheckForIncompleteRestore, EtcdRestore.IsUnfinished),
-            PlannedCommand.Background("restore", EtcdStepMessages.RestoreAsOnlyMember, EtcdRestore.Script, EtcdRestore.Minutes),
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
+            EtcdCommands.PlanMembers,
+            NoRestoreBegun.Plan(EtcdStepMessages.CheckForIncompleteRestore, EtcdRestore.IsUnfinished),
+            Restore.Plan(EtcdStepMessages.RestoreAsOnlyMember, EtcdRestore.Script, minutes: EtcdRestore.Minutes),
+            ApiReady.Plan(input.Spec),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        if (await context.ReadAsync("unfinished", cancellationToken) == "no" && await IsAloneAsync(context, cancellationToken))
+        if (await context.HoldsAsync(NoRestoreBegun) && await IsAloneAsync(context))
         {
-            await context.SayAsync(EtcdStepMessages.MemberIsAlreadyAlone, cancellationToken);
+            await context.SayAsync(EtcdStepMessages.MemberIsAlreadyAlone);
         }
         else
         {
-            await context.RunInBackgroundAsync("restore", cancellationToken);
-            if (!await IsAloneAsync(context, cancellationToken))
+            await context.RunInBackgroundAsync(Restore);
+            if (!await IsAloneAsync(context))
             {
-                throw new CommandFailedException(
-                    context.Target.HostName,
-                    EtcdStepMessages.RestoredEtcdDoesNotWork,
-                    1,
-                    EtcdStepMessages.RestoredMemberIsNotAlone
-                );
+                throw context.Failure(EtcdStepMessages.RestoredEtcdDoesNotWork, EtcdStepMessages.RestoredMemberIsNotAlone);
             }
         }
 
-        await context.UntilAsync(ForTheApi, ApiReady.Key, cancellationToken);
+        await context.UntilAsync(ForTheApi, ApiReady.Check);
     }
 
-    private static async Task<bool> IsAloneAsync(StepContext context, CancellationToken cancellationToken) =>
-        await EtcdCommands.TryReadAsync(context, context.Target, cancellationToken) is [{ Healthy: true } member]
-        && member.Serves(context.Target.Address);
+    private static async Task<bool> IsAloneAsync(StepContext context) =>
+        await EtcdCommands.TryReadAsync(context, context.Target) is [{ Healthy: true } member] && member.Serves(context.Target.Address);
 }

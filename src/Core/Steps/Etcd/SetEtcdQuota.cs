@@ -6,46 +6,42 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Restarts a master's etcd with another quota while all other members are healthy.</summary>
-public sealed class SetEtcdQuota : IStep
+internal sealed class SetEtcdQuota : IStep
 {
-    private const string Right = "right";
+    private static readonly CheckCommand HasQuota = new("quota");
+    private static readonly ChangeCommand SetQuota = new("set-quota");
 
-    /// <inheritdoc/>
     public string Key => "etcd-quota";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.SetEtcdQuotaTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var argument = $"--quota-backend-bytes={EtcdQuota.Argument(input.Spec.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB)}";
         return
         [
-            EtcdCommands.Command,
-            PlannedCommand.Read("quota", EtcdStepMessages.CheckQuota, ShellScript.Text("etcd-quota-state", ("ARGUMENT", argument))),
-            PlannedCommand.Change("set-quota", EtcdStepMessages.WriteQuota(argument), EtcdText.SetQuota(argument)),
+            EtcdCommands.PlanMembers,
+            HasQuota.Plan(EtcdStepMessages.CheckQuota, ShellScript.Text("etcd-quota-state", ("ARGUMENT", argument))),
+            SetQuota.Plan(EtcdStepMessages.WriteQuota(argument), EtcdText.SetQuota(argument)),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        if (await context.ReadAsync("quota", cancellationToken) == Right)
+        if (await context.HoldsAsync(HasQuota))
         {
-            await context.SayAsync(EtcdStepMessages.QuotaIsAlreadySet, cancellationToken);
+            await context.SayAsync(EtcdStepMessages.QuotaIsAlreadySet);
         }
         else
         {
-            await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
-            await context.ChangeAsync("set-quota", cancellationToken);
+            await EtcdCommands.OthersHealthyAsync(context);
+            await context.ChangeAsync(SetQuota);
             await context.UntilAsync(
                 new Wait(EtcdStepMessages.EtcdRunsWithNewQuota, TimeSpan.FromMinutes(5), EtcdStepMessages.KubeletIsBusy),
-                async token => await context.ReadAsync("quota", token) is var state && state == Right ? null : state,
-                cancellationToken
+                async () => await context.WhyNotAsync(HasQuota)
             );
         }
 
-        await EtcdCommands.HealthyAsync(context, cancellationToken);
+        await EtcdCommands.HealthyAsync(context);
     }
 }

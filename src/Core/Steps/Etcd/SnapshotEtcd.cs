@@ -8,59 +8,38 @@ namespace ClusterPanel.Core.Steps;
 /// Checks before any change of a leaving master that etcd's quorum allows the removal, and saves a snapshot on a master that stays. If the
 /// step refuses, nothing has changed.
 /// </summary>
-public sealed class SnapshotEtcd : IStep
+internal sealed class SnapshotEtcd : IStep
 {
-    private const string DisarmKey = "disarm";
+    private static readonly ChangeCommand Disarm = new("disarm");
 
-    /// <inheritdoc/>
     public string Key => "snapshot-etcd";
 
-    /// <inheritdoc/>
     public Message Title => EtcdStepMessages.SnapshotEtcdTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            EtcdCommands.Command with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change(
-                "snapshot",
-                EtcdStepMessages.SaveSnapshotOnStayingMaster,
-                $"{EtcdText.Function}\n{EtcdText.Snapshot("before-leaving")}"
-            ) with
-            {
-                OnControlPlane = true,
-                Timeout = EtcdCommands.SnapshotTime,
-            },
-            EtcdCommands.Alarms with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change(DisarmKey, EtcdStepMessages.DisarmCorruptAlarm, $"{EtcdText.Function}\netcd alarm disarm") with
-            {
-                OnControlPlane = true,
-            },
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            EtcdCommands.PlanMembers.OnAnyMaster(),
+            EtcdCommands.PlanSnapshot(EtcdStepMessages.SaveSnapshotOnStayingMaster, "before-leaving").OnAnyMaster(),
+            EtcdCommands.PlanAlarms.OnAnyMaster(),
+            Disarm.Plan(EtcdStepMessages.DisarmCorruptAlarm, $"{EtcdText.Function}\netcd alarm disarm").OnAnyMaster(),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        var members = await EtcdCommands.ReadAsync(context, master, cancellationToken);
+        var master = await context.HealthyControlPlaneAsync();
+        var members = await EtcdCommands.ReadAsync(context, master);
         if (EtcdQuorum.Leaving(members, context.Target, context.Spec.ControlPlane) is not { } own)
         {
-            await context.SayAsync(EtcdStepMessages.MasterHasNoMember, cancellationToken);
+            await context.SayAsync(EtcdStepMessages.MasterHasNoMember);
             return;
         }
 
         EtcdCommands.ThrowIfNotRemovable(context, members, own);
-        await context.ChangeAsync("snapshot", cancellationToken, master);
-        if ((await EtcdCommands.AlarmsAsync(context, master, cancellationToken)).Any(a => a.Name == EtcdAlarm.Corrupt && a.IsAbout(own)))
+        await context.ChangeAsync(EtcdCommands.SaveSnapshot, master);
+        if ((await EtcdCommands.AlarmsAsync(context, master)).Any(a => a.Name == EtcdAlarm.Corrupt && a.IsAbout(own)))
         {
-            await context.ChangeAsync(DisarmKey, cancellationToken, master);
+            await context.ChangeAsync(Disarm, master);
         }
     }
 }

@@ -10,12 +10,13 @@ namespace ClusterPanel.Core.Steps;
 /// master joins, <see cref="JoinControlPlane"/> changes its entry, and restores it at the end. Other lines, such as those of an earlier
 /// cluster, are set aside: what counts is the address that programs get.
 /// </summary>
-public sealed class ConfigureApiServerName : IStep
+internal sealed class ConfigureApiServerName : IStep
 {
-    /// <inheritdoc/>
+    private static readonly CheckCommand HasLines = new("hosts");
+    private static readonly ChangeCommand WriteLines = new("write-hosts");
+
     public string Key => "api-server-name";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.ConfigureApiServerNameTitle;
 
     /// <summary>The lines in the hosts file of a member that has joined.</summary>
@@ -24,17 +25,15 @@ public sealed class ConfigureApiServerName : IStep
     /// <summary>
     /// The lines with another address for the API server's name. They include the node's own name, which kubeadm and kubelet resolve.
     /// </summary>
-    internal static IReadOnlyList<string> Lines(ClusterSpec spec, ClusterMember member, string apiAddress) =>
+    public static IReadOnlyList<string> Lines(ClusterSpec spec, ClusterMember member, string apiAddress) =>
         [$"{member.Address} {member.NodeName}", $"{apiAddress} {spec.ApiServerName}"];
 
     private static string ApiAddress(ClusterSpec spec, ClusterMember member) =>
         member.Role == NodeRole.Worker ? spec.VirtualIp : member.Address;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read(
-                "hosts",
+            HasLines.Plan(
                 HostStepMessages.ReadHostsEntries,
                 ShellScript.Text(
                     "hosts-lines-state",
@@ -46,8 +45,7 @@ public sealed class ConfigureApiServerName : IStep
                     ("ADDRESS", ApiAddress(input.Spec, target))
                 )
             ),
-            PlannedCommand.Change(
-                "write-hosts",
+            WriteLines.Plan(
                 target.Role == NodeRole.Worker
                     ? HostStepMessages.ResolveApiServerToVip(input.Spec)
                     : HostStepMessages.ResolveApiServerToItself(input.Spec, target),
@@ -63,7 +61,5 @@ public sealed class ConfigureApiServerName : IStep
             ),
         ];
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "hosts", "right", "write-hosts", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(HasLines, WriteLines);
 }

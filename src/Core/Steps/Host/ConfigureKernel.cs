@@ -8,8 +8,11 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>Sets the kernel modules and sysctl values that Kubernetes needs, now and at every boot.</summary>
 /// <remarks>Source: https://kubernetes.io/docs/setup/production-environment/container-runtimes/ (prerequisites).</remarks>
-public sealed class ConfigureKernel : IStep
+internal sealed class ConfigureKernel : IStep
 {
+    private static readonly CheckCommand HasSettings = new("settings");
+    private static readonly ChangeCommand ApplySettings = new("apply-settings");
+
     private static readonly string[] Values =
     [
         "net.ipv4.ip_forward = 1",
@@ -30,13 +33,10 @@ public sealed class ConfigureKernel : IStep
         "kernel.keys.root_maxbytes = 25000000",
     ];
 
-    /// <inheritdoc/>
     public string Key => "kernel-settings";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.ConfigureKernelTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         string[] modules =
@@ -50,13 +50,11 @@ public sealed class ConfigureKernel : IStep
         string[] values = [.. Values, .. OwnConfiguration.ProtectsKernelDefaults(input.Spec, target.Role) ? ValuesOfKubelet : []];
         return
         [
-            PlannedCommand.Read(
-                "settings",
+            HasSettings.Plan(
                 HostStepMessages.CheckKernel,
                 ShellScript.Text("kernel-settings-state", ("CHECK_VALUES", string.Join('\n', values.Select(Check))))
             ),
-            PlannedCommand.Change(
-                "apply-settings",
+            ApplySettings.Plan(
                 HostStepMessages.ApplyKernelSettings,
                 ShellScript.Text("apply-kernel-settings", ("MODULES", string.Join(' ', modules)), ("VALUES", string.Join('\n', values)))
             ),
@@ -70,7 +68,5 @@ public sealed class ConfigureKernel : IStep
         return ShellScript.Text("check-sysctl", ("FILE", parts[0].Replace('.', '/')), ("VALUE", parts[1]), ("NAME", parts[0]));
     }
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "settings", "right", "apply-settings", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(HasSettings, ApplySettings);
 }

@@ -8,22 +8,20 @@ namespace ClusterPanel.Core.Steps;
 /// Disables what nodes cannot have, now and at every boot. kubelet refuses to start with swap (failSwapOn, the default). Entries in fstab
 /// are commented out with a mark, so that they can be restored, and swap that systemd finds itself is masked.
 /// </summary>
-public sealed class DisableSwap : IStep
+internal sealed class DisableSwap : IStep
 {
-    /// <inheritdoc/>
+    private static readonly CheckCommand IsOff = new("swap", expected: "off");
+    private static readonly ChangeCommand TurnOff = new("swap-off");
+
     public string Key => "swap-off";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.DisableSwapTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read("swap", HostStepMessages.CheckSwap, ShellScript.Text("swap-state")),
-            PlannedCommand.Change("swap-off", HostStepMessages.DisableSwap, ShellScript.Text("swap-off")),
+            IsOff.Plan(HostStepMessages.CheckSwap, ShellScript.Text("swap-state")),
+            TurnOff.Plan(HostStepMessages.DisableSwap, ShellScript.Text("swap-off")),
         ];
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "swap", "off", "swap-off", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(IsOff, TurnOff);
 }

@@ -12,12 +12,13 @@ namespace ClusterPanel.Core.Steps;
 /// Opens the host's firewall for the cluster, also after a reboot. firewalld and ufw stay on. They accept packets to <see cref="Ports"/>,
 /// and everything from and to pods. The rules depend on no other node, so nodes that join later change nothing here.
 /// </summary>
-public sealed class OpenFirewall : IStep
+internal sealed class OpenFirewall : IStep
 {
-    /// <inheritdoc/>
+    private static readonly CheckCommand IsOpen = new("firewall");
+    private static readonly ChangeCommand Open = new("open-firewall");
+
     public string Key => "firewall";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.OpenFirewallTitle;
 
     /// <summary>What a node accepts from other machines: ports such as <c>2379-2380/tcp</c>, and protocols without ports.</summary>
@@ -34,7 +35,6 @@ public sealed class OpenFirewall : IStep
             .. network?.Ports ?? [],
         ];
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var network = PodNetworkManifest.Of(input.Package.Manifest, input.Spec.CniManifest);
@@ -44,8 +44,7 @@ public sealed class OpenFirewall : IStep
         var balancesWithIpvs = target.LoadBalancer == LoadBalancerKind.Ipvs;
         return
         [
-            PlannedCommand.Read(
-                "firewall",
+            IsOpen.Plan(
                 HostStepMessages.CheckFirewall,
                 ShellScript.Text(
                     "firewall-state",
@@ -56,8 +55,7 @@ public sealed class OpenFirewall : IStep
                     ("IPVS_STATE", balancesWithIpvs ? ShellScript.Text("ipvs-tracked") : "")
                 )
             ),
-            PlannedCommand.Change(
-                "open-firewall",
+            Open.Plan(
                 HostStepMessages.OpenFirewall(ports, pods),
                 ShellScript.Text(
                     "open-firewall",
@@ -67,17 +65,13 @@ public sealed class OpenFirewall : IStep
                     ("IPIP", ipip),
                     ("SERVICE", string.Join('\n', ports.Select(ForFirewalld))),
                     ("TRACK_IPVS", balancesWithIpvs ? ShellScript.Text("track-ipvs") : "")
-                )
-            ) with
-            {
-                Timeout = TimeSpan.FromMinutes(3),
-            },
+                ),
+                minutes: 3
+            ),
         ];
     }
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "firewall", "right", "open-firewall", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(IsOpen, Open);
 
     // In the order in which ufw prints them.
     private static string ForUfw(IEnumerable<string> ports, string protocol) =>

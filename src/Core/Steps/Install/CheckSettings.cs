@@ -15,70 +15,67 @@ namespace ClusterPanel.Core.Steps;
 /// Asks the package's own programs which images they need, and whether they accept the cluster's flags, feature gates and admission
 /// plugins. Unlike the panel's tables, they know this for every version. Does not change the cluster.
 /// </summary>
-public sealed class CheckSettings : IStep<SettingsCheck>
+internal sealed class CheckSettings : IStep<SettingsCheck>
 {
-    private const string ConfigurationKey = "configuration",
-        FlagsKey = "kubelet-flags",
-        PullKey = "pull-images";
+    private static readonly ReadCommand ReadConfiguration = new("configuration");
+    private static readonly ReadCommand ReadKubeletFlags = new("kubelet-flags");
+    private static readonly ChangeCommand PullImages = new("pull-images");
 
-    /// <inheritdoc/>
     public string Key => "check-settings";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.CheckSettingsTitle;
 
-    /// <inheritdoc/>
     public SettingsCheck DefaultArguments(PlanInput input) => SettingsCheck.Creation;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, SettingsCheck arguments)
     {
         List<PlannedCommand> commands = [];
         if (arguments.ClusterExists && target.Role == NodeRole.ControlPlane)
         {
             var script = ShellScript.Text("cluster-configuration", ("KUBECTL", KubeadmText.Kubectl));
-            commands.Add(ApiReady.Command(input.Spec.ApiServerPort));
-            commands.Add(PlannedCommand.Read(ConfigurationKey, UpgradesMessages.ReadConfiguration, script) with { OnControlPlane = true });
+            commands.Add(ApiReady.Plan(input.Spec).OnAnyMaster());
+            commands.Add(ReadConfiguration.Plan(UpgradesMessages.ReadConfiguration, script).OnAnyMaster());
         }
 
         if (arguments.NodeExists)
         {
-            commands.Add(PlannedCommand.Read(FlagsKey, UpgradesMessages.ReadKubeletFlags, ShellScript.Text("kubelet-arguments")));
+            commands.Add(ReadKubeletFlags.Plan(UpgradesMessages.ReadKubeletFlags, ShellScript.Text("kubelet-arguments")));
         }
 
         commands.AddRange(PackagePrograms.Commands(input, target));
         if (target.Role == NodeRole.ControlPlane && arguments != SettingsCheck.Join)
         {
-            var pull = PlannedCommand.Change(
-                PullKey,
-                ProgramsMessages.PullImages,
-                $"xargs -n 1 {ContainerRuntimes.Of(input.Spec).PullImage}"
+            commands.Add(
+                PullImages.Plan(
+                    ProgramsMessages.PullImages,
+                    $"xargs -n 1 {ContainerRuntimes.Of(input.Spec).PullImage}",
+                    minutes: 15,
+                    input: ProgramsMessages.ImageNames
+                )
             );
-            commands.Add(pull with { Input = ProgramsMessages.ImageNames, Timeout = TimeSpan.FromMinutes(15) });
         }
 
         return commands;
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         var check = context.Arguments<SettingsCheck>();
-        List<Question> questions = [.. await KubeletQuestionsAsync(context, check, cancellationToken)];
+        List<Question> questions = [.. await KubeletQuestionsAsync(context, check)];
         var images = new NeededImages([], []);
         if (context.Target.Role == NodeRole.ControlPlane)
         {
-            var (from, text) = await ConfigurationAsync(context, check, cancellationToken);
+            var (from, text) = await ConfigurationAsync(context, check);
             questions.AddRange(
                 HostAnswer.Read(from.HostName, UpgradesMessages.ClusterConfiguration, text, t => Questions.OfCluster(t, context.Target))
             );
-            images = await ImagesAsync(context, check, text, cancellationToken);
+            images = await ImagesAsync(context, check, text);
         }
 
         List<Message> rejected = [];
         foreach (var question in questions)
         {
-            if (await PackagePrograms.AskAsync(context, question, images, cancellationToken) is { } sentence)
+            if (await PackagePrograms.AskAsync(context, question, images) is { } sentence)
             {
                 rejected.Add(sentence);
             }
@@ -89,18 +86,14 @@ public sealed class CheckSettings : IStep<SettingsCheck>
             throw Failure(context, [.. rejected, WayOut(check)]);
         }
 
-        await context.SayAsync(ProgramsMessages.Fits(context.Spec.Version), cancellationToken);
+        await context.SayAsync(ProgramsMessages.Fits(context.Spec.Version));
     }
 
-    private static async Task<IEnumerable<Question>> KubeletQuestionsAsync(
-        StepContext context,
-        SettingsCheck check,
-        CancellationToken cancellationToken
-    )
+    private static async Task<IEnumerable<Question>> KubeletQuestionsAsync(StepContext context, SettingsCheck check)
     {
         if (check.NodeExists)
         {
-            var files = (await context.FetchAsync(FlagsKey, cancellationToken)).Output;
+            var files = (await context.FetchAsync(ReadKubeletFlags)).Output;
             return HostAnswer.Read(context.Target.HostName, UpgradesMessages.KubeletFlags, files, output =>
                 Questions.OfKubeletFiles(context.Spec.Version, output)
             );
@@ -111,27 +104,18 @@ public sealed class CheckSettings : IStep<SettingsCheck>
         return nodes.SelectMany(n => Questions.OfNewNode(context.Spec, n));
     }
 
-    private static async Task<(ClusterMember From, string Text)> ConfigurationAsync(
-        StepContext context,
-        SettingsCheck check,
-        CancellationToken cancellationToken
-    )
+    private static async Task<(ClusterMember From, string Text)> ConfigurationAsync(StepContext context, SettingsCheck check)
     {
         if (!check.ClusterExists)
         {
             return (context.Target, InitConfiguration.Text(context.Spec, context.Target, context.Input.Package.Manifest));
         }
 
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        return (master, (await context.FetchAsync(ConfigurationKey, cancellationToken, master)).Output);
+        var master = await context.HealthyControlPlaneAsync();
+        return (master, (await context.FetchAsync(ReadConfiguration, master)).Output);
     }
 
-    private static async Task<NeededImages> ImagesAsync(
-        StepContext context,
-        SettingsCheck check,
-        string configuration,
-        CancellationToken cancellationToken
-    )
+    private static async Task<NeededImages> ImagesAsync(StepContext context, SettingsCheck check, string configuration)
     {
         const string Repository = "imageRepository:";
         var package = context.Input.Package.Manifest;
@@ -144,7 +128,7 @@ public sealed class CheckSettings : IStep<SettingsCheck>
                     ? $"{Repository} {PackageImages.Repository(package)}"
                     : l
             );
-        var result = await PackagePrograms.AskKubeadmAsync(context, string.Join('\n', lines), cancellationToken);
+        var result = await PackagePrograms.AskKubeadmAsync(context, string.Join('\n', lines));
         if (!result.Succeeded)
         {
             var error = FailureReason.Of(result.FailureLines) ?? result.LastLine;
@@ -156,22 +140,22 @@ public sealed class CheckSettings : IStep<SettingsCheck>
         {
             if (check != SettingsCheck.Join)
             {
-                return await PullAsync(context, images, cancellationToken);
+                return await PullAsync(context, images);
             }
 
             // The other masters have got them somehow. If this one cannot, kubeadm gives up before it changes the cluster.
-            await context.SayAsync(ProgramsMessages.ImagesDownloaded(images.Missing), cancellationToken);
+            await context.SayAsync(ProgramsMessages.ImagesDownloaded(images.Missing));
         }
 
         return images;
     }
 
     // Hosts with a registry need no complete package. Without one, the deployment must end before kubeadm changes anything.
-    private static async Task<NeededImages> PullAsync(StepContext context, NeededImages images, CancellationToken cancellationToken)
+    private static async Task<NeededImages> PullAsync(StepContext context, NeededImages images)
     {
         try
         {
-            await context.ChangeAsync(PullKey, cancellationToken, input: Encoding.UTF8.GetBytes(string.Join('\n', images.Missing)));
+            await context.ChangeAsync(PullImages, input: Encoding.UTF8.GetBytes(string.Join('\n', images.Missing)));
             return new([.. images.Present, .. images.Missing], []);
         }
         catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent)
@@ -186,5 +170,5 @@ public sealed class CheckSettings : IStep<SettingsCheck>
         : ProgramsMessages.CorrectRequest;
 
     private static CommandFailedException Failure(StepContext context, params Message[] sentences) =>
-        new(context.Target.HostName, ProgramsMessages.DoesNotFit, 1, Message.Join(" ", sentences), FailureKind.Configuration);
+        context.Failure(ProgramsMessages.DoesNotFit, Message.Join(" ", sentences), FailureKind.Configuration);
 }

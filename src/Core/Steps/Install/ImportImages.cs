@@ -7,23 +7,23 @@ using ClusterPanel.Core.Runtime;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Imports the package's images into the container runtime, and pins them if it can.</summary>
-public sealed class ImportImages : IStep
+internal sealed class ImportImages : IStep
 {
-    /// <inheritdoc/>
+    private static readonly CheckCommand HasImages = new("images", expected: "complete");
+    private static readonly BackgroundCommand Import = new("import");
+
     public string Key => "import-images";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.ImportImagesTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var runtime = ContainerRuntimes.Of(input.Spec);
+        var archive = $"{HostDirectories.Unpacked(input.Package)}/images/images.tar";
         var pins = ImagePins.ExistIn(input.Spec);
         return
         [
-            PlannedCommand.Read(
-                "images",
+            HasImages.Plan(
                 HostStepMessages.CheckImages(runtime),
                 ShellScript.Text(
                     "images-state",
@@ -31,25 +31,19 @@ public sealed class ImportImages : IStep
                     ("CHECK_PINS", pins ? ImagePins.Check(input.Package.Manifest) : "")
                 )
             ),
-            PlannedCommand.Background(
-                "import",
+            Import.Plan(
                 HostStepMessages.ImportPackageImages(input.Package.Manifest.Images.Count),
                 ShellScript.Text(
                     "import-package-images",
                     ("IMAGES_BEFORE", HostDirectories.ImagesBefore),
                     ("LIST_IMAGES", runtime.ListImages),
-                    (
-                        "IMPORT",
-                        runtime.Import(input.Package.Manifest, $"{HostDirectories.Unpacked(input.Package)}/images/images.tar", target.Role)
-                    ),
+                    ("IMPORT", runtime.Import(input.Package.Manifest, archive, target.Role)),
                     ("PIN", pins ? ImagePins.Pin(input.Package.Manifest) : "")
                 ),
-                30
+                minutes: 30
             ),
         ];
     }
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "images", "complete", "import", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(HasImages, Import);
 }

@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
@@ -10,78 +9,75 @@ namespace ClusterPanel.Core.Steps;
 /// Installs the package's container runtime and configures it for the cluster. An existing runtime is used if it fits, but never
 /// reconfigured, because others may need it.
 /// </summary>
-public sealed class InstallContainerRuntime : IStep
+internal sealed class InstallContainerRuntime : IStep
 {
-    // Outputs of the check after which an installation would not help, and only lose the settings.
-    private static readonly string[] NeedsRestart = ["without CNI", "no response"];
+    private static readonly ReadCommand<(RuntimeState Is, string Text)> State = new("runtime", line => (Parse(line), line));
+    private static readonly ChangeCommand Install = new("install-runtime");
+    private static readonly ChangeCommand Restart = new("restart-runtime");
 
-    /// <inheritdoc/>
+    private enum RuntimeState
+    {
+        NeedsInstallation,
+        NeedsRestart,
+        Foreign,
+        Right,
+    }
+
     public string Key => "container-runtime";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.InstallContainerRuntimeTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var runtime = ContainerRuntimes.Of(input.Spec);
         return
         [
-            PlannedCommand.Read(
-                "runtime",
+            State.Plan(
                 HostStepMessages.CheckRuntime(runtime),
                 ShellScript.Text("runtime-state", ("PROGRAM", runtime.Program), ("MARK", runtime.Mark()), ("JUDGE", runtime.Judge(input)))
             ),
-            PlannedCommand.Change(
-                "install-runtime",
+            Install.Plan(
                 HostStepMessages.InstallRuntime(runtime, input),
-                ShellScript.Text("install-runtime", ("INSTALL", runtime.Install(input)), ("RUNTIME", runtime.Unit))
-            ) with
-            {
-                Timeout = TimeSpan.FromMinutes(3),
-            },
-            PlannedCommand.Change(
-                "restart-runtime",
-                HostStepMessages.RestartRuntime(runtime),
-                ShellScript.Text("restart-runtime", ("RUNTIME", runtime.Unit))
+                ShellScript.Text("install-runtime", ("INSTALL", runtime.Install(input)), ("RUNTIME", runtime.Unit)),
+                minutes: 3
             ),
+            Restart.Plan(HostStepMessages.RestartRuntime(runtime), ShellScript.Text("restart-runtime", ("RUNTIME", runtime.Unit))),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         var runtime = ContainerRuntimes.Of(context.Spec);
-        var state = await context.ReadAsync("runtime", cancellationToken);
-        if (state.StartsWith("foreign", StringComparison.Ordinal))
+        var state = await context.ReadAsync(State);
+        if (state.Is == RuntimeState.Foreign)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
+            throw context.Failure(
                 HostStepMessages.RuntimeUnusable(runtime),
-                1,
-                HostStepMessages.RuntimeDoesNotFit(runtime, context.Spec, state[8..]),
+                HostStepMessages.RuntimeDoesNotFit(runtime, context.Spec, state.Text["foreign ".Length..]),
                 FailureKind.Configuration
             );
         }
 
-        if (state == "right")
+        if (state.Is == RuntimeState.Right)
         {
-            await context.SayAsync(HostStepMessages.RuntimeFits(runtime), cancellationToken);
+            await context.SayAsync(HostStepMessages.RuntimeFits(runtime));
             return;
         }
 
-        await context.ChangeAsync(
-            Array.Exists(NeedsRestart, n => state.StartsWith(n, StringComparison.Ordinal)) ? "restart-runtime" : "install-runtime",
-            cancellationToken
-        );
-        await context.UntilAsync(
-            new Wait(runtime.Name, TimeSpan.FromSeconds(60), HostStepMessages.RuntimeStartsSlowly),
-            async token =>
-            {
-                var current = await context.ReadAsync("runtime", token);
-                return current == "right" ? null : current;
-            },
-            cancellationToken
+        await context.ChangeAsync(state.Is == RuntimeState.NeedsRestart ? Restart : Install);
+        await context.UntilAsync(new Wait(runtime.Name, TimeSpan.FromSeconds(60), HostStepMessages.RuntimeStartsSlowly), async () =>
+            await context.ReadAsync(State) is (not RuntimeState.Right, var why) ? why : null
         );
     }
+
+    private static RuntimeState Parse(string line) =>
+        line switch
+        {
+            "right" => RuntimeState.Right,
+            _ when line.StartsWith("foreign", StringComparison.Ordinal) => RuntimeState.Foreign,
+            // An installation would not help, and only lose the settings.
+            _ when line.StartsWith("without CNI", StringComparison.Ordinal) => RuntimeState.NeedsRestart,
+            _ when line.StartsWith("no response", StringComparison.Ordinal) => RuntimeState.NeedsRestart,
+            _ => RuntimeState.NeedsInstallation,
+        };
 }

@@ -13,19 +13,18 @@ namespace ClusterPanel.Core.Steps;
 /// started, because kubeadm starts it. The unit is the panel's own. The package's unit may have flags for another kubelet, and its script
 /// resets settings that the panel must restore.
 /// </summary>
-public sealed class InstallKubernetes : IStep
+internal sealed class InstallKubernetes : IStep
 {
     // Before 1.22, kubelet asks the metadata service of EC2 for credentials at each start. Elsewhere, it waits 7 to 20 s for a response.
     private const int FirstMinorWithoutEc2 = 22;
-    private static string SkipEc2 => ShellScript.Text("skip-ec2");
 
-    /// <inheritdoc/>
+    private static readonly CheckCommand IsInstalled = new("binaries");
+    private static readonly ChangeCommand Install = new("install-binaries");
+
     public string Key => "kubernetes-binaries";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.InstallKubernetesTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var runtime = ContainerRuntimes.Of(input.Spec);
@@ -33,13 +32,13 @@ public sealed class InstallKubernetes : IStep
         var bin = kube + "/bin";
         var package = input.Package.Manifest;
         var archive = ShellText.Quote($"{kube}/{package.RuntimeArchive}");
-        var crictl = package.Runtime == RuntimeKind.Containerd && !package.Binaries.Contains("crictl") ? Crictl(input.Package, bin) : "";
+        var crictl = package.Runtime == RuntimeKind.Containerd && !package.Binaries.Contains("crictl") ? Crictl(archive, bin) : "";
         var tool = target.LoadBalancer == LoadBalancerKind.Ipvs ? "ipvsadm" : "conntrack";
         var tryTool = target.LoadBalancer is not null && package.Binaries.Contains(tool) ? TryTool(bin, tool) : "";
         var texts = ShellScript.Text(
             "kubelet-unit-functions",
             ("RUNTIME", runtime.Unit),
-            ("CREDENTIALS", input.Spec.Version.Minor < FirstMinorWithoutEc2 ? SkipEc2 : ":"),
+            ("CREDENTIALS", input.Spec.Version.Minor < FirstMinorWithoutEc2 ? ShellScript.Text("skip-ec2") : ":"),
             ("FLAGS", runtime.KubeletFlags is { } flags ? $" $({flags})" : ""),
             ("NETWORK", Network(input.Spec, target))
         );
@@ -50,13 +49,11 @@ public sealed class InstallKubernetes : IStep
                 : ShellScript.Text("missing-plugins-function", ("RUNTIME_ARCHIVE", archive));
         return
         [
-            PlannedCommand.Read(
-                "binaries",
+            IsInstalled.Plan(
                 HostStepMessages.CheckBinaries,
                 ShellScript.Text("binaries-installed", ("UNIT_FUNCTIONS", texts), ("BIN", bin), ("MISSING_PLUGINS", missingPlugins))
             ),
-            PlannedCommand.Change(
-                "install-binaries",
+            Install.Plan(
                 HostStepMessages.InstallBinaries,
                 crictl
                     + tryTool
@@ -66,16 +63,14 @@ public sealed class InstallKubernetes : IStep
                         ("BIN", bin),
                         ("MISSING_PLUGINS", missingPlugins),
                         ("RUNTIME_ARCHIVE", archive)
-                    )
-            ) with
-            {
-                Timeout = TimeSpan.FromMinutes(3),
-            },
+                    ),
+                minutes: 3
+            ),
         ];
     }
 
     /// <summary>The script that runs before kubelet and adds what the host's network lacks for pods and Services.</summary>
-    internal static string Network(ClusterSpec spec, ClusterMember member)
+    public static string Network(ClusterSpec spec, ClusterMember member)
     {
         var services = Ipv4Networks.Parse(spec.ServiceSubnet);
         return ShellScript.Text(
@@ -89,17 +84,11 @@ public sealed class InstallKubernetes : IStep
 
     // The first packages with containerd have crictl only in its archive, which is not unpacked on hosts with their own containerd. kubeadm
     // does without it from 1.31 on, but the panel reaches the containers of the control plane with it.
-    private static string Crictl(OfflinePackage package, string bin) =>
-        ShellScript.Text(
-            "unpack-crictl",
-            ("RUNTIME_ARCHIVE", ShellText.Quote($"{HostDirectories.Unpacked(package)}/{package.Manifest.RuntimeArchive}")),
-            ("BIN", bin)
-        ) + "\n";
+    private static string Crictl(string archive, string bin) =>
+        ShellScript.Text("unpack-crictl", ("RUNTIME_ARCHIVE", archive), ("BIN", bin)) + "\n";
 
     // The load balancer calls it, and cannot report its errors. That of a package needs libraries that the host may lack.
     private static string TryTool(string bin, string tool) => ShellScript.Text("try-balancer-tool", ("BIN", bin), ("TOOL", tool)) + "\n";
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "binaries", "right", "install-binaries", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(IsInstalled, Install);
 }

@@ -12,6 +12,8 @@ internal static class KubeletFiles
     /// <summary>The file with kubelet's client certificate and its key.</summary>
     public const string ClientFile = "/var/lib/kubelet/pki/kubelet-client-current.pem";
 
+    private static readonly ReadCommand ReadAuthority = new("authority");
+
     /// <summary>Which files kubelet gets. Each value includes the previous ones.</summary>
     public enum Extent
     {
@@ -21,15 +23,8 @@ internal static class KubeletFiles
     }
 
     /// <summary>Reads the cluster's CA, for <see cref="SignAsync"/>.</summary>
-    public static PlannedCommand Authority =>
-        PlannedCommand.Read(
-            "authority",
-            CertificateStepMessages.ReadAuthorityForKubelet,
-            "tar -C /etc/kubernetes/pki -cf - ca.crt ca.key"
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    public static PlannedCommand PlanAuthority =>
+        ReadAuthority.Plan(CertificateStepMessages.ReadAuthorityForKubelet, "tar -C /etc/kubernetes/pki -cf - ca.crt ca.key").OnAnyMaster();
 
     /// <summary>
     /// The files for a node that joins. With a kubeconfig, kubelet need not wait for the controller manager. kubeadm accepts one only if
@@ -41,19 +36,13 @@ internal static class KubeletFiles
             : Extent.Serving;
 
     /// <summary>New files for the target's kubelet, as an archive.</summary>
-    /// <param name="context">The step's context, with the command <see cref="Authority"/>.</param>
+    /// <param name="context">The step's context, with the command <see cref="PlanAuthority"/>.</param>
     /// <param name="master">The master whose CA signs them.</param>
     /// <param name="extent">Which files.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
-    public static async Task<byte[]> SignAsync(
-        StepContext context,
-        ClusterMember master,
-        Extent extent,
-        CancellationToken cancellationToken
-    )
+    public static async Task<byte[]> SignAsync(StepContext context, ClusterMember master, Extent extent)
     {
-        var authority = await context.FetchAsync("authority", cancellationToken, master);
-        await ClusterCa.CheckAsync(context, master, authority.RawOutput, cancellationToken);
+        var authority = await context.FetchAsync(ReadAuthority, master);
+        await ClusterCa.CheckAsync(context, master, authority.RawOutput);
         return HostAnswer.Read(master.HostName, CertificateStepMessages.Authority, () =>
         {
             using var ca = CertificateAuthority.Open(FileArchive.Read(authority.RawOutput).Pair("ca"));

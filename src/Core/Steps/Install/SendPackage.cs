@@ -10,52 +10,42 @@ namespace ClusterPanel.Core.Steps;
 /// If the download fails, the panel sends the missing part. The archive is deleted after unpacking to save space. The argument is the URL,
 /// or empty if there is none.
 /// </summary>
-public sealed class SendPackage : IStep<string>
+internal sealed class SendPackage : IStep<string>
 {
-    /// <inheritdoc/>
+    private static readonly CheckCommand IsUnpacked = new("unpacked", expected: "unpacked");
+    private static readonly UploadCommand Send = new("send");
+    private static readonly BackgroundCommand Unpack = new("unpack");
+    private static readonly BackgroundCommand Download = new("fetch");
+
     public string Key => "send-package";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.SendPackageTitle;
 
-    /// <inheritdoc/>
     public string DefaultArguments(PlanInput input) => input.Package.HostAddress ?? "";
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string arguments)
     {
-        var kube = HostDirectories.Unpacked(input.Package);
-        var folder = kube[..^"/kube".Length];
+        var folder = HostDirectories.Folder(input.Package);
+        var isUnpacked = ShellScript.Text("is-unpacked", ("FOLDER", folder), ("SHA256", input.Package.Sha256));
         var archive = HostDirectories.Archive(input.Package);
         return
         [
-            PlannedCommand.Read(
-                "unpacked",
-                HostStepMessages.CheckPackage,
-                ShellScript.Text("package-state", ("IS_UNPACKED", HostDirectories.IsUnpacked(input.Package)))
-            ),
-            .. arguments.Length > 0 ? [Fetch(input.Package, arguments, archive)] : Array.Empty<PlannedCommand>(),
-            new PlannedCommand(
-                "send",
-                CommandKind.Upload,
-                HostStepMessages.UploadPackage(input.Package, archive, arguments.Length > 0),
-                ""
-            ),
-            PlannedCommand.Background(
-                "unpack",
+            IsUnpacked.Plan(HostStepMessages.CheckPackage, ShellScript.Text("package-state", ("IS_UNPACKED", isUnpacked))),
+            .. arguments.Length > 0 ? [PlanDownload(input.Package, arguments, archive)] : Array.Empty<PlannedCommand>(),
+            Send.Plan(HostStepMessages.UploadPackage(input.Package, archive, arguments.Length > 0), ""),
+            Unpack.Plan(
                 HostStepMessages.UnpackPackage,
                 ShellScript.Text("unpack-package", ("FOLDER", folder), ("ARCHIVE", archive), ("SHA256", input.Package.Sha256)),
-                20
+                minutes: 20
             ),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        if (await context.ReadAsync("unpacked", cancellationToken) == "unpacked")
+        if (await context.HoldsAsync(IsUnpacked))
         {
-            await context.SayAsync(HostStepMessages.PackageAlreadyUnpacked, cancellationToken);
+            await context.SayAsync(HostStepMessages.PackageAlreadyUnpacked);
             return;
         }
 
@@ -63,31 +53,30 @@ public sealed class SendPackage : IStep<string>
         var package = context.Input.Package;
         if (context.Arguments<string>().Length > 0)
         {
-            await FetchAsync(context, cancellationToken);
+            await DownloadAsync(context);
         }
 
-        await context.UploadAsync("send", package.Path, HostDirectories.Archive(package), package.Sha256, cancellationToken);
-        await CheckChangeVerify.RunAsync(context, "unpacked", "unpacked", "unpack", cancellationToken);
+        await context.UploadAsync(Send, package.Path, HostDirectories.Archive(package), package.Sha256);
+        await context.EnsureAsync(IsUnpacked, Unpack);
     }
 
-    private static async Task FetchAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task DownloadAsync(StepContext context)
     {
         try
         {
-            await context.RunInBackgroundAsync("fetch", cancellationToken);
+            await context.RunInBackgroundAsync(Download);
         }
-        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && context.IsOf("fetch", e))
+        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && e.CommandKey == Download.Key)
         {
             var lastLine = e.LastLines.Count > 0 ? e.LastLines[^1] : null;
-            await context.SayAsync(HostStepMessages.PackageNotDownloaded(context.Target, lastLine), cancellationToken);
+            await context.SayAsync(HostStepMessages.PackageNotDownloaded(context.Target, lastLine));
         }
     }
 
     // The partial file has the same name as in an upload, so that an upload can continue a download and vice versa. The script hides curl's
     // exit codes, because some have a meaning for the fence.
-    private static PlannedCommand Fetch(OfflinePackage package, string address, string archive) =>
-        PlannedCommand.Background(
-            "fetch",
+    private static PlannedCommand PlanDownload(OfflinePackage package, string address, string archive) =>
+        Download.Plan(
             HostStepMessages.DownloadPackage(address),
             ShellScript.Text(
                 "fetch-package",
@@ -97,6 +86,6 @@ public sealed class SendPackage : IStep<string>
                 ("SIZE", package.Size),
                 ("SHA256", package.Sha256)
             ),
-            120
+            minutes: 120
         );
 }

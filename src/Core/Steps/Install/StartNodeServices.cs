@@ -7,24 +7,23 @@ using ClusterPanel.Core.Runtime;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Starts and enables a node's container runtime and kubelet. Changes nothing on a host that has not joined.</summary>
-public sealed class StartNodeServices : IStep
+internal sealed class StartNodeServices : IStep
 {
+    private static readonly CheckCommand AreRunning = new("services");
+    private static readonly ChangeCommand Start = new("start-services");
+
     /// <summary>
     /// A command that succeeds on a host that has joined a cluster. A new master can have the first file before kubeadm writes the second.
     /// </summary>
-    internal static string HasJoined => ShellScript.Text("has-joined");
+    public static string HasJoined => ShellScript.Text("has-joined");
 
-    /// <inheritdoc/>
     public string Key => "node-services";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.StartNodeServicesTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read(
-                "services",
+            AreRunning.Plan(
                 HostStepMessages.CheckServices(ContainerRuntimes.Of(input.Spec)),
                 ShellScript.Text(
                     "node-services-state",
@@ -33,8 +32,7 @@ public sealed class StartNodeServices : IStep
                     ("PUT_ASIDE", HostDirectories.PutAside)
                 )
             ),
-            PlannedCommand.Change(
-                "start-services",
+            Start.Plan(
                 HostStepMessages.StartServices,
                 ShellScript.Text(
                     "start-node-services",
@@ -42,14 +40,10 @@ public sealed class StartNodeServices : IStep
                     ("NOT_JOINED", HostStepMessages.NotJoined.English),
                     ("RUNTIME", ContainerRuntimes.Of(input.Spec).Unit),
                     ("PUT_ASIDE", HostDirectories.PutAside)
-                )
-            ) with
-            {
-                Timeout = TimeSpan.FromMinutes(3),
-            },
+                ),
+                minutes: 3
+            ),
         ];
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        CheckChangeVerify.RunAsync(context, "services", "right", "start-services", cancellationToken);
+    public Task RunAsync(StepContext context) => context.EnsureAsync(AreRunning, Start);
 }

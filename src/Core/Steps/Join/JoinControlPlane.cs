@@ -4,7 +4,6 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
-using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -12,133 +11,100 @@ namespace ClusterPanel.Core.Steps;
 /// Joins another master. In the meantime, the API server's name resolves to a healthy master on this host, and afterwards to itself. An
 /// incomplete join is recognized and undone: the etcd member through a healthy one, if the quorum allows it, then the Node and the files.
 /// </summary>
-public sealed class JoinControlPlane : IStep
+internal sealed class JoinControlPlane : IStep
 {
-    /// <inheritdoc/>
+    private static readonly ReadCommand<JoinState> State = new("state", HostAnswer.Word<JoinState>);
+    private static readonly ReadCommand ReadPki = new("pki");
+    private static readonly CheckCommand RestoreIsIncomplete = new("begins-anew", expected: "yes");
+    private static readonly ChangeCommand RestoreQuorum = new("begin-anew");
+    private static readonly ChangeCommand PointToOtherMaster = new("point-elsewhere");
+    private static readonly ChangeCommand PointToItself = new("final-line");
+
     public string Key => "join-control-plane";
 
-    /// <inheritdoc/>
     public Message Title => NodeStepMessages.JoinControlPlaneTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.MakesNode;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read("state", NodeStepMessages.CheckJoinOfMaster, ShellScript.Text("master-join-state")),
-            .. JoinCommands.OnControlPlane(input.Spec),
-            PlannedCommand.Read(
-                "pki",
-                NodeStepMessages.ReadKeysForMaster,
-                $"tar -C /etc/kubernetes/pki -cf - {string.Join(' ', JoinMaterial.PkiFiles)}"
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            EtcdCommands.Command with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change(
-                "snapshot",
-                NodeStepMessages.SaveEtcdSnapshot,
-                $"{EtcdText.Function}\n{EtcdText.Snapshot("before-join")}"
-            ) with
-            {
-                OnControlPlane = true,
-                Timeout = EtcdCommands.SnapshotTime,
-            },
-            EtcdCommands.RemoveMember(NodeStepMessages.RemoveIncompleteEtcdMember),
-            PlannedCommand.Read("begins-anew", NodeStepMessages.CheckEtcdRestore, EtcdRestore.IsUnfinished) with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change("begin-anew", NodeStepMessages.RestoreEtcdQuorum, EtcdRestore.Script) with
-            {
-                OnControlPlane = true,
-                Timeout = TimeSpan.FromMinutes(EtcdRestore.Minutes),
-            },
-            .. JoinCommands.Undo(input.Spec, target),
-            PlannedCommand.Change(
-                "point-elsewhere",
+            State.Plan(NodeStepMessages.CheckJoinOfMaster, ShellScript.Text("master-join-state")),
+            .. JoinCommands.PlanToken(input.Spec),
+            ReadPki
+                .Plan(NodeStepMessages.ReadKeysForMaster, $"tar -C /etc/kubernetes/pki -cf - {string.Join(' ', JoinMaterial.PkiFiles)}")
+                .OnAnyMaster(),
+            EtcdCommands.PlanMembers.OnAnyMaster(),
+            EtcdCommands.PlanSnapshot(NodeStepMessages.SaveEtcdSnapshot, "before-join").OnAnyMaster(),
+            EtcdCommands.PlanRemoval(NodeStepMessages.RemoveIncompleteEtcdMember),
+            RestoreIsIncomplete.Plan(NodeStepMessages.CheckEtcdRestore, EtcdRestore.IsUnfinished).OnAnyMaster(),
+            RestoreQuorum.Plan(NodeStepMessages.RestoreEtcdQuorum, EtcdRestore.Script, minutes: EtcdRestore.Minutes).OnAnyMaster(),
+            .. JoinCommands.PlanUndo(input.Spec, target),
+            PointToOtherMaster.Plan(
                 NodeStepMessages.ResolveToHealthyMaster(input.Spec.ApiServerName),
                 ShellScript.Text(
                     "point-to-other-master",
                     ("WRITE_LINES", HostsFile.Write(ConfigureApiServerName.Lines(input.Spec, target, "$address")))
-                )
-            ) with
-            {
-                Input = NodeStepMessages.AddressOfHealthyMaster,
-            },
+                ),
+                input: NodeStepMessages.AddressOfHealthyMaster
+            ),
             .. MasterFiles.AreMadeByThePanel(input.Spec.Version)
-                ? [MasterFiles.Sans, MasterFiles.Write(NodeStepMessages.WriteKeysAndCertificates)]
-                : new[] { MasterFiles.Write(NodeStepMessages.WriteKeys) },
-            PlannedCommand.Background("join", NodeStepMessages.RunJoinOfMaster, JoinText(input.Spec, target), 15) with
-            {
-                Input = NodeStepMessages.TokenAndCaHash,
-            },
-            PlannedCommand.Change(
-                "final-line",
+                ? [MasterFiles.PlanSans, MasterFiles.PlanWrite(NodeStepMessages.WriteKeysAndCertificates)]
+                : new[] { MasterFiles.PlanWrite(NodeStepMessages.WriteKeys) },
+            JoinCommands.Join.Plan(
+                NodeStepMessages.RunJoinOfMaster,
+                JoinText(input.Spec, target),
+                minutes: 15,
+                input: NodeStepMessages.TokenAndCaHash
+            ),
+            PointToItself.Plan(
                 NodeStepMessages.ResolveToOwnAddress(input.Spec.ApiServerName),
-                ShellScript.Text(
-                    "point-to-itself",
-                    ("WRITE_LINES", HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))),
-                    ("CHANGE_PODS", HostsFile.InPods(target.Address, input.Spec.ApiServerName))
-                )
+                HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))
+                    + "\n"
+                    + HostsFile.InPods(target.Address, input.Spec.ApiServerName)
             ),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        await JoinCommands.TwiceAsync(context, token => JoinAsync(context, token), cancellationToken);
-        await EtcdCommands.HealthyAsync(context, cancellationToken);
-        await context.ChangeAsync("final-line", cancellationToken);
+        await JoinCommands.TwiceAsync(context, () => JoinAsync(context));
+        await EtcdCommands.HealthyAsync(context);
+        await context.ChangeAsync(PointToItself);
     }
 
-    /// <inheritdoc/>
-    public Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
-        context.ChangeAsync("final-line", cancellationToken);
+    public Task AfterStopAsync(StepContext context) => context.ChangeAsync(PointToItself);
 
-    private static async Task JoinAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task JoinAsync(StepContext context)
     {
-        var state = await context.ReadAsync("state", cancellationToken);
-        if (state == "partial" || (state == "joined" && await IsNoMemberAsync(context, cancellationToken)))
+        var state = await context.ReadAsync(State);
+        if (state == JoinState.Partial || (state == JoinState.Joined && await IsNoMemberAsync(context)))
         {
-            await context.SayAsync(NodeStepMessages.IncompleteJoinFound, cancellationToken);
-            await UndoAsync(context, cancellationToken);
-            state = await context.ReadAsync("state", cancellationToken);
+            await context.SayAsync(NodeStepMessages.IncompleteJoinFound);
+            await UndoAsync(context);
+            state = await context.ReadAsync(State);
         }
 
-        if (state == "joined")
+        if (state == JoinState.Joined)
         {
             return;
         }
 
-        if (state != "absent")
+        if (state != JoinState.Absent)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                NodeStepMessages.IncompleteJoinRemains,
-                1,
-                NodeStepMessages.FilesOfJoinRemain
-            );
+            throw context.Failure(NodeStepMessages.IncompleteJoinRemains, NodeStepMessages.FilesOfJoinRemain);
         }
 
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        await context.SayAsync(NodeStepMessages.JoiningThrough(master), cancellationToken);
+        var master = await context.HealthyControlPlaneAsync();
+        await context.SayAsync(NodeStepMessages.JoiningThrough(master));
         await context.UntilAsync(
             new Wait(NodeStepMessages.EtcdHealthBeforeJoin, TimeSpan.FromMinutes(5), EtcdStepMessages.MasterIsDown),
-            async token => EtcdQuorum.WhyNotAdd(await EtcdCommands.ReadAsync(context, master, token)),
-            cancellationToken
+            async () => EtcdQuorum.WhyNotAdd(await EtcdCommands.ReadAsync(context, master))
         );
-        await context.ChangeAsync("snapshot", cancellationToken, master);
-        await context.ChangeAsync("point-elsewhere", cancellationToken, input: Encoding.ASCII.GetBytes(master.Address + "\n"));
-        var pki = await context.FetchAsync("pki", cancellationToken, master);
-        await ClusterCa.CheckAsync(context, master, pki.RawOutput, cancellationToken);
+        await context.ChangeAsync(EtcdCommands.SaveSnapshot, master);
+        await context.ChangeAsync(PointToOtherMaster, input: Encoding.ASCII.GetBytes(master.Address + "\n"));
+        var pki = await context.FetchAsync(ReadPki, master);
+        await ClusterCa.CheckAsync(context, master, pki.RawOutput);
         var sans = MasterFiles.AreMadeByThePanel(context.Spec.Version)
-            ? MasterFiles.ReadSans(master, (await context.FetchAsync(MasterFiles.SansKey, cancellationToken, master)).Output)
+            ? MasterFiles.ReadSans(master, (await context.FetchAsync(MasterFiles.ListSans, master)).Output)
             : [];
         var files = HostAnswer.Read(master.HostName, "/etc/kubernetes/pki", () =>
             MasterFiles.ForJoining(
@@ -151,85 +117,78 @@ public sealed class JoinControlPlane : IStep
                 context.Keys
             )
         );
-        await context.ChangeAsync(MasterFiles.WriteKey, cancellationToken, input: files);
-        var material = await JoinCommands.MaterialAsync(context, master, cancellationToken);
-        await RejectedConfiguration.UndoIfRejectedAsync(
-            context,
-            context.RunInBackgroundAsync("join", cancellationToken, material),
-            () => UndoAsync(context, cancellationToken),
-            cancellationToken
+        await context.ChangeAsync(MasterFiles.Write, input: files);
+        var material = await JoinCommands.MaterialAsync(context, master);
+        await RejectedConfiguration.UndoIfRejectedAsync(context, context.RunInBackgroundAsync(JoinCommands.Join, material), () =>
+            UndoAsync(context)
         );
     }
 
     // True if etcd was restored without this master, or its member was removed. The master must then join again.
-    private static async Task<bool> IsNoMemberAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<bool> IsNoMemberAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        return EtcdMemberList.Of(await EtcdCommands.ReadAsync(context, master, cancellationToken), context.Target) is null;
+        var master = await context.HealthyControlPlaneAsync();
+        return EtcdMemberList.Of(await EtcdCommands.ReadAsync(context, master), context.Target) is null;
     }
 
-    private static async Task UndoAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task UndoAsync(StepContext context)
     {
-        await RegainQuorumAsync(context, cancellationToken);
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        var members = await EtcdCommands.ReadAsync(context, master, cancellationToken);
+        await RegainQuorumAsync(context);
+        var master = await context.HealthyControlPlaneAsync();
+        var members = await EtcdCommands.ReadAsync(context, master);
         if (EtcdMemberList.Of(members, context.Target) is { } own)
         {
             if (EtcdQuorum.WhyNotRemove(members, own) is { } why)
             {
-                throw new CommandFailedException(context.Target.HostName, NodeStepMessages.EtcdMemberNotRemovable, 1, why);
+                throw context.Failure(NodeStepMessages.EtcdMemberNotRemovable, why);
             }
 
-            await context.ChangeAsync(EtcdCommands.RemoveKey, cancellationToken, master, Encoding.ASCII.GetBytes(own.Id + "\n"));
+            await context.ChangeAsync(EtcdCommands.RemoveMember, master, Encoding.ASCII.GetBytes(own.Id + "\n"));
         }
 
-        await JoinCommands.UndoAsync(context, master, cancellationToken);
+        await JoinCommands.UndoAsync(context, master);
     }
 
     // The second master's etcd member was added, but its host was lost before it started. Without a quorum the API server is unavailable
     // and cannot remove the member.
-    private static async Task RegainQuorumAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task RegainQuorumAsync(StepContext context)
     {
         foreach (var master in context.Spec.ControlPlane.Where(m => m.HostId != context.Target.HostId))
         {
             // An incomplete restore must be completed first, because etcd may not run at all.
-            if (await HasIncompleteRestoreAsync(context, master, cancellationToken))
+            if (await HasIncompleteRestoreAsync(context, master))
             {
-                await context.SayAsync(NodeStepMessages.IncompleteEtcdRestoreFound(master), cancellationToken);
-                await RestoreAsync(context, master, cancellationToken);
+                await context.SayAsync(NodeStepMessages.IncompleteEtcdRestoreFound(master));
+                await RestoreAsync(context, master);
                 return;
             }
 
-            if (await EtcdCommands.TryReadAsync(context, master, cancellationToken) is not { } members)
+            if (await EtcdCommands.TryReadAsync(context, master) is not { } members)
             {
                 continue;
             }
 
             if (EtcdQuorum.IsLostTo(members, EtcdMemberList.Of(members, master), EtcdMemberList.Of(members, context.Target)))
             {
-                await context.SayAsync(NodeStepMessages.EtcdQuorumLost(master, context.Target), cancellationToken);
-                await RestoreAsync(context, master, cancellationToken);
+                await context.SayAsync(NodeStepMessages.EtcdQuorumLost(master, context.Target));
+                await RestoreAsync(context, master);
             }
 
             return;
         }
     }
 
-    private static async Task RestoreAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task RestoreAsync(StepContext context, ClusterMember master)
     {
-        await context.ChangeAsync("begin-anew", cancellationToken, master);
-        await context.UntilAsync(RestoreEtcd.ForTheApi, ApiReady.Key, cancellationToken, master);
+        await context.ChangeAsync(RestoreQuorum, master);
+        await context.UntilAsync(RestoreEtcd.ForTheApi, ApiReady.Check, master);
     }
 
-    private static async Task<bool> HasIncompleteRestoreAsync(
-        StepContext context,
-        ClusterMember master,
-        CancellationToken cancellationToken
-    )
+    private static async Task<bool> HasIncompleteRestoreAsync(StepContext context, ClusterMember master)
     {
         try
         {
-            return await context.ReadAsync("begins-anew", cancellationToken, master) == "yes";
+            return await context.HoldsAsync(RestoreIsIncomplete, master);
         }
         catch (HostException)
         {

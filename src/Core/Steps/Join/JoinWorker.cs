@@ -2,84 +2,68 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
-using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Joins a worker through the virtual IP in its own kernel. An incomplete join is undone and repeated.</summary>
-public sealed class JoinWorker : IStep
+internal sealed class JoinWorker : IStep
 {
-    private const string CertificateKey = "serving-certificate";
+    private static readonly ReadCommand<(JoinState, string)> State = new("state", line => (HostAnswer.Word<JoinState>(line), line));
+    private static readonly ChangeCommand WriteKubeletFiles = new("serving-certificate");
 
-    /// <inheritdoc/>
     public string Key => "join-worker";
 
-    /// <inheritdoc/>
     public Message Title => NodeStepMessages.JoinWorkerTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.MakesNode;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read("state", NodeStepMessages.CheckJoinOfWorker, ShellScript.Text("worker-join-state")),
-            .. JoinCommands.OnControlPlane(input.Spec),
-            .. JoinCommands.Undo(input.Spec, target),
-            KubeletFiles.Authority,
-            PlannedCommand.Change(CertificateKey, NodeStepMessages.WriteKubeletFiles, ShellScript.Text("write-worker-files")) with
-            {
-                Input = CertificateStepMessages.KubeletCertificatesAsArchive,
-            },
-            PlannedCommand.Background(
-                "join",
+            State.Plan(NodeStepMessages.CheckJoinOfWorker, ShellScript.Text("worker-join-state")),
+            .. JoinCommands.PlanToken(input.Spec),
+            .. JoinCommands.PlanUndo(input.Spec, target),
+            KubeletFiles.PlanAuthority,
+            WriteKubeletFiles.Plan(
+                NodeStepMessages.WriteKubeletFiles,
+                ShellScript.Text("write-worker-files"),
+                input: CertificateStepMessages.KubeletCertificatesAsArchive
+            ),
+            JoinCommands.Join.Plan(
                 NodeStepMessages.RunJoinOfWorker,
                 ShellScript.Text("join-worker", ("CONFIGURATION", JoinConfiguration.Text(input.Spec, target))),
-                15
-            ) with
-            {
-                Input = NodeStepMessages.TokenAndCaHash,
-            },
+                minutes: 15,
+                input: NodeStepMessages.TokenAndCaHash
+            ),
         ];
 
-    /// <inheritdoc/>
-    public Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
-        JoinCommands.TwiceAsync(context, token => JoinAsync(context, token), cancellationToken);
+    public Task RunAsync(StepContext context) => JoinCommands.TwiceAsync(context, () => JoinAsync(context));
 
-    private static async Task JoinAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task JoinAsync(StepContext context)
     {
-        var state = await context.ReadAsync("state", cancellationToken);
-        if (state == "joined")
+        var (state, text) = await context.ReadAsync(State);
+        if (state == JoinState.Joined)
         {
-            await context.SayAsync(NodeStepMessages.HostHasJoined, cancellationToken);
+            await context.SayAsync(NodeStepMessages.HostHasJoined);
             return;
         }
 
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        if (state == "partial")
+        var master = await context.HealthyControlPlaneAsync();
+        if (state == JoinState.Partial)
         {
-            await context.SayAsync(NodeStepMessages.IncompleteJoinFound, cancellationToken);
-            await JoinCommands.UndoAsync(context, master, cancellationToken);
+            await context.SayAsync(NodeStepMessages.IncompleteJoinFound);
+            await JoinCommands.UndoAsync(context, master);
         }
 
-        var material = await JoinCommands.MaterialAsync(context, master, cancellationToken);
-        var files = await KubeletFiles.SignAsync(context, master, KubeletFiles.ForJoin(context), cancellationToken);
-        await context.ChangeAsync(CertificateKey, cancellationToken, input: files);
-        await RejectedConfiguration.UndoIfRejectedAsync(
-            context,
-            context.RunInBackgroundAsync("join", cancellationToken, material),
-            () => JoinCommands.UndoAsync(context, master, cancellationToken),
-            cancellationToken
+        var material = await JoinCommands.MaterialAsync(context, master);
+        var files = await KubeletFiles.SignAsync(context, master, KubeletFiles.ForJoin(context));
+        await context.ChangeAsync(WriteKubeletFiles, input: files);
+        await RejectedConfiguration.UndoIfRejectedAsync(context, context.RunInBackgroundAsync(JoinCommands.Join, material), () =>
+            JoinCommands.UndoAsync(context, master)
         );
-        state = await context.ReadAsync("state", cancellationToken);
-        if (state != "joined")
+        (state, text) = await context.ReadAsync(State);
+        if (state != JoinState.Joined)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                NodeStepMessages.KubeletStoppedAfterJoin,
-                1,
-                NodeStepMessages.StateAfterKubeadm(state)
-            );
+            throw context.Failure(NodeStepMessages.KubeletStoppedAfterJoin, NodeStepMessages.StateAfterKubeadm(text));
         }
     }
 }

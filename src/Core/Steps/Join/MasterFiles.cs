@@ -14,10 +14,6 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal static class MasterFiles
 {
-    public const string WriteKey = "copy-pki";
-
-    public const string SansKey = "sans";
-
     private const string Folder = "pki/";
 
     // 50 additional names of the user, and the addresses of all previous masters.
@@ -26,6 +22,9 @@ internal static class MasterFiles
     // The first of three masters needs 16, and the others 12 each.
     private const int KeysOfMaster = 14;
     private const int KeysOfWorker = 2;
+
+    public static readonly ChangeCommand Write = new("copy-pki");
+    public static readonly ReadCommand ListSans = new("sans");
 
     /// <summary>True if the panel creates them.</summary>
     public static bool AreMadeByThePanel(KubernetesVersion version) => !KubeadmApi.KnowsValidity(version);
@@ -44,24 +43,14 @@ internal static class MasterFiles
 
     /// <summary>Writes the files on a master.</summary>
     /// <param name="sentence">What the command does, for users.</param>
-    public static PlannedCommand Write(Message sentence) =>
-        PlannedCommand.Change(WriteKey, sentence, ShellScript.Text("write-master-files")) with
-        {
-            Input = HostStepMessages.MasterFilesInput,
-        };
+    public static PlannedCommand PlanWrite(Message sentence) =>
+        Write.Plan(sentence, ShellScript.Text("write-master-files"), input: HostStepMessages.MasterFilesInput);
 
     /// <summary>Reads the names that an API server's certificate must have from the running cluster.</summary>
-    public static PlannedCommand Sans =>
-        PlannedCommand.Read(
-            SansKey,
-            HostStepMessages.ReadSans,
-            ShellScript.Text("read-api-server-names", ("KUBECTL", KubeadmText.Kubectl))
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    public static PlannedCommand PlanSans =>
+        ListSans.Plan(HostStepMessages.ReadSans, ShellScript.Text("read-api-server-names", ("KUBECTL", KubeadmText.Kubectl))).OnAnyMaster();
 
-    /// <summary>Parses the output of <see cref="Sans"/>.</summary>
+    /// <summary>Parses the output of <see cref="PlanSans"/>.</summary>
     /// <param name="master">The master that ran the command.</param>
     /// <param name="output">The output.</param>
     /// <exception cref="CommandFailedException">An entry is not a name or address, or there are too many.</exception>
@@ -72,7 +61,9 @@ internal static class MasterFiles
             names.Length > MaximumSans ? HostStepMessages.TooManySans(names.Length)
             : names.FirstOrDefault(n => !MasterCertificates.IsSan(n)) is { } wrong ? HostStepMessages.InvalidSan(wrong)
             : null;
-        return why is null ? names : throw new CommandFailedException(master.HostName, Sans.Sentence, 1, why, FailureKind.Configuration);
+        return why is null
+            ? names
+            : throw new CommandFailedException(master.HostName, HostStepMessages.ReadSans, 1, why, FailureKind.Configuration);
     }
 
     /// <summary>The files of the first master: CAs, service account keys, and everything that the CAs sign.</summary>

@@ -14,80 +14,66 @@ namespace ClusterPanel.Core.Steps;
 /// Labels and taints: kubeadm's phase mark-control-plane
 /// (https://kubernetes.io/docs/reference/setup-tools/kubeadm/implementation-details/).
 /// </remarks>
-public sealed class RegisterNode : IStep
+internal sealed class RegisterNode : IStep
 {
-    private const string LabelsKey = "labels",
-        RoleLabel = "node-role.kubernetes.io/";
+    public static readonly ReadCommand<string?> FindNode = new("node", name => name == "" ? null : name);
+    private static readonly ChangeCommand RestartKubelet = new("restart-kubelet");
+    private static readonly ReadCommand<bool> HasRole = new("labels", labels =>
+        labels.Contains("node-role.kubernetes.io/", StringComparison.Ordinal)
+    );
+    private static readonly ChangeCommand Mark = new("mark");
 
-    /// <inheritdoc/>
     public string Key => "register-node";
 
-    /// <inheritdoc/>
     public Message Title => NodeStepMessages.RegisterNodeTitle;
 
     /// <summary>Prints the Node's name, or nothing if the host has none.</summary>
-    internal static PlannedCommand Node(ClusterMember target) =>
-        PlannedCommand.Read(
-            "node",
-            NodeStepMessages.CheckNode,
-            $"{KubeadmText.Kubectl} get node {target.NodeName} -o name --ignore-not-found"
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    public static PlannedCommand PlanFindNode(ClusterMember target) =>
+        FindNode
+            .Plan(NodeStepMessages.CheckNode, $"{KubeadmText.Kubectl} get node {target.NodeName} -o name --ignore-not-found")
+            .OnAnyMaster();
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            Node(target),
-            PlannedCommand.Change("restart-kubelet", NodeStepMessages.RestartKubeletToRegister, "systemctl restart kubelet"),
-            .. target.Role == NodeRole.ControlPlane ? new[] { Labels(target), Mark(input.Spec, target) } : [],
-            .. SocketAnnotation.Commands(input.Spec, [target]),
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            PlanFindNode(target),
+            RestartKubelet.Plan(NodeStepMessages.RestartKubeletToRegister, """systemctl restart kubelet"""),
+            .. target.Role == NodeRole.ControlPlane ? new[] { PlanHasRole(target), PlanMark(input.Spec, target) } : [],
+            .. SocketAnnotation.Plan(input.Spec, [target]),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        if (await context.ReadAsync("node", cancellationToken, master) is { Length: > 0 } node)
+        var master = await context.HealthyControlPlaneAsync();
+        if (await context.ReadAsync(FindNode, master) is { } node)
         {
-            await context.SayAsync(NodeStepMessages.NodeRegistered(node), cancellationToken);
+            await context.SayAsync(NodeStepMessages.NodeRegistered(node));
         }
         else
         {
-            await context.ChangeAsync("restart-kubelet", cancellationToken);
+            await context.ChangeAsync(RestartKubelet);
             await context.UntilAsync(
                 new Wait(NodeStepMessages.NodeRegistration, TimeSpan.FromMinutes(1), NodeStepMessages.KubeletCannotRegister),
-                async token => await context.ReadAsync("node", token, master) is { Length: > 0 } ? null : NodeStepMessages.NodeMissing,
-                cancellationToken
+                async () => await context.ReadAsync(FindNode, master) is not null ? null : NodeStepMessages.NodeMissing
             );
         }
 
         // kubelet may have registered the Node again before, when an earlier step started it.
-        if (
-            context.Target.Role == NodeRole.ControlPlane
-            && !(await context.ReadAsync(LabelsKey, cancellationToken, master)).Contains(RoleLabel, StringComparison.Ordinal)
-        )
+        if (context.Target.Role == NodeRole.ControlPlane && !await context.ReadAsync(HasRole, master))
         {
-            await context.ChangeAsync("mark", cancellationToken, master);
+            await context.ChangeAsync(Mark, master);
         }
 
-        await SocketAnnotation.RestoreAsync(context, master, cancellationToken);
+        await SocketAnnotation.RestoreAsync(context, master);
     }
 
-    private static PlannedCommand Labels(ClusterMember target) =>
-        PlannedCommand.Read(
-            LabelsKey,
-            NodeStepMessages.CheckMarked,
-            $"{KubeadmText.Kubectl} get node {target.NodeName} -o 'jsonpath={{.metadata.labels}}'"
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    private static PlannedCommand PlanHasRole(ClusterMember target) =>
+        HasRole
+            .Plan(NodeStepMessages.CheckMarked, $"{KubeadmText.Kubectl} get node {target.NodeName} -o 'jsonpath={{.metadata.labels}}'")
+            .OnAnyMaster();
 
     // Label and taint were renamed. 1.20 to 1.23 have both labels, 1.24 has both taints.
-    private static PlannedCommand Mark(ClusterSpec spec, ClusterMember target)
+    private static PlannedCommand PlanMark(ClusterSpec spec, ClusterMember target)
     {
         var version = spec.Version;
         List<string> labels = [],
@@ -120,9 +106,6 @@ public sealed class RegisterNode : IStep
                 $"\n{KubeadmText.Kubectl} taint --overwrite node {target.NodeName} {string.Join(' ', wanted.Select(ShellText.Quote))}";
         }
 
-        return PlannedCommand.Change("mark", NodeStepMessages.MarkAsMaster(target), script) with
-        {
-            OnControlPlane = true,
-        };
+        return Mark.Plan(NodeStepMessages.MarkAsMaster(target), script).OnAnyMaster();
     }
 }

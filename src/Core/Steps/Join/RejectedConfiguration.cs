@@ -13,7 +13,7 @@ internal static class RejectedConfiguration
 
     /// <summary>Awaits a watched init or join, and undoes it if the configuration was rejected.</summary>
     /// <exception cref="CommandFailedException">kubeadm failed or was stopped.</exception>
-    public static async Task UndoIfRejectedAsync(StepContext context, Task kubeadm, Func<Task> undo, CancellationToken cancellationToken)
+    public static async Task UndoIfRejectedAsync(StepContext context, Task kubeadm, Func<Task> undo)
     {
         try
         {
@@ -21,7 +21,7 @@ internal static class RejectedConfiguration
         }
         catch (CommandFailedException rejected) when (rejected.ExitCode == ExitCode)
         {
-            await context.SayAsync(NodeStepMessages.ConfigurationRejected, cancellationToken);
+            await context.SayAsync(NodeStepMessages.ConfigurationRejected);
             try
             {
                 await undo();
@@ -29,7 +29,7 @@ internal static class RejectedConfiguration
             catch (HostException e)
             {
                 // The user needs the first cause, and the next attempt begins by undoing the rest.
-                await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Reason), cancellationToken);
+                await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Reason));
             }
 
             throw;

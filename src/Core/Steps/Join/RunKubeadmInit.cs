@@ -11,33 +11,37 @@ namespace ClusterPanel.Core.Steps;
 /// Runs <c>kubeadm init</c> on the first master. kubeadm cannot resume a partial run. The step recognizes one by its files, undoes it and
 /// runs kubeadm again.
 /// </summary>
-public sealed class RunKubeadmInit : IStep
+internal sealed class RunKubeadmInit : IStep
 {
     private const string Mark = HostDirectories.Root + "/kubeadm/initialised";
-    private const string Done = "done";
 
-    /// <inheritdoc/>
+    private static readonly ReadCommand<(InitState, string)> State = new("state", line => (HostAnswer.Word<InitState>(line), line));
+    private static readonly BackgroundCommand Undo = new("undo");
+    private static readonly BackgroundCommand Init = new("init");
+    private static readonly ReadCommand ReadKubeconfig = new("kubeconfig");
+
+    private enum InitState
+    {
+        Unknown,
+        Absent,
+        Partial,
+        Done,
+    }
+
     public string Key => "kubeadm-init";
 
-    /// <inheritdoc/>
     public Message Title => NodeStepMessages.RunKubeadmInitTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.MakesNode;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read("state", NodeStepMessages.CheckInit, ShellScript.Text("kubeadm-init-state", ("NODE", target.NodeName))) with
-            {
-                Timeout = TimeSpan.FromMinutes(2),
-            },
-            PlannedCommand.Background("undo", NodeStepMessages.UndoInit, $"rm -f {Mark}\n{KubeadmText.Reset(input.Spec)}", 10),
+            State.Plan(NodeStepMessages.CheckInit, ShellScript.Text("kubeadm-init-state", ("NODE", target.NodeName)), minutes: 2),
+            Undo.Plan(NodeStepMessages.UndoInit, $"rm -f {Mark}\n{KubeadmText.Reset(input.Spec)}", minutes: 10),
             .. MasterFiles.AreMadeByThePanel(input.Spec.Version)
-                ? [MasterFiles.Write(NodeStepMessages.WriteFilesForInit(input.Spec.CertificateYears))]
+                ? [MasterFiles.PlanWrite(NodeStepMessages.WriteFilesForInit(input.Spec.CertificateYears))]
                 : Array.Empty<PlannedCommand>(),
-            PlannedCommand.Background(
-                "init",
+            Init.Plan(
                 NodeStepMessages.RunInit,
                 ShellScript.Text(
                     "kubeadm-init",
@@ -47,72 +51,59 @@ public sealed class RunKubeadmInit : IStep
                     ("PATCH_ARGUMENT", EtcdPatch.Argument(input.Spec)),
                     ("MARK", Mark)
                 ),
-                15
+                minutes: 15
             ),
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            PlannedCommand.Read("kubeconfig", NodeStepMessages.ReadKubeconfig, "cat /etc/kubernetes/admin.conf"),
+            ApiReady.Plan(input.Spec),
+            ReadKubeconfig.Plan(NodeStepMessages.ReadKubeconfig, "cat /etc/kubernetes/admin.conf"),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var state = await context.ReadAsync("state", cancellationToken);
-        if (state != Done)
+        var (state, text) = await context.ReadAsync(State);
+        if (state != InitState.Done)
         {
-            await context.Kubeconfig.DropAsync(cancellationToken);
+            await context.Kubeconfig.DropAsync();
         }
 
-        if (state == "partial")
+        if (state == InitState.Partial)
         {
-            await context.SayAsync(NodeStepMessages.IncompleteInitFound, cancellationToken);
-            await UndoAsync(context, cancellationToken);
-            state = await context.ReadAsync("state", cancellationToken);
+            await context.SayAsync(NodeStepMessages.IncompleteInitFound);
+            await UndoAsync(context);
+            (state, text) = await context.ReadAsync(State);
         }
 
-        if (state == "absent")
+        if (state == InitState.Absent)
         {
             if (MasterFiles.AreMadeByThePanel(context.Spec.Version))
             {
                 await context.ChangeAsync(
-                    MasterFiles.WriteKey,
-                    cancellationToken,
+                    MasterFiles.Write,
                     input: MasterFiles.ForFirst(context.Spec, context.Target, context.Time.GetUtcNow(), context.Keys)
                 );
             }
 
-            await RejectedConfiguration.UndoIfRejectedAsync(
-                context,
-                context.RunInBackgroundAsync("init", cancellationToken),
-                () => UndoAsync(context, cancellationToken),
-                cancellationToken
-            );
-            state = await context.ReadAsync("state", cancellationToken);
+            await RejectedConfiguration.UndoIfRejectedAsync(context, context.RunInBackgroundAsync(Init), () => UndoAsync(context));
+            (state, text) = await context.ReadAsync(State);
         }
 
-        if (state != Done)
+        if (state != InitState.Done)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                NodeStepMessages.ControlPlaneIncomplete,
-                1,
-                NodeStepMessages.StateAfterKubeadm(state)
-            );
+            throw context.Failure(NodeStepMessages.ControlPlaneIncomplete, NodeStepMessages.StateAfterKubeadm(text));
         }
 
         await context.UntilAsync(
             new Wait(NodeStepMessages.ApiServerReadiness, TimeSpan.FromMinutes(2), NodeStepMessages.ApiServerStarting),
-            ApiReady.Key,
-            cancellationToken
+            ApiReady.Check
         );
-        var kubeconfig = await context.FetchAsync("kubeconfig", cancellationToken);
-        await context.Kubeconfig.SaveAsync(await ClusterCa.TakeAsync(context, kubeconfig.Output, cancellationToken), cancellationToken);
-        await context.SayAsync(NodeStepMessages.KubeconfigStored, cancellationToken);
+        var kubeconfig = await context.FetchAsync(ReadKubeconfig);
+        await context.Kubeconfig.SaveAsync(await ClusterCa.TakeAsync(context, kubeconfig.Output));
+        await context.SayAsync(NodeStepMessages.KubeconfigStored);
     }
 
-    private static async Task UndoAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task UndoAsync(StepContext context)
     {
-        await context.ForgetBackgroundAsync("undo", cancellationToken);
-        await context.RunInBackgroundAsync("undo", cancellationToken);
-        await context.ForgetBackgroundAsync("init", cancellationToken);
+        await context.ForgetBackgroundAsync(Undo);
+        await context.RunInBackgroundAsync(Undo);
+        await context.ForgetBackgroundAsync(Init);
     }
 }

@@ -7,21 +7,23 @@ using ClusterPanel.Core.LoadBalancing;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Installs the load balancer for the API server's virtual IP on a worker, before the worker joins through it.</summary>
-public sealed class InstallLoadBalancer : IStep
+internal sealed class InstallLoadBalancer : IStep
 {
-    /// <inheritdoc/>
+    public static readonly ReadCommand CheckVip = new("vip-ready");
+    private static readonly CheckCommand IsInstalled = new("installed");
+    private static readonly ChangeCommand Install = new("install");
+    private static readonly CheckCommand HasProgram = new("program");
+    private static readonly ChangeCommand StartProgram = new("start-program");
+
     public string Key => "load-balancer";
 
-    /// <inheritdoc/>
     public Message Title => HostStepMessages.InstallLoadBalancerTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            JoinCommands.CaCertificate,
-            PlannedCommand.Read(
-                "installed",
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            JoinCommands.PlanCa,
+            IsInstalled.Plan(
                 HostStepMessages.CheckLoadBalancer,
                 ShellScript.Text(
                     "load-balancer-installed",
@@ -31,8 +33,7 @@ public sealed class InstallLoadBalancer : IStep
                     ("CONFIGURATION", ApiLoadBalancer.Configuration(input.Spec, target).TrimEnd('\n'))
                 )
             ),
-            PlannedCommand.Change(
-                "install",
+            Install.Plan(
                 HostStepMessages.StartLoadBalancer(input.Spec, target),
                 ShellScript.Text(
                     "install-load-balancer",
@@ -40,19 +41,16 @@ public sealed class InstallLoadBalancer : IStep
                     ("NOT_JOINED", HostStepMessages.NotJoined),
                     ("CONFIGURATION", ApiLoadBalancer.Configuration(input.Spec, target).TrimEnd('\n')),
                     ("UNIT", ApiLoadBalancer.UnitText.TrimEnd('\n'))
-                )
-            ) with
-            {
-                Input = HostStepMessages.CaCertificateInput,
-            },
+                ),
+                input: HostStepMessages.CaCertificateInput
+            ),
             .. BalancerProgram.Exists ? ProgramCommands : [],
-            VipReady(input.Spec),
+            PlanVipCheck(input.Spec),
         ];
 
     private static PlannedCommand[] ProgramCommands { get; } =
     [
-        PlannedCommand.Read(
-            "program",
+        HasProgram.Plan(
             HostStepMessages.CheckBalancerProgram,
             ShellScript.Text(
                 "balancer-program-state",
@@ -60,62 +58,51 @@ public sealed class InstallLoadBalancer : IStep
                 ("VERSION", ApiLoadBalancer.ProgramVersion)
             )
         ),
-        PlannedCommand.Change(
-            "start-program",
+        StartProgram.Plan(
             HostStepMessages.StartBalancerProgram,
             ShellScript.Text(
                 "start-balancer-program",
                 ("VERSION", ApiLoadBalancer.ProgramVersion),
                 ("NOT_RUNNING", HostStepMessages.BalancerProgramDoesNotRun)
-            )
-        ) with
-        {
-            Input = HostStepMessages.BalancerProgramInput,
-            Timeout = TimeSpan.FromMinutes(10),
-        },
+            ),
+            minutes: 10,
+            input: HostStepMessages.BalancerProgramInput
+        ),
     ];
 
-    /// <summary>The wait for <see cref="VipReady"/>.</summary>
-    internal static Wait ForTheVip { get; } =
+    /// <summary>The wait for <see cref="PlanVipCheck"/>.</summary>
+    public static Wait ForTheVip { get; } =
         new(HostStepMessages.ApiServerThroughVip, TimeSpan.FromMinutes(1), HostStepMessages.VipDoesNotRespond);
 
     /// <summary>
     /// Checks the API server through the virtual IP of the worker on which it runs. Like the load balancer, it accepts a master that
     /// forbids anonymous requests, because a worker that has not joined has no certificate.
     /// </summary>
-    internal static PlannedCommand VipReady(ClusterSpec spec) =>
-        PlannedCommand.Read(
-            "vip-ready",
+    public static PlannedCommand PlanVipCheck(ClusterSpec spec) =>
+        CheckVip.Plan(
             HostStepMessages.CheckVip(spec),
-            ShellScript.Text("vip-ready", ("CA", ApiLoadBalancer.CaPath), ("VIP", spec.VirtualIp), ("PORT", spec.ApiServerPort))
-        ) with
-        {
-            Timeout = TimeSpan.FromSeconds(15),
-        };
+            ShellScript.Text("vip-ready", ("CA", ApiLoadBalancer.CaPath), ("VIP", spec.VirtualIp), ("PORT", spec.ApiServerPort)),
+            minutes: 0.25
+        );
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        if (await context.ReadAsync("installed", cancellationToken) != "right")
+        if (!await context.HoldsAsync(IsInstalled))
         {
-            var master = await context.HealthyControlPlaneAsync(cancellationToken);
-            await context.ChangeAsync(
-                "install",
-                cancellationToken,
-                input: Encoding.ASCII.GetBytes(await ClusterCa.ReadAsync(context, master, cancellationToken))
-            );
+            var master = await context.HealthyControlPlaneAsync();
+            await context.ChangeAsync(Install, input: Encoding.ASCII.GetBytes(await ClusterCa.ReadAsync(context, master)));
         }
 
         // The plan of a panel without the program has no such commands.
-        if (context.HasCommand("program"))
+        if (
+            context.HasCommand(HasProgram)
+            && await context.WhyNotAsync(HasProgram) is { } architecture
+            && BalancerProgram.For(architecture) is { } program
+        )
         {
-            var answer = await context.ReadAsync("program", cancellationToken);
-            if (answer != "right" && BalancerProgram.For(answer) is { } program)
-            {
-                await context.ChangeAsync("start-program", cancellationToken, input: program);
-            }
+            await context.ChangeAsync(StartProgram, input: program);
         }
 
-        await context.UntilAsync(ForTheVip, "vip-ready", cancellationToken);
+        await context.UntilAsync(ForTheVip, CheckVip);
     }
 }

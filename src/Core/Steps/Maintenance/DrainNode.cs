@@ -10,51 +10,45 @@ namespace ClusterPanel.Core.Steps;
 /// Cordons a node and evicts its pods with kubectl drain on a healthy master. Respects PodDisruptionBudgets unless the user selects
 /// otherwise.
 /// </summary>
-public sealed class DrainNode : IStep<DrainOptions>
+internal sealed class DrainNode : IStep<DrainOptions>
 {
     private const int MaximumBudgets = 100;
 
     // A namespace, a slash and a name.
     private const int MaximumWordLength = 63 + 1 + 253;
 
-    /// <inheritdoc/>
+    public static readonly ChangeCommand Cordon = new("cordon");
+    public static readonly ChangeCommand Drain = new("drain");
+    private static readonly ReadCommand ListBudgets = new("budgets");
+
     public string Key => "drain-node";
 
-    /// <inheritdoc/>
     public Message Title => MaintenanceStepMessages.DrainNodeTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.Drains;
 
-    /// <inheritdoc/>
     public DrainOptions DefaultArguments(PlanInput input) => new();
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, DrainOptions arguments) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            .. NodeTwin.Read(input, target),
-            RegisterNode.Node(target),
-            PlannedCommand.Change("cordon", NodeStepMessages.CordonNode(target), $"{KubeadmText.Kubectl} cordon {target.NodeName}") with
-            {
-                OnControlPlane = true,
-            },
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            .. NodeTwin.Plan(input, target),
+            RegisterNode.PlanFindNode(target),
+            Cordon.Plan(NodeStepMessages.CordonNode(target), $"{KubeadmText.Kubectl} cordon {target.NodeName}").OnAnyMaster(),
             // Drains in several short commands, because each holds the master's lock. A stopped kubelet terminates no pods, so a forced
             // drain does not wait for pods whose grace period is over.
-            PlannedCommand.Change(
-                "drain",
-                arguments.Force ? NodeStepMessages.DeletePods(target) : NodeStepMessages.EvictPods(target, arguments.Minutes),
-                Drain(input.Spec.Version, target.NodeName, arguments.Force)
-            ) with
-            {
-                OnControlPlane = true,
-                Timeout = TimeSpan.FromMinutes(arguments.Minutes),
-            },
-            .. arguments.Force ? [] : new[] { Budgets },
+            Drain
+                .Plan(
+                    arguments.Force ? NodeStepMessages.DeletePods(target) : NodeStepMessages.EvictPods(target, arguments.Minutes),
+                    DrainScript(input.Spec.Version, target.NodeName, arguments.Force),
+                    minutes: arguments.Minutes
+                )
+                .OnAnyMaster(),
+            .. arguments.Force ? [] : new[] { PlanBudgets },
         ];
 
     // kubectl 1.18 added the flags of a forced drain, and 1.20 renamed --delete-local-data.
-    private static string Drain(KubernetesVersion version, string node, bool isForced)
+    private static string DrainScript(KubernetesVersion version, string node, bool isForced)
     {
         if (isForced && !version.IsAtLeast(1, 18))
         {
@@ -67,63 +61,49 @@ public sealed class DrainNode : IStep<DrainOptions>
     }
 
     // kubectl names the pods that it cannot evict, but not the PodDisruptionBudgets that block it.
-    private static PlannedCommand Budgets { get; } =
-        PlannedCommand.Read(
-            "budgets",
-            NodeStepMessages.ReadBlockingBudgets,
-            ShellScript.Text("disruption-budgets", ("KUBECTL", KubeadmText.Kubectl))
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    private static PlannedCommand PlanBudgets { get; } =
+        ListBudgets
+            .Plan(NodeStepMessages.ReadBlockingBudgets, ShellScript.Text("disruption-budgets", ("KUBECTL", KubeadmText.Kubectl)))
+            .OnAnyMaster();
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        if (await NodeTwin.OwnsAsync(context, master, cancellationToken))
+        var master = await context.HealthyControlPlaneAsync();
+        if (await NodeTwin.OwnsAsync(context, master))
         {
             return;
         }
 
-        if ((await context.ReadAsync("node", cancellationToken, master)).Length == 0)
+        if (await context.ReadAsync(RegisterNode.FindNode, master) is null)
         {
-            await context.SayAsync(NodeStepMessages.NodeGoneBeforeDrain, cancellationToken);
+            await context.SayAsync(NodeStepMessages.NodeGoneBeforeDrain);
             return;
         }
 
-        await context.ChangeAsync("cordon", cancellationToken, master);
-        var wait = new Wait(
-            NodeStepMessages.PodEviction(context.Target),
-            context.TimeLimit("drain"),
-            NodeStepMessages.EvictionBlockedOrSlow
-        );
-        await context.UntilAsync(
-            wait,
-            async token =>
+        await context.ChangeAsync(Cordon, master);
+        var wait = new Wait(NodeStepMessages.PodEviction(context.Target), context.TimeLimit(Drain), NodeStepMessages.EvictionBlockedOrSlow);
+        await context.UntilAsync(wait, async () =>
+        {
+            try
             {
-                try
-                {
-                    await context.ChangeAsync("drain", token, master);
-                    return null;
-                }
-                catch (CommandFailedException e) when (e.ExitCode == 1)
-                {
-                    return Message.Join(" ", [await BudgetsAsync(context, master, token), .. e.LastLines.TakeLast(2)]).English.Trim();
-                }
-            },
-            cancellationToken
-        );
+                await context.ChangeAsync(Drain, master);
+                return null;
+            }
+            catch (CommandFailedException e) when (e.ExitCode == 1)
+            {
+                return Message.Join(" ", [await BudgetsAsync(context, master), .. e.LastLines.TakeLast(2)]).English.Trim();
+            }
+        });
     }
 
-    private static async Task<Message> BudgetsAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task<Message> BudgetsAsync(StepContext context, ClusterMember master)
     {
         if (context.Arguments<DrainOptions>().Force)
         {
             return "";
         }
 
-        var result = await context.TryReadAsync("budgets", cancellationToken, master);
+        var result = await context.TryReadAsync(ListBudgets, master);
         try
         {
             return HostAnswer.Read(master.HostName, NodeStepMessages.BudgetList, result.Output, Explain);

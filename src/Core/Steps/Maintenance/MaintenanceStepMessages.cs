@@ -22,7 +22,6 @@ internal static class MaintenanceStepMessages
     public static Message DeploymentId => Texts.Get();
     public static Message RestartHost => Texts.Get();
     public static Message RestartMaster => Texts.Get();
-    public static Message RestartState => Texts.Get();
     public static Message RestartReason => Texts.Get();
     public static Message RestartNotNeeded => Texts.Get();
 

@@ -11,14 +11,12 @@ namespace ClusterPanel.Core.Steps;
 /// Restarts a host once, always or only if it needs it, and waits until it responds again. The host remembers the deployment and its
 /// boot ID, so that neither a lost connection nor a retry restarts it twice.
 /// </summary>
-public sealed class RestartHost : IStep<RestartOptions>
+internal sealed class RestartHost : IStep<RestartOptions>
 {
-    private const string StateKey = "restart-state";
-    private const string RestartKey = "restart";
-    private const string Restarting = "restarting";
-    private const string Restarted = "restarted";
-    private const string Needed = "needed: ";
     private const int MaximumStateLength = 500;
+
+    private static readonly ReadCommand<(RestartState Is, string Text)> State = new("restart-state", Parse);
+    private static readonly ChangeCommand Restart = new("restart");
 
     // Servers with much memory need many minutes to start.
     private static readonly Wait ForHost = new(
@@ -27,89 +25,78 @@ public sealed class RestartHost : IStep<RestartOptions>
         MaintenanceStepMessages.HostStartsSlowly
     );
 
-    /// <inheritdoc/>
+    public enum RestartState
+    {
+        NotNeeded,
+        Needed,
+        Restarting,
+        Restarted,
+    }
+
     public string Key => "restart-host";
 
-    /// <inheritdoc/>
     public Message Title => MaintenanceStepMessages.RestartHostTitle;
 
-    /// <inheritdoc/>
     public RestartOptions DefaultArguments(PlanInput input) => new(OnlyIfNeeded: true);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, RestartOptions arguments)
     {
         var isMaster = target.Role == NodeRole.ControlPlane;
         return
         [
-            .. isMaster ? [ApiReady.Command(input.Spec.ApiServerPort), EnterMaintenance.ReadMembers] : Array.Empty<PlannedCommand>(),
-            PlannedCommand.Read(StateKey, MaintenanceStepMessages.CheckRestart, ShellScript.Text("restart-state")) with
-            {
-                Input = MaintenanceStepMessages.DeploymentId,
-                Timeout = TimeSpan.FromMinutes(2),
-            },
-            PlannedCommand.Change(
-                RestartKey,
+            .. isMaster ? [ApiReady.Plan(input.Spec).OnAnyMaster(), EnterMaintenance.PlanMembers] : Array.Empty<PlannedCommand>(),
+            State.Plan(
+                MaintenanceStepMessages.CheckRestart,
+                ShellScript.Text("restart-state"),
+                minutes: 2,
+                input: MaintenanceStepMessages.DeploymentId
+            ),
+            Restart.Plan(
                 isMaster ? MaintenanceStepMessages.RestartMaster : MaintenanceStepMessages.RestartHost,
-                ShellScript.Text("restart-host", ("HAND_OVER", isMaster ? EtcdText.HandOver : ":"))
-            ) with
-            {
-                Input = MaintenanceStepMessages.DeploymentId,
-            },
+                ShellScript.Text("restart-host", ("HAND_OVER", isMaster ? EtcdText.HandOver : ":")),
+                input: MaintenanceStepMessages.DeploymentId
+            ),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var state = await StateAsync(context, cancellationToken);
-        if (state is not (Restarting or Restarted))
+        var id = Encoding.ASCII.GetBytes($"{context.DeploymentId}\n");
+        var (state, text) = await context.ReadAsync(State, input: id);
+        if (state is not (RestartState.Restarting or RestartState.Restarted))
         {
-            if (!state.StartsWith(Needed, StringComparison.Ordinal) && context.Arguments<RestartOptions>().OnlyIfNeeded)
+            if (state != RestartState.Needed && context.Arguments<RestartOptions>().OnlyIfNeeded)
             {
-                await context.SayAsync(MaintenanceStepMessages.RestartNotNeeded, cancellationToken);
+                await context.SayAsync(MaintenanceStepMessages.RestartNotNeeded);
                 return;
             }
 
             // Again, because the drain and the command may have taken hours.
-            await EnterMaintenance.WaitForOtherMastersAsync(context, cancellationToken);
-            await context.SayAsync(MaintenanceStepMessages.Restarting(state), cancellationToken);
-            await context.ChangeAsync(RestartKey, cancellationToken, input: Id(context));
+            await EnterMaintenance.WaitForOtherMastersAsync(context);
+            await context.SayAsync(MaintenanceStepMessages.Restarting(text));
+            await context.ChangeAsync(Restart, input: id);
         }
 
-        await context.UntilAsync(
-            ForHost,
-            async token =>
+        await context.UntilAsync(ForHost, async () =>
+        {
+            try
             {
-                try
-                {
-                    return await StateAsync(context, token) == Restarted ? null : MaintenanceStepMessages.HostShutsDown;
-                }
-                catch (HostException e) when (e.Kind is FailureKind.Network or FailureKind.Busy)
-                {
-                    return e.Reason;
-                }
-            },
-            cancellationToken
+                return await context.ReadAsync(State, input: id) is (RestartState.Restarted, _)
+                    ? null
+                    : MaintenanceStepMessages.HostShutsDown;
+            }
+            catch (HostException e) when (e.Kind is FailureKind.Network or FailureKind.Busy)
+            {
+                return e.Reason;
+            }
+        });
+        await context.SayAsync(MaintenanceStepMessages.HostRestarted);
+    }
+
+    // A reason follows the colon.
+    public static (RestartState Is, string Text) Parse(string line) =>
+        (
+            HostAnswer.Word<RestartState>(line.Split(':')[0]),
+            HostAnswer.Text(MaintenanceStepMessages.RestartReason, line, MaximumStateLength)
         );
-        await context.SayAsync(MaintenanceStepMessages.HostRestarted, cancellationToken);
-    }
-
-    private static async Task<string> StateAsync(StepContext context, CancellationToken cancellationToken)
-    {
-        var result = await context.TryReadAsync(StateKey, cancellationToken, input: Id(context));
-        return result.Succeeded
-            ? HostAnswer.Read(context.Target.HostName, MaintenanceStepMessages.RestartState, result.Output, Parse)
-            : throw new CommandFailedException(
-                context.Target.HostName,
-                MaintenanceStepMessages.CheckRestart,
-                result.ExitCode,
-                result.LastLines(5)
-            );
-    }
-
-    internal static string Parse(string output) =>
-        HostAnswer.Text(MaintenanceStepMessages.RestartReason, output.Split('\n', 2)[0].Trim(), MaximumStateLength);
-
-    private static byte[] Id(StepContext context) => Encoding.ASCII.GetBytes($"{context.DeploymentId}\n");
 }

@@ -10,58 +10,50 @@ namespace ClusterPanel.Core.Steps;
 /// Sets labels and taints of a node, and removes others. The argument is the change, as <see cref="NodeLabels"/> reads it. If it is empty,
 /// the node gets those that users have chosen for it.
 /// </summary>
-public sealed class SetNodeLabels : IStep<string>
+internal sealed class SetNodeLabels : IStep<string>
 {
-    private const string CheckKey = "labels",
-        SetKey = "set-labels";
+    private static readonly CheckCommand HasLabels = new("labels");
+    private static readonly ChangeCommand SetLabels = new("set-labels");
 
-    /// <inheritdoc/>
     public string Key => "node-labels";
 
-    /// <inheritdoc/>
     public Message Title => MaintenanceStepMessages.SetNodeLabelsTitle;
 
-    /// <inheritdoc/>
     public string DefaultArguments(PlanInput input) => "";
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string arguments)
     {
         var labels = NodeLabels.Read(arguments.Length > 0 ? arguments : target.Labels);
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read(
-                CheckKey,
-                NodeStepMessages.CheckLabels,
-                ShellScript.Text(
-                    "node-labels-state",
-                    ("KUBECTL", KubeadmText.Kubectl),
-                    ("NODE", target.NodeName),
-                    ("LABELS", string.Join(' ', labels.Where(l => l.Effect is null))),
-                    ("TAINTS", string.Join(' ', labels.Where(l => l.Effect is not null).Select(InState)))
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            HasLabels
+                .Plan(
+                    NodeStepMessages.CheckLabels,
+                    KubeadmText.NodeScript(
+                        "node-labels-state",
+                        target,
+                        ("LABELS", string.Join(' ', labels.Where(l => l.Effect is null))),
+                        ("TAINTS", string.Join(' ', labels.Where(l => l.Effect is not null).Select(InState)))
+                    )
                 )
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            Set(target, labels),
+                .OnAnyMaster(),
+            PlanSet(target, labels),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await FindMasterAsync(context, cancellationToken);
-        await CheckChangeVerify.RunAsync(context, CheckKey, "right", SetKey, cancellationToken, master);
+        var master = await FindMasterAsync(context);
+        await context.EnsureAsync(HasLabels, SetLabels, master);
     }
 
     // While a cluster is created, a master's own API server can be the only one.
-    private static async Task<ClusterMember> FindMasterAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<ClusterMember> FindMasterAsync(StepContext context)
     {
         try
         {
-            if (context.Target.Role == NodeRole.ControlPlane && (await context.TryReadAsync(ApiReady.Key, cancellationToken)).Succeeded)
+            if (context.Target.Role == NodeRole.ControlPlane && (await context.TryReadAsync(ApiReady.Check)).Succeeded)
             {
                 return context.Target;
             }
@@ -71,10 +63,10 @@ public sealed class SetNodeLabels : IStep<string>
             // The others know its Node as well.
         }
 
-        return await context.HealthyControlPlaneAsync(cancellationToken);
+        return await context.HealthyControlPlaneAsync();
     }
 
-    private static PlannedCommand Set(ClusterMember target, IReadOnlyList<NodeLabel> labels)
+    private static PlannedCommand PlanSet(ClusterMember target, IReadOnlyList<NodeLabel> labels)
     {
         var (names, taints) = (
             labels.Where(l => l.Effect is null).ToList(),
@@ -94,20 +86,10 @@ public sealed class SetNodeLabels : IStep<string>
         if (taints[true].Any())
         {
             // kubectl refuses to remove a taint that the node does not have.
-            lines.Add(
-                ShellScript.Text(
-                    "remove-taints",
-                    ("KUBECTL", KubeadmText.Kubectl),
-                    ("NODE", target.NodeName),
-                    ("TAINTS", string.Join(' ', taints[true].Select(t => t.Name)))
-                )
-            );
+            lines.Add(KubeadmText.NodeScript("remove-taints", target, ("TAINTS", string.Join(' ', taints[true].Select(t => t.Name)))));
         }
 
-        return PlannedCommand.Change(SetKey, NodeStepMessages.SetLabels(target, labels), string.Join('\n', lines)) with
-        {
-            OnControlPlane = true,
-        };
+        return SetLabels.Plan(NodeStepMessages.SetLabels(target, labels), string.Join('\n', lines)).OnAnyMaster();
     }
 
     // "gpu:NoSchedule=true", so that a taint can be compared like a label.

@@ -6,72 +6,57 @@ using ClusterPanel.Core.Kubeadm;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Uncordons a node after its maintenance, if <see cref="EnterMaintenance"/> has cordoned it.</summary>
-public sealed class UncordonNode : IStep
+internal sealed class UncordonNode : IStep
 {
-    private const string StateKey = "cordon-state";
-    private const string Marked = "marked";
-    private const string Schedulable = "schedulable";
+    private static readonly ReadCommand<CordonState> State = new("cordon-state", HostAnswer.Word<CordonState>);
+    private static readonly ChangeCommand Uncordon = new("uncordon");
 
-    /// <inheritdoc/>
+    private enum CordonState
+    {
+        Cordoned,
+        Marked,
+        Schedulable,
+    }
+
     public string Key => "uncordon-node";
 
-    /// <inheritdoc/>
     public Message Title => MaintenanceStepMessages.UncordonNodeTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.Uncordons;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read(
-                StateKey,
-                MaintenanceStepMessages.CheckCordon,
-                ShellScript.Text(
-                    "cordon-state",
-                    ("MARK", EnterMaintenance.Mark),
-                    ("KUBECTL", KubeadmText.Kubectl),
-                    ("NODE", target.NodeName)
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            State
+                .Plan(
+                    MaintenanceStepMessages.CheckCordon,
+                    KubeadmText.NodeScript("cordon-state", target, ("MARK", MaintenanceLimits.CordonMark))
                 )
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change(
-                "uncordon",
-                MaintenanceStepMessages.UncordonNode(target),
-                ShellScript.Text(
-                    "uncordon-node",
-                    ("KUBECTL", KubeadmText.Kubectl),
-                    ("NODE", target.NodeName),
-                    ("MARK", EnterMaintenance.Mark)
+                .OnAnyMaster(),
+            Uncordon
+                .Plan(
+                    MaintenanceStepMessages.UncordonNode(target),
+                    KubeadmText.NodeScript("uncordon-node", target, ("MARK", MaintenanceLimits.CordonMark))
                 )
-            ) with
-            {
-                OnControlPlane = true,
-            },
+                .OnAnyMaster(),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        var state = await context.ReadAsync(StateKey, cancellationToken, master);
-        if (state != Marked)
+        var master = await context.HealthyControlPlaneAsync();
+        var state = await context.ReadAsync(State, master);
+        if (state != CordonState.Marked)
         {
             await context.SayAsync(
-                state == Schedulable ? HostStepMessages.AlreadyUpToDate : MaintenanceStepMessages.NodeStaysCordoned,
-                cancellationToken
+                state == CordonState.Schedulable ? HostStepMessages.AlreadyUpToDate : MaintenanceStepMessages.NodeStaysCordoned
             );
             return;
         }
 
-        await context.ChangeAsync("uncordon", cancellationToken, master);
+        await context.ChangeAsync(Uncordon, master);
         await context.UntilAsync(
             new Wait(MaintenanceStepMessages.NodeSchedulable, TimeSpan.FromMinutes(1), MaintenanceStepMessages.ApiServerBusy),
-            async token => await context.ReadAsync(StateKey, token, master) == Schedulable ? null : MaintenanceStepMessages.StillCordoned,
-            cancellationToken
+            async () => await context.ReadAsync(State, master) == CordonState.Schedulable ? null : MaintenanceStepMessages.StillCordoned
         );
     }
 }

@@ -5,23 +5,18 @@ using ClusterPanel.Core.Upgrades;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Runs the upgrade checks that concern the whole cluster, on one master. Changes nothing.</summary>
-public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
+internal sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
 {
-    /// <inheritdoc/>
     public string Key => "upgrade-check-cluster";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.CheckClusterForUpgradeTitle;
 
-    /// <inheritdoc/>
     public ClusterCheck DefaultArguments(PlanInput input) => new(EtcdUpdate.In(input.Package.Manifest) is not null);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ClusterCheck arguments) =>
         ClusterChecks.Commands(input.Spec.Version, input.Spec.Version.Minor - 1);
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken) =>
+    public async Task RunAsync(StepContext context) =>
         await UpgradeFindings.ReportAsync(
             context,
             await ClusterChecks.CheckAsync(
@@ -30,9 +25,7 @@ public sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
                 context.Target,
                 context.Commands,
                 context.Arguments<ClusterCheck>().UpdatesEtcd ? EtcdUpdate.In(context.Input.Package.Manifest) : null,
-                (key, token) => context.TryReadAsync(key, token),
-                cancellationToken
-            ),
-            cancellationToken
+                command => context.TryReadAsync(command)
+            )
         );
 }

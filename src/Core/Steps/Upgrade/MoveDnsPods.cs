@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 
 namespace ClusterPanel.Core.Steps;
@@ -9,70 +8,53 @@ namespace ClusterPanel.Core.Steps;
 /// Moves the pods of the cluster's DNS away from a master before its control plane restarts. Afterwards, nothing would replace them until
 /// a controller manager and a scheduler are elected. The master is cordoned only meanwhile.
 /// </summary>
-public sealed class MoveDnsPods : IStep
+internal sealed class MoveDnsPods : IStep
 {
-    internal const string CordonKey = "cordon",
-        UncordonKey = "uncordon";
+    public static readonly ChangeCommand Uncordon = new("uncordon");
+    private static readonly CheckCommand HasNoPods = new("dns-pods", expected: "");
 
-    private const string PodsKey = "dns-pods";
-
-    /// <inheritdoc/>
     public string Key => "move-dns-pods";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.MoveDnsPodsTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read(
-                PodsKey,
-                UpgradeStepMessages.ListDnsPods(target),
-                $"{KubeadmText.Kubectl} -n kube-system get pods -l k8s-app=kube-dns "
-                    + $"--field-selector spec.nodeName={target.NodeName} -o name"
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            Cordon(target),
-            Uncordon(target),
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            HasNoPods
+                .Plan(
+                    UpgradeStepMessages.ListDnsPods(target),
+                    $"{KubeadmText.Kubectl} -n kube-system get pods -l k8s-app=kube-dns "
+                        + $"--field-selector spec.nodeName={target.NodeName} -o name"
+                )
+                .OnAnyMaster(),
+            PlanCordon(target),
+            PlanUncordon(target),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        if (await context.ReadAsync(PodsKey, cancellationToken, master) == "")
+        var master = await context.HealthyControlPlaneAsync();
+        if (await context.HoldsAsync(HasNoPods, master))
         {
-            await context.SayAsync(UpgradeStepMessages.NoDnsPods, cancellationToken);
+            await context.SayAsync(UpgradeStepMessages.NoDnsPods);
         }
         else
         {
-            await context.ChangeAsync(CordonKey, cancellationToken, master);
+            await context.ChangeAsync(DrainNode.Cordon, master);
         }
 
         // Also without pods, because the panel may have stopped after it had moved them.
-        await context.ChangeAsync(UncordonKey, cancellationToken, master);
+        await context.ChangeAsync(Uncordon, master);
     }
 
-    /// <inheritdoc/>
-    public async Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
-        await context.ChangeAsync(UncordonKey, cancellationToken, await context.HealthyControlPlaneAsync(cancellationToken));
+    public async Task AfterStopAsync(StepContext context) => await context.ChangeAsync(Uncordon, await context.HealthyControlPlaneAsync());
 
-    internal static PlannedCommand Cordon(ClusterMember target) =>
-        PlannedCommand.Change(CordonKey, UpgradeStepMessages.CordonForUpgrade(target), Script("cordon-for-upgrade", target)) with
-        {
-            OnControlPlane = true,
-            Timeout = TimeSpan.FromMinutes(5),
-        };
+    public static PlannedCommand PlanCordon(ClusterMember target) =>
+        DrainNode.Cordon.Plan(UpgradeStepMessages.CordonForUpgrade(target), Script("cordon-for-upgrade", target), minutes: 5).OnAnyMaster();
 
-    internal static PlannedCommand Uncordon(ClusterMember target) =>
-        PlannedCommand.Change(UncordonKey, UpgradeStepMessages.UncordonAfterUpgrade(target), Script("uncordon-after-upgrade", target)) with
-        {
-            OnControlPlane = true,
-        };
+    public static PlannedCommand PlanUncordon(ClusterMember target) =>
+        Uncordon.Plan(UpgradeStepMessages.UncordonAfterUpgrade(target), Script("uncordon-after-upgrade", target)).OnAnyMaster();
 
     private static string Script(string name, ClusterMember target) =>
-        ShellScript.Text(name, ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName), ("MARK", EnterMaintenance.Mark));
+        KubeadmText.NodeScript(name, target, ("MARK", MaintenanceLimits.CordonMark));
 }

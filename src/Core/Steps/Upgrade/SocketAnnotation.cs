@@ -12,11 +12,11 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal static class SocketAnnotation
 {
-    private const string CheckKey = "socket",
-        ChangeKey = "annotate-socket";
+    private static readonly CheckCommand IsAnnotated = new("socket", expected: "");
+    private static readonly ChangeCommand Annotate = new("annotate-socket");
 
     /// <summary>The commands, for plans. They run on a master.</summary>
-    public static IEnumerable<PlannedCommand> Commands(ClusterSpec spec, IReadOnlyList<ClusterMember> members)
+    public static IEnumerable<PlannedCommand> Plan(ClusterSpec spec, IReadOnlyList<ClusterMember> members)
     {
         var find = ShellScript.Text(
             "nodes-without-socket",
@@ -29,24 +29,18 @@ internal static class SocketAnnotation
         var change = ShellScript.Text("annotate-socket", ("FIND", find), ("KUBECTL", KubeadmText.Kubectl), ("ANNOTATION", annotation));
         return
         [
-            PlannedCommand.Read(CheckKey, NodeStepMessages.CheckSocket, check) with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change(ChangeKey, NodeStepMessages.AnnotateSocket, change) with
-            {
-                OnControlPlane = true,
-            },
+            IsAnnotated.Plan(NodeStepMessages.CheckSocket, check).OnAnyMaster(),
+            Annotate.Plan(NodeStepMessages.AnnotateSocket, change).OnAnyMaster(),
         ];
     }
 
     /// <summary>Annotates the Nodes that need it.</summary>
-    public static async Task RestoreAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    public static async Task RestoreAsync(StepContext context, ClusterMember master)
     {
         // Without the first check, the log would call a step up to date that has just changed something else.
-        if (await context.ReadAsync(CheckKey, cancellationToken, master) is { Length: > 0 })
+        if (!await context.HoldsAsync(IsAnnotated, master))
         {
-            await CheckChangeVerify.RunAsync(context, CheckKey, "", ChangeKey, cancellationToken, master);
+            await context.EnsureAsync(IsAnnotated, Annotate, master);
         }
     }
 }

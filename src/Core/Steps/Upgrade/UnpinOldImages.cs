@@ -12,71 +12,58 @@ namespace ClusterPanel.Core.Steps;
 /// Lets kubelet collect the images of previous packages. Those of workloads stay pinned, because an upgrade replaces neither the pod
 /// network nor add-ons, and their pods can move to any node.
 /// </summary>
-public sealed class UnpinOldImages : IStep
+internal sealed class UnpinOldImages : IStep
 {
-    private const string PinsKey = "pins",
-        UsedKey = "used",
-        UnpinKey = "unpin";
     private const int MaximumImages = 100_000;
     private const int MaximumLength = 1024;
 
-    /// <inheritdoc/>
+    private static readonly ReadCommand ListPins = new("pins");
+    private static readonly ReadCommand ListUsed = new("used");
+    private static readonly ChangeCommand Unpin = new("unpin");
+
     public string Key => "unpin-images";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.UnpinOldImagesTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            PlannedCommand.Read(PinsKey, UpgradeStepMessages.ListPins, ImagePins.List),
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read(
-                UsedKey,
-                UpgradeStepMessages.ListUsedImages,
-                $"{KubeadmText.Kubectl} get daemonsets,deployments,statefulsets,cronjobs -A -o 'jsonpath={{.items[*].spec..image}}'"
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            PlannedCommand.Change(UnpinKey, UpgradeStepMessages.UnpinImages, ImagePins.Unpin) with
-            {
-                Input = UpgradeStepMessages.ImageNames,
-            },
+            ListPins.Plan(UpgradeStepMessages.ListPins, ImagePins.List),
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            ListUsed
+                .Plan(
+                    UpgradeStepMessages.ListUsedImages,
+                    $"{KubeadmText.Kubectl} get daemonsets,deployments,statefulsets,cronjobs -A -o 'jsonpath={{.items[*].spec..image}}'"
+                )
+                .OnAnyMaster(),
+            Unpin.Plan(UpgradeStepMessages.UnpinImages, ImagePins.Unpin, input: UpgradeStepMessages.ImageNames),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var old = (await ReadAsync(PinsKey, context.Target)).Except(context.Input.Package.Manifest.Images.Select(ImageName.Full)).ToList();
+        var old = (await ReadAsync(ListPins, context.Target)).Except(context.Input.Package.Manifest.Images.Select(ImageName.Full)).ToList();
         if (old.Count > 0)
         {
-            old = [.. old.Except(await ReadAsync(UsedKey, await context.HealthyControlPlaneAsync(cancellationToken)))];
+            old = [.. old.Except(await ReadAsync(ListUsed, await context.HealthyControlPlaneAsync()))];
         }
 
         if (old.Count == 0)
         {
-            await context.SayAsync(HostStepMessages.AlreadyUpToDate, cancellationToken);
+            await context.SayAsync(HostStepMessages.AlreadyUpToDate);
             return;
         }
 
-        await context.ChangeAsync(UnpinKey, cancellationToken, input: Encoding.UTF8.GetBytes(string.Join('\n', old) + "\n"));
-        if ((await ReadAsync(PinsKey, context.Target)).FirstOrDefault(old.Contains) is { } left)
+        await context.ChangeAsync(Unpin, input: Encoding.UTF8.GetBytes(string.Join('\n', old) + "\n"));
+        if ((await ReadAsync(ListPins, context.Target)).FirstOrDefault(old.Contains) is { } left)
         {
             throw new CommandFailedException(context.Target.HostName, HostStepMessages.ChangeHadNoEffect, 1, [left]);
         }
 
-        async Task<IReadOnlyList<string>> ReadAsync(string key, ClusterMember on) =>
-            HostAnswer.Read(
-                on.HostName,
-                UpgradeStepMessages.ImageList,
-                (await context.FetchAsync(key, cancellationToken, on)).Output,
-                Parse
-            );
+        async Task<IReadOnlyList<string>> ReadAsync(ReadCommand list, ClusterMember on) =>
+            HostAnswer.Read(on.HostName, UpgradeStepMessages.ImageList, (await context.FetchAsync(list, on)).Output, Parse);
     }
 
     // Users of the cluster choose the names in workloads. An impossible one must not stop an upgrade.
-    internal static IReadOnlyList<string> Parse(string output) =>
+    public static IReadOnlyList<string> Parse(string output) =>
         [
             .. output
                 .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)

@@ -10,28 +10,24 @@ internal static class UpgradeFindings
 {
     /// <summary>Logs warnings, and fails if a check prevents the upgrade.</summary>
     /// <exception cref="CommandFailedException">A check prevents the upgrade. The exception contains all that do.</exception>
-    public static async Task ReportAsync(StepContext context, IReadOnlyList<Finding> findings, CancellationToken cancellationToken)
+    public static async Task ReportAsync(StepContext context, IReadOnlyList<Finding> findings)
     {
         foreach (var warning in findings.Where(f => f.Verdict == Verdict.Warning))
         {
-            await context.SayAsync(UpgradesMessages.Finding(warning), cancellationToken);
+            await context.SayAsync(UpgradesMessages.Finding(warning));
         }
 
         var failed = findings.Where(f => f.Blocks).ToList();
         if (failed.Count > 0)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
+            // The disk had space when the upgrade was planned. The panel waits for it, as in all other stages.
+            throw context.Failure(
                 UpgradeStepMessages.CheckFailed,
-                1,
                 Message.Join(" ", failed.Select(UpgradesMessages.Finding)),
-                // The disk had space when the upgrade was planned. The panel waits for it, as in all other stages.
-                failed.All(f => f.Check == UpgradeChecks.Disk)
-                    ? FailureKind.Busy
-                    : FailureKind.Configuration
+                failed.All(f => f.Check == UpgradeChecks.Disk) ? FailureKind.Busy : FailureKind.Configuration
             );
         }
 
-        await context.SayAsync(UpgradeStepMessages.ChecksPassed(findings.Count), cancellationToken);
+        await context.SayAsync(UpgradeStepMessages.ChecksPassed(findings.Count));
     }
 }

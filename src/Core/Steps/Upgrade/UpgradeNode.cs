@@ -12,101 +12,79 @@ namespace ClusterPanel.Core.Steps;
 /// Upgrades a node while it is drained: the container runtime if this version needs a newer one, then kubeadm, kubelet and kubectl. All API
 /// servers must have the new version. If the drain fails, the node keeps its version and is uncordoned.
 /// </summary>
-public sealed class UpgradeNode : IStep<DrainOptions>
+internal sealed class UpgradeNode : IStep<DrainOptions>
 {
-    private const string VersionKey = "version",
-        ConfigureKey = "configure",
-        RestartKey = "restart-kubelet",
-        RejectionKey = "kubelet-rejection",
-        DrainKey = "drain",
-        CordonKey = MoveDnsPods.CordonKey,
-        UncordonKey = MoveDnsPods.UncordonKey;
-
     // Version numbers of builds can have long suffixes.
     private const int MaximumWordLength = 128;
 
-    /// <inheritdoc/>
+    private static readonly ReadCommand ReadKubeletVersion = new("version");
+    private static readonly BackgroundCommand Configure = new("configure");
+    private static readonly ChangeCommand RestartKubelet = new("restart-kubelet");
+    private static readonly CheckCommand KubeletAccepts = new("kubelet-rejection", expected: "");
+
     public string Key => "upgrade-node";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.UpgradeNodeTitle;
 
-    /// <inheritdoc/>
     public StageEffect Effect => StageEffect.Uncordons;
 
-    /// <inheritdoc/>
     public DrainOptions DefaultArguments(PlanInput input) => new();
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, DrainOptions arguments) =>
         [
-            .. IsDrained(input.Spec) ? Drain(input, target, arguments) : new[] { ApiReady.Command(input.Spec.ApiServerPort) },
-            PlannedCommand.Read(
-                VersionKey,
-                UpgradeStepMessages.CheckNodeVersion,
-                ShellScript.Text("kubelet-version", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-            ) with
-            {
-                OnControlPlane = true,
-            },
+            .. IsDrained(input.Spec) ? PlanDrain(input, target, arguments) : new[] { ApiReady.Plan(input.Spec).OnAnyMaster() },
+            ReadKubeletVersion.Plan(UpgradeStepMessages.CheckNodeVersion, KubeadmText.NodeScript("kubelet-version", target)).OnAnyMaster(),
             target.Role == NodeRole.ControlPlane
-                ? EtcdCommands.Command
-                : PlannedCommand.Background(
-                    ConfigureKey,
+                ? EtcdCommands.PlanMembers
+                : Configure.Plan(
                     UpgradeStepMessages.UpgradeKubeletConfiguration,
                     $"{HostDirectories.Unpacked(input.Package)}/bin/kubeadm upgrade {KubeadmText.Upgrade(input.Spec, isFirst: false)}",
-                    10
+                    minutes: 10
                 ),
             .. new InstallContainerRuntime().Commands(input, target),
             .. new InstallKubernetes().Commands(input, target),
-            PlannedCommand.Change(
-                RestartKey,
+            RestartKubelet.Plan(
                 UpgradeStepMessages.RestartKubelet,
                 ShellScript.Text(
                     "restart-upgraded-kubelet",
                     ("USE_PAUSE_IMAGE", ContainerRuntimes.Of(input.Spec).UsePauseImage(input.Package.Manifest)),
                     ("REMOVED_FLAGS", string.Join(' ', input.Spec.Version.Release.RemovedKubeletFlags)),
                     ("PACKAGE", input.Package.Sha256[..16])
-                )
-            ) with
-            {
-                Timeout = TimeSpan.FromMinutes(3),
-            },
-            PlannedCommand.Read(RejectionKey, NodeStepMessages.CheckKubeletRejection, ShellScript.Text("kubelet-rejection")),
+                ),
+                minutes: 3
+            ),
+            KubeletAccepts.Plan(NodeStepMessages.CheckKubeletRejection, ShellScript.Text("kubelet-rejection")),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master = await context.HealthyControlPlaneAsync(cancellationToken);
-        if (await WhyOldAsync(context, master, cancellationToken) is null)
+        var master = await context.HealthyControlPlaneAsync();
+        if (await WhyOldAsync(context, master) is null)
         {
-            await context.SayAsync(UpgradeStepMessages.NodeAlreadyUpgraded(context.Spec.Version), cancellationToken);
+            await context.SayAsync(UpgradeStepMessages.NodeAlreadyUpgraded(context.Spec.Version));
         }
         else
         {
-            await DrainAsync(context, master, cancellationToken);
-            await UpgradeAsync(context, master, cancellationToken);
+            await DrainAsync(context, master);
+            await UpgradeAsync(context, master);
         }
 
         if (context.Target.Role == NodeRole.ControlPlane)
         {
             // A new kubelet can restart the static pods some seconds after it has reported its version, as those of 1.24 and 1.34 do.
-            await context.UntilApiStaysReadyAsync(TimeSpan.FromSeconds(10), cancellationToken);
-            await EtcdCommands.HealthyAsync(context, cancellationToken);
+            await context.UntilApiStaysReadyAsync(TimeSpan.FromSeconds(10));
+            await EtcdCommands.HealthyAsync(context);
         }
 
-        await UncordonAsync(context, master, cancellationToken);
+        await UncordonAsync(context, master);
     }
 
-    /// <inheritdoc/>
-    public async Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
-        await UncordonAsync(context, await context.HealthyControlPlaneAsync(cancellationToken), cancellationToken);
+    public async Task AfterStopAsync(StepContext context) => await UncordonAsync(context, await context.HealthyControlPlaneAsync());
 
     // The pods of a single node have no other place.
     private static bool IsDrained(ClusterSpec spec) => spec.Members.Count > 1;
 
-    private static IEnumerable<PlannedCommand> Drain(PlanInput input, ClusterMember target, DrainOptions arguments)
+    private static IEnumerable<PlannedCommand> PlanDrain(PlanInput input, ClusterMember target, DrainOptions arguments)
     {
         // Until its turn, the kubectl of a master can have the previous version.
         var version = input.Spec.Version;
@@ -116,21 +94,18 @@ public sealed class UpgradeNode : IStep<DrainOptions>
             .. new DrainNode()
                 .Commands(previous, target, arguments)
                 .Select(c =>
-                    c.Key switch
-                    {
-                        CordonKey => MoveDnsPods.Cordon(target),
-                        DrainKey => c with { Script = WithoutDns(c.Script, target) },
-                        _ => c,
-                    }
+                    c.Key == DrainNode.Cordon.Key ? MoveDnsPods.PlanCordon(target)
+                    : c.Key == DrainNode.Drain.Key ? c with { Script = WithoutDns(c.Script, target) }
+                    : c
                 ),
-            MoveDnsPods.Uncordon(target),
+            MoveDnsPods.PlanUncordon(target),
         ];
     }
 
     private static string WithoutDns(string drain, ClusterMember target) =>
-        ShellScript.Text("drain-without-dns", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName), ("DRAIN", drain));
+        KubeadmText.NodeScript("drain-without-dns", target, ("DRAIN", drain));
 
-    private static async Task DrainAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task DrainAsync(StepContext context, ClusterMember master)
     {
         if (!IsDrained(context.Spec))
         {
@@ -139,56 +114,55 @@ public sealed class UpgradeNode : IStep<DrainOptions>
 
         try
         {
-            await new DrainNode().RunAsync(context, cancellationToken);
+            await new DrainNode().RunAsync(context);
         }
         catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent)
         {
-            await context.SayAsync(UpgradeStepMessages.DrainFailed, cancellationToken);
-            await UncordonAsync(context, master, cancellationToken);
+            await context.SayAsync(UpgradeStepMessages.DrainFailed);
+            await UncordonAsync(context, master);
             throw;
         }
     }
 
-    private static async Task UpgradeAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task UpgradeAsync(StepContext context, ClusterMember master)
     {
         var isMaster = context.Target.Role == NodeRole.ControlPlane;
         if (isMaster)
         {
             // A newer kubelet can start the containers of static pods again.
-            await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
+            await EtcdCommands.OthersHealthyAsync(context);
         }
 
-        await new InstallContainerRuntime().RunAsync(context, cancellationToken);
+        await new InstallContainerRuntime().RunAsync(context);
         if (!isMaster)
         {
-            await context.RunInBackgroundAsync(ConfigureKey, cancellationToken);
+            await context.RunInBackgroundAsync(Configure);
         }
 
-        await new InstallKubernetes().RunAsync(context, cancellationToken);
-        await context.ChangeAsync(RestartKey, cancellationToken);
+        await new InstallKubernetes().RunAsync(context);
+        await context.ChangeAsync(RestartKubelet);
         await context.UntilAsync(
             new Wait(
                 UpgradeStepMessages.NodeToRun(context.Target, context.Spec.Version),
                 TimeSpan.FromMinutes(5),
                 UpgradeStepMessages.KubeletRestartsSlowly
             ),
-            async token =>
+            async () =>
             {
-                var why = await WhyOldAsync(context, master, token);
+                var why = await WhyOldAsync(context, master);
                 if (why is not null)
                 {
-                    await ThrowIfRejectedAsync(context, token);
+                    await ThrowIfRejectedAsync(context);
                 }
 
                 return why;
-            },
-            cancellationToken
+            }
         );
     }
 
-    private static async Task ThrowIfRejectedAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task ThrowIfRejectedAsync(StepContext context)
     {
-        if (await context.ReadAsync(RejectionKey, cancellationToken) is { Length: > 0 } error)
+        if (await context.WhyNotAsync(KubeletAccepts) is { } error)
         {
             throw new CommandFailedException(
                 context.Target.HostName,
@@ -200,9 +174,9 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     }
 
     // Null if the node is Ready in the new version.
-    private static async Task<Message?> WhyOldAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyOldAsync(StepContext context, ClusterMember master)
     {
-        var result = await context.TryReadAsync(VersionKey, cancellationToken, master);
+        var result = await context.TryReadAsync(ReadKubeletVersion, master);
         if (!result.Succeeded)
         {
             return result.LastLine;
@@ -215,7 +189,7 @@ public sealed class UpgradeNode : IStep<DrainOptions>
     }
 
     // The version of the node's kubelet, and the status of its Ready condition.
-    internal static (string Version, string Ready) ReadVersion(string output)
+    public static (string Version, string Ready) ReadVersion(string output)
     {
         var words = output.Trim().Split(' ', 2);
         return (
@@ -224,6 +198,6 @@ public sealed class UpgradeNode : IStep<DrainOptions>
         );
     }
 
-    private static Task UncordonAsync(StepContext context, ClusterMember master, CancellationToken cancellationToken) =>
-        IsDrained(context.Spec) ? context.ChangeAsync(UncordonKey, cancellationToken, master) : Task.CompletedTask;
+    private static Task UncordonAsync(StepContext context, ClusterMember master) =>
+        IsDrained(context.Spec) ? context.ChangeAsync(MoveDnsPods.Uncordon, master) : Task.CompletedTask;
 }

@@ -11,96 +11,68 @@ namespace ClusterPanel.Core.Steps;
 /// Verifies an upgrade through each master's own API server: all nodes and the master's static pods run the new version, all etcd members
 /// have the same one, and commands can run in pods. <see cref="VerifyNode"/> verifies the rest.
 /// </summary>
-public sealed class VerifyUpgrade : IStep
+internal sealed class VerifyUpgrade : IStep
 {
-    private const string NodesKey = "nodes",
-        PodsKey = "pods",
-        EtcdKey = "etcd",
-        AddOnsKey = "add-ons",
-        ExecKey = "exec",
-        RefreshKey = "refresh";
+    private static readonly ChangeCommand Refresh = new("refresh");
+    private static readonly ReadCommand ReadEtcd = new("etcd");
+    private static readonly CheckCommand AddOnsAreNew = new("add-ons", expected: "");
+    private static readonly CheckCommand ExecWorks = new("exec");
 
     // That of the pods' probes.
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(10);
 
-    /// <inheritdoc/>
     public string Key => "verify-upgrade";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.VerifyUpgradeTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            NodeVersions.Command(NodesKey),
-            ControlPlanePods.Command(PodsKey, target),
-            PlannedCommand.Change(
-                RefreshKey,
-                UpgradeStepMessages.RefreshPodStatus,
-                ShellScript.Text("refresh-pod-status", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-            ),
-            PlannedCommand.Read(EtcdKey, UpgradeStepMessages.ReadEtcdVersions, EtcdHealthScript.Text),
-            PlannedCommand.Read(
-                AddOnsKey,
+            NodeVersions.Plan,
+            ControlPlanePods.Plan(target),
+            Refresh.Plan(UpgradeStepMessages.RefreshPodStatus, KubeadmText.NodeScript("refresh-pod-status", target)),
+            ReadEtcd.Plan(UpgradeStepMessages.ReadEtcdVersions, EtcdHealthScript.Text),
+            AddOnsAreNew.Plan(
                 UpgradeStepMessages.CheckAddOns,
                 ShellScript.Text("old-add-ons", ("KUBECTL", KubeadmText.Kubectl), ("VERSION", input.Spec.Version))
             ),
-            PlannedCommand.Read(
-                ExecKey,
-                UpgradeStepMessages.RunInPod,
-                ShellScript.Text("run-in-pod", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-            ),
+            ExecWorks.Plan(UpgradeStepMessages.RunInPod, KubeadmText.NodeScript("run-in-pod", target)),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         var version = context.Spec.Version;
         var nextRefresh = context.Time.GetUtcNow();
         await context.UntilAsync(
             new Wait(UpgradeStepMessages.UpgradeToBeComplete(version), TimeSpan.FromMinutes(5), UpgradeStepMessages.PodsStartSlowly),
-            async token =>
-                await WhyNodesDifferAsync(context, token)
-                ?? await RefreshIfPodsDifferAsync(token)
-                ?? await WhyEtcdDiffersAsync(context, token),
-            cancellationToken
+            async () => await WhyNodesDifferAsync(context) ?? await RefreshIfPodsDifferAsync() ?? await WhyEtcdDiffersAsync(context)
         );
         await context.UntilAsync(
             new Wait(UpgradeStepMessages.ExecToWork, TimeSpan.FromMinutes(2), UpgradeStepMessages.PodsStartSlowly),
-            async token =>
-                await context.ReadAsync(ExecKey, token) is var result && result == "right"
-                    ? null
-                    : UpgradeStepMessages.ExecFails(context.Target, result),
-            cancellationToken
+            async () => await context.WhyNotAsync(ExecWorks) is { } error ? UpgradeStepMessages.ExecFails(context.Target, error) : null
         );
-        if (await context.ReadAsync(AddOnsKey, cancellationToken) is { Length: > 0 } image)
+        if (await context.WhyNotAsync(AddOnsAreNew) is { } image)
         {
-            throw new CommandFailedException(
-                context.Target.HostName,
-                UpgradeStepMessages.CheckAddOns,
-                1,
-                UpgradeStepMessages.AddOnsOld(image, version)
-            );
+            throw context.Failure(UpgradeStepMessages.CheckAddOns, UpgradeStepMessages.AddOnsOld(image, version));
         }
 
-        await context.SayAsync(UpgradeStepMessages.UpgradeComplete(version, context.Members.Count()), cancellationToken);
+        await context.SayAsync(UpgradeStepMessages.UpgradeComplete(version, context.Members.Count()));
 
-        async Task<string?> RefreshIfPodsDifferAsync(CancellationToken token)
+        async Task<string?> RefreshIfPodsDifferAsync()
         {
-            var why = await WhyPodsDifferAsync(context, token);
+            var why = await WhyPodsDifferAsync(context);
             if (why is not null && context.Time.GetUtcNow() >= nextRefresh)
             {
                 nextRefresh = context.Time.GetUtcNow() + RefreshInterval;
-                await context.ChangeAsync(RefreshKey, token);
+                await context.ChangeAsync(Refresh);
             }
 
             return why;
         }
     }
 
-    private static async Task<Message?> WhyNodesDifferAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyNodesDifferAsync(StepContext context)
     {
-        var result = await context.TryReadAsync(NodesKey, cancellationToken);
+        var result = await context.TryReadAsync(NodeVersions.List);
         if (!result.Succeeded)
         {
             return result.LastLine;
@@ -116,17 +88,17 @@ public sealed class VerifyUpgrade : IStep
         return others.Count == 0 ? null : UpgradeStepMessages.NodesDiffer(others);
     }
 
-    private static async Task<string?> WhyPodsDifferAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<string?> WhyPodsDifferAsync(StepContext context)
     {
-        var result = await context.TryReadAsync(PodsKey, cancellationToken);
+        var result = await context.TryReadAsync(ControlPlanePods.List);
         return result.Succeeded
             ? ControlPlanePods.Parse(context.Target.HostName, result).FirstOrDefault(p => !p.Runs(context.Spec.Version))?.ToString()
             : result.LastLine;
     }
 
-    private static async Task<Message?> WhyEtcdDiffersAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<Message?> WhyEtcdDiffersAsync(StepContext context)
     {
-        var result = await context.TryReadAsync(EtcdKey, cancellationToken);
+        var result = await context.TryReadAsync(ReadEtcd);
         if (!result.Succeeded)
         {
             return result.LastLine;

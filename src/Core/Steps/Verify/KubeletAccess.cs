@@ -12,9 +12,6 @@ namespace ClusterPanel.Core.Steps;
 /// <remarks>Source: https://github.com/kubernetes/kubernetes/pull/138957</remarks>
 internal static class KubeletAccess
 {
-    /// <summary>The state that <see cref="ReadLog"/> prints if the API server lacks the rights.</summary>
-    public const string Forbidden = "forbidden";
-
     /// <summary>Creates the binding of kubeadm.</summary>
     public static string Grant { get; } = ShellScript.Text("allow-kubelet-access", ("KUBECTL", KubeadmText.Kubectl));
 
@@ -24,6 +21,5 @@ internal static class KubeletAccess
     public static string IsMissing { get; } = ShellScript.Text("kubelet-access-missing", ("KUBECTL", KubeadmText.Kubectl));
 
     /// <summary>Reads a line of the log of a master's own etcd. On masters, kubectl uses their own API server.</summary>
-    public static string ReadLog(ClusterMember master) =>
-        ShellScript.Text("read-pod-log", ("KUBECTL", KubeadmText.Kubectl), ("NODE", master.NodeName));
+    public static string ReadLog(ClusterMember master) => KubeadmText.NodeScript("read-pod-log", master);
 }

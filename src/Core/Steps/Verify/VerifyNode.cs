@@ -14,63 +14,61 @@ namespace ClusterPanel.Core.Steps;
 /// master uses another master's API server.
 /// Until the user has installed the pod network, it checks what is possible without one.
 /// </summary>
-public sealed class VerifyNode : IStep
+internal sealed class VerifyNode : IStep
 {
-    private const string OwnNetworkKey = "own-network";
-    private const string DnsKey = "dns";
-    private const string LogsKey = "logs";
-    private const string AllowLogsKey = "allow-logs";
-
     // A time has 27 characters.
     private const int MaximumWordLength = 64;
 
-    /// <inheritdoc/>
+    private static readonly ReadCommand ReadNode = new("node");
+    private static readonly ReadCommand<(Outcome, string)> OwnEtcd = new("etcd", Parse);
+    private static readonly ChangeCommand RestartKubelet = new("restart-kubelet");
+    private static readonly ReadCommand<(Outcome, string)> PodLog = new("logs", Parse);
+    private static readonly ChangeCommand AllowLogs = new("allow-logs");
+    private static readonly ReadCommand QueryDns = new("dns");
+    private static readonly CheckCommand NetworkIsMissing = new("own-network", expected: "missing");
+
+    private enum Outcome
+    {
+        Failed,
+        Refused,
+        Forbidden,
+        Right,
+    }
+
     public string Key => "verify-node";
 
-    /// <inheritdoc/>
     public Message Title => NodeStepMessages.VerifyNodeTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ApiReady.Command(input.Spec.ApiServerPort),
-            PlannedCommand.Read(
-                "node",
-                NodeStepMessages.ReadNodeState,
-                ShellScript.Text("node-readiness", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-            ) with
-            {
-                OnControlPlane = true,
-            },
-            .. input.Spec.HasOwnNetwork ? [OwnNetwork(target)] : Array.Empty<PlannedCommand>(),
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            ReadNode.Plan(NodeStepMessages.ReadNodeState, KubeadmText.NodeScript("node-readiness", target)).OnAnyMaster(),
+            .. input.Spec.HasOwnNetwork ? [PlanOwnNetwork(target)] : Array.Empty<PlannedCommand>(),
             .. target.Role == NodeRole.Worker
-                ? new[] { InstallLoadBalancer.VipReady(input.Spec) }
+                ? new[] { InstallLoadBalancer.PlanVipCheck(input.Spec) }
                 :
                 [
-                    PlannedCommand.Read("etcd", NodeStepMessages.CheckOwnEtcd, EtcdText.State(target.NodeName)),
-                    PlannedCommand.Change("restart-kubelet", NodeStepMessages.RestartKubeletForEtcd, "systemctl restart kubelet"),
-                    OtherMasters.Command(input.Spec, target),
-                    PlannedCommand.Read(LogsKey, NodeStepMessages.ReadPodLog, KubeletAccess.ReadLog(target)),
-                    PlannedCommand.Change(AllowLogsKey, NodeStepMessages.AllowPodLogs, KubeletAccess.Grant),
+                    OwnEtcd.Plan(NodeStepMessages.CheckOwnEtcd, EtcdText.State(target.NodeName)),
+                    RestartKubelet.Plan(NodeStepMessages.RestartKubeletForEtcd, """systemctl restart kubelet"""),
+                    OtherMasters.Plan(input.Spec, target),
+                    PodLog.Plan(NodeStepMessages.ReadPodLog, KubeletAccess.ReadLog(target)),
+                    AllowLogs.Plan(NodeStepMessages.AllowPodLogs, KubeletAccess.Grant),
                 ],
-            HostSnapshot.Machine,
-            HostSnapshot.Read,
-            HostSnapshot.Restore,
-            PlannedCommand.Read("read-record", NodeStepMessages.ReadHostRecord, HostSnapshot.Pack),
-            PlannedCommand.Read(DnsKey, NodeStepMessages.QueryDns, ShellScript.Text("dns-query", ("ADDRESS", DnsAddress(input.Spec)))) with
-            {
-                Input = NodeStepMessages.DnsQuery,
-            },
+            .. HostSnapshot.PlanRestore,
+            HostSnapshot.PlanSave(NodeStepMessages.ReadHostRecord),
+            QueryDns.Plan(
+                NodeStepMessages.QueryDns,
+                ShellScript.Text("dns-query", ("ADDRESS", DnsAddress(input.Spec))),
+                input: NodeStepMessages.DnsQuery
+            ),
         ];
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var master =
-            context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync(cancellationToken);
+        var master = context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync();
         if (context.Target.Role == NodeRole.ControlPlane)
         {
-            await WaitForEtcdAsync(context, cancellationToken);
+            await WaitForEtcdAsync(context);
         }
 
         string? firstRenewal = null;
@@ -78,9 +76,9 @@ public sealed class VerifyNode : IStep
         Task ReadyAsync(bool withNewLease) =>
             context.UntilAsync(
                 new Wait(NodeStepMessages.NodeReadiness(context.Target), TimeSpan.FromMinutes(5), NodeStepMessages.PodNetworkStarting),
-                async token =>
+                async () =>
                 {
-                    var result = await context.TryReadAsync("node", token, master);
+                    var result = await context.TryReadAsync(ReadNode, master);
                     var words = result.Succeeded
                         ? HostAnswer.Read(master.HostName, NodeStepMessages.NodeState, result.Output, ReadState)
                         : [];
@@ -96,41 +94,39 @@ public sealed class VerifyNode : IStep
                     }
 
                     firstRenewal ??= words[1];
-                    hasNetwork =
-                        words[0] == "True"
-                        || !context.Spec.HasOwnNetwork
-                        || await context.ReadAsync(OwnNetworkKey, token, master) != "missing";
+                    hasNetwork = words[0] == "True" || !context.Spec.HasOwnNetwork || !await context.HoldsAsync(NetworkIsMissing, master);
                     return words[0] != "True" && hasNetwork ? NodeStepMessages.NodeNotReady(words[0])
                         : withNewLease && words[1] == firstRenewal ? NodeStepMessages.LeaseNotRenewed(firstRenewal)
                         : null;
-                },
-                cancellationToken
+                }
             );
 
         // kubelet renews the Lease every ten seconds. In the meantime, the step checks everything else.
         await ReadyAsync(withNewLease: false);
         if (context.Target.Role == NodeRole.Worker)
         {
-            await context.UntilAsync(InstallLoadBalancer.ForTheVip, "vip-ready", cancellationToken);
+            await context.UntilAsync(InstallLoadBalancer.ForTheVip, InstallLoadBalancer.CheckVip);
         }
         else
         {
-            await context.UntilAsync(OtherMasters.ToEnd(TimeSpan.FromMinutes(1)), OtherMasters.Key, cancellationToken);
-            await WaitForLogsAsync(context, cancellationToken);
+            await context.UntilAsync(OtherMasters.ToEnd(TimeSpan.FromMinutes(1)), OtherMasters.Check);
+            await WaitForLogsAsync(context);
         }
 
         if (hasNetwork)
         {
-            await WaitForDnsAsync(context, cancellationToken);
+            await WaitForDnsAsync(context);
         }
         else
         {
-            await context.SayAsync(NodeStepMessages.PodNetworkMissing(context.Target), cancellationToken);
+            await context.SayAsync(NodeStepMessages.PodNetworkMissing(context.Target));
         }
 
-        await SaveRecordAsync(context, cancellationToken);
+        await SaveRecordAsync(context);
         await ReadyAsync(withNewLease: true);
     }
+
+    private static (Outcome, string) Parse(string line) => (HostAnswer.Word<Outcome>(line), line);
 
     // The status of the Ready condition, and when the Lease was renewed. Empty if one of them is missing.
     private static string[] ReadState(string output) =>
@@ -143,79 +139,67 @@ public sealed class VerifyNode : IStep
             : [];
 
     // If any node is Ready, the network is installed, and this node only waits for its pod.
-    private static PlannedCommand OwnNetwork(ClusterMember target) =>
-        PlannedCommand.Read(
-            OwnNetworkKey,
-            NodeStepMessages.CheckOwnPodNetwork,
-            ShellScript.Text("own-network-state", ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName))
-        ) with
-        {
-            OnControlPlane = true,
-        };
+    private static PlannedCommand PlanOwnNetwork(ClusterMember target) =>
+        NetworkIsMissing.Plan(NodeStepMessages.CheckOwnPodNetwork, KubeadmText.NodeScript("own-network-state", target)).OnAnyMaster();
 
     // If the host has lost its record, the rest of it must not replace the panel's copy.
-    private static async Task SaveRecordAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task SaveRecordAsync(StepContext context)
     {
-        if (await context.ReadAsync("record", cancellationToken) == "there")
+        if (await context.ReadAsync(HostSnapshot.State) == RecordState.There)
         {
-            await HostSnapshot.SaveAsync(context, cancellationToken);
+            await HostSnapshot.SaveAsync(context);
         }
-        else if (await HostSnapshot.OpenAsync(context, cancellationToken) is { } record)
+        else if (await HostSnapshot.OpenAsync(context) is { } record)
         {
-            await context.SayAsync(NodeStepMessages.HostRecordLost, cancellationToken);
-            await context.ChangeAsync("restore-record", cancellationToken, input: record);
+            await context.SayAsync(NodeStepMessages.HostRecordLost);
+            await context.ChangeAsync(HostSnapshot.Restore, input: record);
         }
     }
 
-    private static Task WaitForEtcdAsync(StepContext context, CancellationToken cancellationToken) =>
-        context.UntilAsync(
-            new Wait(NodeStepMessages.OwnEtcd, TimeSpan.FromMinutes(3), NodeStepMessages.EtcdNotStarting),
-            async token =>
+    private static Task WaitForEtcdAsync(StepContext context) =>
+        context.UntilAsync(new Wait(NodeStepMessages.OwnEtcd, TimeSpan.FromMinutes(3), NodeStepMessages.EtcdNotStarting), async () =>
+        {
+            var (outcome, text) = await context.ReadAsync(OwnEtcd);
+            if (outcome == Outcome.Refused)
             {
-                var state = await context.ReadAsync("etcd", token);
-                if (state == "refused")
-                {
-                    await context.SayAsync(NodeStepMessages.EtcdPodRejected, token);
-                    await context.ChangeAsync("restart-kubelet", token);
-                }
+                await context.SayAsync(NodeStepMessages.EtcdPodRejected);
+                await context.ChangeAsync(RestartKubelet);
+            }
 
-                return state == "right" ? null : state;
-            },
-            cancellationToken
-        );
+            return outcome == Outcome.Right ? null : text;
+        });
 
-    private static async Task WaitForLogsAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task WaitForLogsAsync(StepContext context)
     {
         var isAllowed = false;
         await context.UntilAsync(
             new Wait(NodeStepMessages.LogOfPod, TimeSpan.FromMinutes(2), NodeStepMessages.KubeletPortBlocked),
-            async token =>
+            async () =>
             {
-                var state = await context.ReadAsync(LogsKey, token);
-                if (state == KubeletAccess.Forbidden && !isAllowed)
+                var (outcome, text) = await context.ReadAsync(PodLog);
+                if (outcome == Outcome.Forbidden && !isAllowed)
                 {
-                    await context.SayAsync(NodeStepMessages.PodLogsForbidden, token);
-                    await context.ChangeAsync(AllowLogsKey, token);
+                    await context.SayAsync(NodeStepMessages.PodLogsForbidden);
+                    await context.ChangeAsync(AllowLogs);
                     isAllowed = true;
                 }
 
-                return state == "right" ? null : state;
-            },
-            cancellationToken
+                return outcome == Outcome.Right ? null : text;
+            }
         );
     }
 
-    private static async Task WaitForDnsAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task WaitForDnsAsync(StepContext context)
     {
         var services = Ipv4Networks.Parse(context.Spec.ServiceSubnet);
         var name = $"kubernetes.default.svc.{context.Spec.DnsDomain}";
         await context.UntilAsync(
             new Wait(NodeStepMessages.DnsResponse(context.Target), TimeSpan.FromMinutes(4), NodeStepMessages.DnsStartingOrBlocked),
-            async token =>
+            async () =>
             {
                 try
                 {
-                    var addresses = await LookUpAsync(context, name, token);
+                    var addresses = await LookUpAsync(context, name);
                     return addresses.Contains(services.AddressAt(1))
                         ? null
                         : NodeStepMessages.DnsAnswerWrong(name, addresses, services.AddressAt(1));
@@ -224,21 +208,20 @@ public sealed class VerifyNode : IStep
                 {
                     return e.Reason;
                 }
-            },
-            cancellationToken
+            }
         );
     }
 
-    private static async Task<IReadOnlyList<string>> LookUpAsync(StepContext context, string name, CancellationToken cancellationToken)
+    private static async Task<IReadOnlyList<string>> LookUpAsync(StepContext context, string name)
     {
         try
         {
-            await using var forward = await context.ForwardAsync(context.Target, DnsAddress(context.Spec), 53, cancellationToken);
-            return await ClusterDns.LookUpAsync(forward.LocalPort, name, cancellationToken);
+            await using var forward = await context.ForwardAsync(context.Target, DnsAddress(context.Spec), 53);
+            return await ClusterDns.LookUpAsync(forward.LocalPort, name, context.Stopped);
         }
         catch (ForwardingForbiddenException)
         {
-            var result = await context.TryReadAsync(DnsKey, cancellationToken, input: ClusterDns.Question(name));
+            var result = await context.TryReadAsync(QueryDns, input: ClusterDns.Question(name));
             return result.Succeeded
                 ? ClusterDns.Read(result.RawOutput)
                 : throw new IOException(result.Error.Length > 0 ? result.LastLine : NetworkingMessages.ClusterDnsDown.English);

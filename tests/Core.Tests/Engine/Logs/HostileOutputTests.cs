@@ -26,7 +26,7 @@ public sealed class HostileOutputTests
             FakeSessions.Result(Fence.Outdated, "", "a newer lease holder changed this host: token 1234 of panel-9:1:ab, ours is 7\n")
         );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(DeploymentStatus.Failed, _bench.Store.Outcome);
         Assert.Contains(
@@ -45,7 +45,7 @@ public sealed class HostileOutputTests
         );
         _bench.Store.OnRenew = _ => Task.FromResult(false);
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Null(_bench.Store.Outcome);
     }
@@ -56,7 +56,7 @@ public sealed class HostileOutputTests
         _bench.Limits = LogLimits.Default with { LinesPerCommand = 100 };
         AnswerChange(FakeSessions.Result(0, new string('\n', 1_000_000) + "end", ""));
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.InRange(_bench.Store.LogTexts.Count(), 100, 100 + OutputLimit.EndLines + 20);
         Assert.Contains(
@@ -116,12 +116,10 @@ public sealed class HostileOutputTests
             .Stage("first", 50, 1, async (context, stop) =>
             {
                 var asked = 0;
-                await context.UntilAsync(
-                    new Wait("it", TimeSpan.FromMinutes(1), "none"),
-                    _ => Task.FromResult<Message?>(asked++ < 4 ? $"not yet: {Secret}" : null),
-                    stop
+                await context.UntilAsync(new Wait("it", TimeSpan.FromMinutes(1), "none"), () =>
+                    Task.FromResult<Message?>(asked++ < 4 ? $"not yet: {Secret}" : null)
                 );
-                await context.ChangeAsync("change", stop);
+                await context.ChangeAsync(FakeStep.Change);
             })
             .Run();
 
@@ -180,10 +178,8 @@ public sealed class HostileOutputTests
             .Stage("first", 50, 1, async (context, stop) =>
             {
                 var asked = 0;
-                await context.UntilAsync(
-                    new Wait("it", TimeSpan.FromMinutes(1), "none"),
-                    _ => Task.FromResult<Message?>(asked++ < 4 ? new string('x', 100_000) : null),
-                    stop
+                await context.UntilAsync(new Wait("it", TimeSpan.FromMinutes(1), "none"), () =>
+                    Task.FromResult<Message?>(asked++ < 4 ? new string('x', 100_000) : null)
                 );
             })
             .Run();
@@ -198,10 +194,8 @@ public sealed class HostileOutputTests
     {
         _bench
             .Stage("first", 50, 1, (context, stop) =>
-                context.UntilAsync(
-                    new Wait("it", TimeSpan.FromMinutes(1), "none"),
-                    _ => Task.FromResult<Message?>(new string('x', 100_000)),
-                    stop
+                context.UntilAsync(new Wait("it", TimeSpan.FromMinutes(1), "none"), () =>
+                    Task.FromResult<Message?>(new string('x', 100_000))
                 )
             )
             .Run();
@@ -225,7 +219,7 @@ public sealed class HostileOutputTests
                 }
             );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal("Title of first failed on h1: Change for first: exit code 9 on h1: broken", _bench.Store.Reason);
     }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -23,7 +24,7 @@ public sealed class CommandProgressTests
             return FakeSessions.Ok(answers.Dequeue());
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
         Assert.Contains("Long change for first: 2 of 3", activities);

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -22,7 +23,7 @@ public sealed class DeploymentRunnerFailureTests
                 }
             );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         var failure = _bench.Store.AttemptOf("first", 1).Failure!;
         Assert.Equal(FailureKind.Permanent, failure.Kind);
@@ -47,7 +48,7 @@ public sealed class DeploymentRunnerFailureTests
             .Stage("first", 50, 1, async (context, stop) =>
             {
                 await Task.Delay(TimeSpan.FromMinutes(5), context.Time, stop);
-                await context.ChangeAsync("change", stop);
+                await context.ChangeAsync(FakeStep.Change);
             })
             .Run();
 
@@ -66,7 +67,7 @@ public sealed class DeploymentRunnerFailureTests
                 _ => Task.FromResult(FakeSessions.Ok("")),
             };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         var failure = _bench.Store.AttemptOf("first", 1).Failure!;
         Assert.Equal((9, "Hosts.CommandFailed"), (failure.ExitCode, failure.Code));
@@ -83,7 +84,7 @@ public sealed class DeploymentRunnerFailureTests
             throw new HostAuthenticationException(host.Name, "h1 refused the password of ops.");
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(1, tries);
         Assert.Equal(FailureKind.Authentication, _bench.Store.AttemptOf("first", 1).Failure!.Kind);
@@ -95,7 +96,7 @@ public sealed class DeploymentRunnerFailureTests
     {
         _bench.Sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Result(Fence.Foreign, "", "this host belongs to cluster x\n"));
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(FailureKind.Foreign, _bench.Store.AttemptOf("first", 1).Failure!.Kind);
     }
@@ -103,7 +104,7 @@ public sealed class DeploymentRunnerFailureTests
     [Fact]
     public void RunAsync_StepRequestsAnUnplannedCommand_FailsAndRunsNothing()
     {
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("rm-rf", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(new("rm-rf"))).Run();
 
         Assert.Equal(StepStatus.Failed, _bench.Store.AttemptOf("first", 1).Status);
         Assert.Contains("\"rm-rf\" (Change), which is not in the plan", _bench.Store.Reason);
@@ -113,7 +114,7 @@ public sealed class DeploymentRunnerFailureTests
     [Fact]
     public void RunAsync_StepUsesAReadingCommandForAChange_FailsAndRunsNothing()
     {
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("look", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(new("look"))).Run();
 
         Assert.Equal(DeploymentStatus.Failed, _bench.Store.Outcome);
         Assert.Empty(_bench.Sessions.Ran);
@@ -153,7 +154,7 @@ public sealed class DeploymentRunnerFailureTests
                 )
             );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
         Assert.Contains(_bench.Store.LogTexts, t =>
@@ -208,7 +209,7 @@ public sealed class DeploymentRunnerFailureTests
             return Task.FromResult(FakeSessions.Ok("running 0 0 -\n"));
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Contains("still runs after 30 minutes", _bench.Store.Reason);
     }
@@ -237,7 +238,7 @@ public sealed class DeploymentRunnerFailureTests
                 : FakeSessions.Ok("running 0 0 -\n");
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Contains("still runs after 30 minutes", _bench.Store.Reason);
         Assert.InRange(followed, 150, 200);

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -32,7 +33,7 @@ public sealed class DeploymentRunnerRequestTests
         };
 
         _bench
-            .Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop))
+            .Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange))
             .Stage("later", 50, 1, RunnerBench.Pause)
             .Run();
 

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -143,7 +144,7 @@ public sealed class DeploymentRunnerResumeTests
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(FakeSessions.Ok(command.Summary == $"Follow {unit.Name}" ? "ended 4 0 0\nend\n" : ""));
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Contains(_bench.Sessions.Ran, r => r.Command.Script == unit.Follow(6, 3));
         Assert.Equal(new StreamOffsets(unit.Name, 10, 3), _bench.Store.Offsets[unit.Name]);

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -77,7 +78,7 @@ public sealed class DeploymentRunnerRetryTests
         var answers = new Queue<int>([Fence.Busy, 0]);
         _bench.Sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Result(answers.TryDequeue(out var code) ? code : 0, "", ""));
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
         Assert.Empty(answers);
@@ -104,7 +105,7 @@ public sealed class DeploymentRunnerRetryTests
             );
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Equal(2, runs);
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
@@ -125,7 +126,7 @@ public sealed class DeploymentRunnerRetryTests
                 )
             );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
         Assert.Contains(_bench.Store.LogTexts, t =>
@@ -146,7 +147,7 @@ public sealed class DeploymentRunnerRetryTests
                 command.Summary != "Check for full disks" && fails-- > 0 ? FakeSessions.Result(1, "", error) : FakeSessions.Ok("")
             );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
         Assert.Contains(_bench.Store.LogTexts, t => t.Contains("A disk was full a moment ago. Retrying", StringComparison.Ordinal));
@@ -167,7 +168,7 @@ public sealed class DeploymentRunnerRetryTests
         var fails = 1;
         _bench.Sessions.Respond = (_, _, _) => Task.FromResult(fails-- > 0 ? FakeSessions.Result(1, "", error) : FakeSessions.Ok(""));
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(outcome, _bench.Store.Outcome);
     }
@@ -181,7 +182,7 @@ public sealed class DeploymentRunnerRetryTests
                 host.Name == "h2" && fails-- > 0 ? FakeSessions.Result(1, "", "etcdserver: request timed out\n") : FakeSessions.Ok("")
             );
 
-        _bench.Stage("first", 50, 1, async (context, stop) => await context.ChangeAsync("change", stop, Samples.Spec().Members[1])).Run();
+        _bench.Stage("first", 50, 1, async (context, _) => await context.ChangeAsync(FakeStep.Change, Samples.Spec().Members[1])).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
         Assert.Equal(2, _bench.Store.LogTexts.Count(t => t.Contains("Retrying", StringComparison.Ordinal)));

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -67,7 +68,7 @@ public sealed class DeploymentRunnerStopTests
             Task.FromResult(FakeSessions.Result(Fence.Outdated, "", "a newer lease holder changed this host\n"));
         _bench.Store.OnRenew = _ => Task.FromResult(false);
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Stage("later", 50, 1, RunnerBench.Pause).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Stage("later", 50, 1, RunnerBench.Pause).Run();
 
         Assert.Null(_bench.Store.Outcome);
         Assert.False(_bench.Store.Released);
@@ -88,9 +89,9 @@ public sealed class DeploymentRunnerStopTests
         _bench
             .Stage("first", 50, 2, async (context, stop) =>
             {
-                await context.ChangeAsync("change", stop);
+                await context.ChangeAsync(FakeStep.Change);
                 await Task.Delay(TimeSpan.FromMinutes(5), context.Time, stop);
-                await context.ChangeAsync("change", stop);
+                await context.ChangeAsync(FakeStep.Change);
             })
             .Run();
 
@@ -110,8 +111,8 @@ public sealed class DeploymentRunnerStopTests
         _bench
             .Stage("first", 50, 1, async (context, stop) =>
             {
-                await context.ForgetBackgroundAsync("long", stop);
-                await context.TryReadAsync("look", stop);
+                await context.ForgetBackgroundAsync(FakeStep.LongChange);
+                await context.TryReadAsync(FakeStep.Look);
             })
             .Run();
 
@@ -126,7 +127,7 @@ public sealed class DeploymentRunnerStopTests
             .Stage("first", 50, 1, async (context, stop) =>
             {
                 _bench.Store.Token = 8;
-                await context.SayAsync("This line must not be stored.", stop);
+                await context.SayAsync("This line must not be stored.");
                 await Task.Delay(TimeSpan.FromMinutes(1), context.Time, stop);
             })
             .Run();

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -178,7 +179,7 @@ public sealed class DeploymentRunnerTests
     [Fact]
     public void RunAsync_Succeeds_ClosesEverySession()
     {
-        _bench.Stage("first", 50, 5, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 5, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.Equal(5, _bench.Sessions.Ran.Count);
         Assert.Equal(0, _bench.Sessions.Open);
@@ -193,10 +194,8 @@ public sealed class DeploymentRunnerTests
 
         _bench
             .Stage("first", 50, 1, (context, stop) =>
-                context.UntilAsync(
-                    new Wait("the moon", TimeSpan.FromMinutes(1), "clouds"),
-                    _ => Task.FromResult<Message?>(++tries < 6 ? "it is behind a cloud" : null),
-                    stop
+                context.UntilAsync(new Wait("the moon", TimeSpan.FromMinutes(1), "clouds"), () =>
+                    Task.FromResult<Message?>(++tries < 6 ? "it is behind a cloud" : null)
                 )
             )
             .Run();
@@ -224,7 +223,7 @@ public sealed class DeploymentRunnerTests
                     )
             );
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         var failure = _bench.Store.AttemptOf("first", 1).Failure!;
         var everything = string.Join(
@@ -244,9 +243,9 @@ public sealed class DeploymentRunnerTests
         _bench
             .Stage("first", 50, 1, async (context, stop) =>
             {
-                await context.SayAsync("before", stop);
-                await context.ChangeAsync("change", stop);
-                await context.SayAsync("after", stop);
+                await context.SayAsync("before");
+                await context.ChangeAsync(FakeStep.Change);
+                await context.SayAsync("after");
             })
             .Run();
 

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Engine;
 
@@ -21,7 +22,7 @@ public sealed class WaitNoticesTests
                 _ => null,
             };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.UntilAsync(wait, _ => Task.FromResult<Message?>(Reason()), stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.UntilAsync(wait, () => Task.FromResult<Message?>(Reason()))).Run();
 
         Assert.Equal(
             [
@@ -51,7 +52,7 @@ public sealed class WaitNoticesTests
             return FakeSessions.Ok(answers.Dequeue());
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.RunInBackgroundAsync("long", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.RunInBackgroundAsync(FakeStep.LongChange)).Run();
 
         Assert.Equal([$"Still waiting for the end of \"Long change for first\" after 30 s. {seen}"], Notices);
     }
@@ -66,7 +67,7 @@ public sealed class WaitNoticesTests
             return FakeSessions.Ok("");
         };
 
-        _bench.Stage("first", 50, 1, (context, stop) => context.ChangeAsync("change", stop)).Run();
+        _bench.Stage("first", 50, 1, (context, _) => context.ChangeAsync(FakeStep.Change)).Run();
 
         Assert.EndsWith("after 30 s. Last seen: evicting pod web", Assert.Single(Notices), StringComparison.Ordinal);
     }

@@ -99,7 +99,7 @@ public sealed class HostAnswerFuzzTests
 
     [Fact]
     public void RestartState_AnyAnswer_IsReadOrRefused() =>
-        Mutations.Check(["needed: /run/reboot-required exists\n"], answer =>
+        Mutations.Check(["needed: /run/reboot-required exists"], answer =>
             HostAnswer.Read("h1", "The state of its restart", answer, RestartHost.Parse)
         );
 

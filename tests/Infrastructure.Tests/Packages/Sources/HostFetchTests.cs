@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Steps;
@@ -103,7 +104,7 @@ public sealed class HostFetchTests : IAsyncLifetime
             CniManifest = "",
             Members = [member],
         };
-        var script = new SendPackage()
+        var script = ((IStep<string>)AllSteps.Catalog.Find("send-package"))
             .Commands(new PlanInput(Guid.NewGuid(), spec, package), member, package.HostAddress)
             .Single(c => c.Key == "fetch")
             .Script;

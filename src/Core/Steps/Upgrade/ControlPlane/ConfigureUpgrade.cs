@@ -11,15 +11,15 @@ namespace ClusterPanel.Core.Steps;
 /// first package, which the new package may not have. When it first writes a configuration with the validity of certificates, it sets its
 /// own default of a year, and masters that join later would get such certificates.
 /// </summary>
-public sealed class ConfigureUpgrade : IStep
+internal sealed class ConfigureUpgrade : IStep
 {
-    /// <inheritdoc/>
+    private static readonly CheckCommand IsConfigured = new("configuration");
+    private static readonly ChangeCommand WriteConfiguration = new("write-configuration");
+
     public string Key => "configure-upgrade";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.ConfigureUpgradeTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         (string, object)[] arguments =
@@ -32,27 +32,18 @@ public sealed class ConfigureUpgrade : IStep
         ];
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            PlannedCommand.Read(
-                "configuration",
-                UpgradeStepMessages.CheckConfiguration,
-                ShellScript.Text("upgrade-configuration-state", arguments)
-            ),
-            PlannedCommand.Change(
-                "write-configuration",
-                UpgradeStepMessages.WriteConfiguration,
-                ShellScript.Text("write-upgrade-configuration", arguments)
-            ),
-            .. SocketAnnotation.Commands(input.Spec, input.Spec.Members),
+            ApiReady.Plan(input.Spec),
+            IsConfigured.Plan(UpgradeStepMessages.CheckConfiguration, ShellScript.Text("upgrade-configuration-state", arguments)),
+            WriteConfiguration.Plan(UpgradeStepMessages.WriteConfiguration, ShellScript.Text("write-upgrade-configuration", arguments)),
+            .. SocketAnnotation.Plan(input.Spec, input.Spec.Members),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
-        await CheckChangeVerify.RunAsync(context, "configuration", "right", "write-configuration", cancellationToken);
-        await SocketAnnotation.RestoreAsync(context, context.Target, cancellationToken);
+        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
+        await context.EnsureAsync(IsConfigured, WriteConfiguration);
+        await SocketAnnotation.RestoreAsync(context, context.Target);
     }
 
     // As Go prints it, and therefore kubeadm, so that the check finds no difference afterwards.

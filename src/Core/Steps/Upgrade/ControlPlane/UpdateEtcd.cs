@@ -11,22 +11,24 @@ namespace ClusterPanel.Core.Steps;
 /// Restarts a master's etcd with the package's <see cref="EtcdUpdate"/> while all members are healthy. If it does not become healthy, the
 /// master goes back to its previous manifest, without the panel.
 /// </summary>
-public sealed class UpdateEtcd : IStep
+internal sealed class UpdateEtcd : IStep
 {
-    private const string StateKey = "state",
-        UpdateKey = "update",
-        RestoreKey = "restore";
-    private const string Right = "right",
-        Old = "old",
-        Begun = "begun";
+    private static readonly ReadCommand<UpdateState> State = new("state", HostAnswer.Word<UpdateState>);
+    private static readonly BackgroundCommand Update = new("update");
+    private static readonly ChangeCommand Restore = new("restore");
 
-    /// <inheritdoc/>
+    private enum UpdateState
+    {
+        Unknown,
+        Old,
+        Begun,
+        Right,
+    }
+
     public string Key => "update-etcd";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.UpdateEtcdTitle;
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var update = EtcdUpdate.In(input.Package.Manifest)!;
@@ -39,53 +41,45 @@ public sealed class UpdateEtcd : IStep
         (string, object)[] restart = [.. patch, ("ADDRESS", target.Address), ("PORT", input.Spec.ApiServerPort)];
         return
         [
-            ApiReady.Command(input.Spec.ApiServerPort, onControlPlane: false),
-            EtcdCommands.Command,
-            PlannedCommand.Read(StateKey, UpgradeStepMessages.CheckEtcdPatch(update.Needed), ShellScript.Text("etcd-update-state", patch)),
-            PlannedCommand.Background(
-                UpdateKey,
+            ApiReady.Plan(input.Spec),
+            EtcdCommands.PlanMembers,
+            State.Plan(UpgradeStepMessages.CheckEtcdPatch(update.Needed), ShellScript.Text("etcd-update-state", patch)),
+            Update.Plan(
                 UpgradeStepMessages.UpdateEtcd(update.Image),
                 ShellScript.Text("update-etcd", [.. restart, ("KUBECTL", KubeadmText.Kubectl), ("NODE", target.NodeName)]),
-                15
+                minutes: 15
             ),
-            PlannedCommand.Change(RestoreKey, UpgradeStepMessages.RestoreEtcdManifest, ShellScript.Text("stop-etcd-update", restart)) with
-            {
-                Timeout = TimeSpan.FromMinutes(8),
-            },
+            Restore.Plan(UpgradeStepMessages.RestoreEtcdManifest, ShellScript.Text("stop-etcd-update", restart), minutes: 8),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
-        var state = "";
+        var state = UpdateState.Unknown;
         await context.UntilAsync(
             new Wait(UpgradeStepMessages.MembersToBeHealthy, TimeSpan.FromMinutes(5), EtcdStepMessages.MasterIsDown),
-            async token =>
+            async () =>
             {
-                state = await context.ReadAsync(StateKey, token);
-                return state is Right or Begun ? null
-                    : state != Old || await EtcdCommands.TryReadAsync(context, context.Target, token) is not { } members
+                state = await context.ReadAsync(State);
+                return state is UpdateState.Right or UpdateState.Begun ? null
+                    : state != UpdateState.Old || await EtcdCommands.TryReadAsync(context, context.Target) is not { } members
                         ? EtcdStepMessages.EtcdIsUnresponsive
                     : members.All(m => m.Healthy) ? null
                     : EtcdMemberList.Describe(members);
-            },
-            cancellationToken
+            }
         );
-        if (state == Right)
+        if (state == UpdateState.Right)
         {
-            await context.SayAsync(HostStepMessages.AlreadyUpToDate, cancellationToken);
+            await context.SayAsync(HostStepMessages.AlreadyUpToDate);
         }
         else
         {
-            await context.RunInBackgroundAsync(UpdateKey, cancellationToken);
+            await context.RunInBackgroundAsync(Update);
         }
 
-        await EtcdCommands.HealthyAsync(context, cancellationToken);
-        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
+        await EtcdCommands.HealthyAsync(context);
+        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
     }
 
-    /// <inheritdoc/>
-    public Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
-        context.ChangeAsync(RestoreKey, cancellationToken);
+    public Task AfterStopAsync(StepContext context) => context.ChangeAsync(Restore);
 }

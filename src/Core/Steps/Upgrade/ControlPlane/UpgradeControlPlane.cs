@@ -15,17 +15,15 @@ namespace ClusterPanel.Core.Steps;
 /// kubeadm also gives up when kubelet reports a new static pod late ("static Pod hash did not change after 5m0s"). The next run succeeds:
 /// https://github.com/kubernetes/kubernetes/issues/121776
 /// </remarks>
-public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
+internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
 {
-    private const string Right = "right";
-    private const string StateKey = "state",
-        UpgradeKey = "upgrade",
-        RestoreKey = "restore",
-        RemovedKey = "removed-masters",
-        PodsKey = "pods";
-
     // None of kubeadm's exit codes.
     private const int WentBack = 10;
+
+    private static readonly ReadCommand CheckRemovedMasters = new("removed-masters");
+    private static readonly CheckCommand IsUpgraded = new("state");
+    private static readonly BackgroundCommand Upgrade = new("upgrade");
+    private static readonly ChangeCommand Restore = new("restore");
 
     private static readonly Wait ForRemovedMasters = new(
         UpgradeStepMessages.RemovedMastersToBeGone,
@@ -33,112 +31,91 @@ public sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
         UpgradeStepMessages.PodsOfRemovedMastersStay
     );
 
-    /// <inheritdoc/>
     public string Key => "upgrade-control-plane";
 
-    /// <inheritdoc/>
     public Message Title => UpgradeStepMessages.UpgradeControlPlaneTitle;
 
-    /// <inheritdoc/>
     public ControlPlaneUpgrade DefaultArguments(PlanInput input) => new(true, input.Spec.ControlPlane.First().Address);
 
-    /// <inheritdoc/>
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ControlPlaneUpgrade arguments)
     {
         var (version, port) = (input.Spec.Version, input.Spec.ApiServerPort);
         return
         [
-            ApiReady.Command(port, onControlPlane: false),
-            EtcdCommands.Command,
-            PlannedCommand.Read(
-                RemovedKey,
+            ApiReady.Plan(input.Spec),
+            EtcdCommands.PlanMembers,
+            CheckRemovedMasters.Plan(
                 UpgradeStepMessages.CheckRemovedMasters,
                 ShellScript.Text("removed-masters-gone", ("KUBECTL", KubeadmText.Kubectl))
             ),
-            PlannedCommand.Read(
-                StateKey,
+            IsUpgraded.Plan(
                 UpgradeStepMessages.CheckControlPlane(version),
                 ShellScript.Text("control-plane-state", ("VERSION", version), ("KUBECTL", KubeadmText.Kubectl))
             ),
-            PlannedCommand.Background(
-                UpgradeKey,
+            Upgrade.Plan(
                 arguments.IsFirst ? UpgradeStepMessages.UpgradeFirst(version) : UpgradeStepMessages.UpgradeOther,
                 EtcdPatch.Write(input.Spec)
-                    + ShellScript.Text(
+                    + KubeadmText.NodeScript(
                         "upgrade-control-plane",
+                        target,
                         ("VERSION", version),
                         ("PORT", port),
                         ("ADDRESS", target.Address),
-                        ("NODE", target.NodeName),
-                        ("KUBECTL", KubeadmText.Kubectl),
                         ("NEXT_LEADER", arguments.NextLeader),
                         ("KUBEADM", HostDirectories.Unpacked(input.Package) + "/bin/kubeadm"),
                         ("ARGUMENTS", KubeadmText.Upgrade(input.Spec, arguments.IsFirst) + EtcdPatch.UpgradeArgument(input.Spec)),
                         ("WENT_BACK", WentBack)
                     ),
-                60
+                minutes: 60
             ),
-            PlannedCommand.Change(
-                RestoreKey,
-                UpgradeStepMessages.RestoreControlPlane,
-                ShellScript.Text("restore-control-plane", ("PORT", port))
-            ) with
-            {
-                Timeout = TimeSpan.FromMinutes(8),
-            },
-            ControlPlanePods.Command(PodsKey, target),
+            Restore.Plan(UpgradeStepMessages.RestoreControlPlane, ShellScript.Text("restore-control-plane", ("PORT", port)), minutes: 8),
+            ControlPlanePods.Plan(target),
         ];
     }
 
-    /// <inheritdoc/>
-    public async Task RunAsync(StepContext context, CancellationToken cancellationToken)
+    public async Task RunAsync(StepContext context)
     {
         // The pods of a removed master stay for a minute. kubeadm takes them for a master that is upgraded later, and leaves kube-proxy
         // and CoreDNS to that one.
-        await context.UntilAsync(ForRemovedMasters, RemovedKey, cancellationToken);
-        if (await context.ReadAsync(StateKey, cancellationToken) == Right)
+        await context.UntilAsync(ForRemovedMasters, CheckRemovedMasters);
+        if (await context.HoldsAsync(IsUpgraded))
         {
-            await context.SayAsync(HostStepMessages.AlreadyUpToDate, cancellationToken);
+            await context.SayAsync(HostStepMessages.AlreadyUpToDate);
         }
         else
         {
-            await EtcdCommands.OthersHealthyAsync(context, cancellationToken);
-            await UpgradeAsync(context, cancellationToken);
+            await EtcdCommands.OthersHealthyAsync(context);
+            await UpgradeAsync(context);
         }
 
-        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Key, cancellationToken);
-        await EtcdCommands.HealthyAsync(context, cancellationToken);
+        await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
+        await EtcdCommands.HealthyAsync(context);
     }
 
-    /// <inheritdoc/>
-    public Task AfterStopAsync(StepContext context, CancellationToken cancellationToken) =>
-        context.ChangeAsync(RestoreKey, cancellationToken);
+    public Task AfterStopAsync(StepContext context) => context.ChangeAsync(Restore);
 
-    private static async Task UpgradeAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task UpgradeAsync(StepContext context)
     {
         try
         {
-            await context.RunInBackgroundAsync(UpgradeKey, cancellationToken);
+            await context.RunInBackgroundAsync(Upgrade);
         }
-        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && e.ExitCode != WentBack && context.IsOf(UpgradeKey, e))
+        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && e.ExitCode != WentBack && e.CommandKey == Upgrade.Key)
         {
-            await context.SayAsync(
-                UpgradeStepMessages.UpgradeRepeated(e.Reason, await DescribeAsync(context, cancellationToken)),
-                cancellationToken
-            );
-            await context.ForgetBackgroundAsync(UpgradeKey, cancellationToken);
-            await context.RunInBackgroundAsync(UpgradeKey, cancellationToken);
+            await context.SayAsync(UpgradeStepMessages.UpgradeRepeated(e.Reason, await DescribeAsync(context)));
+            await context.ForgetBackgroundAsync(Upgrade);
+            await context.RunInBackgroundAsync(Upgrade);
         }
 
-        if (await context.ReadAsync(StateKey, cancellationToken) is var state && state != Right)
+        if (await context.WhyNotAsync(IsUpgraded) is { } state)
         {
             throw new CommandFailedException(context.Target.HostName, HostStepMessages.ChangeHadNoEffect, 1, [state]);
         }
     }
 
-    private static async Task<Message> DescribeAsync(StepContext context, CancellationToken cancellationToken)
+    private static async Task<Message> DescribeAsync(StepContext context)
     {
-        var result = await context.TryReadAsync(PodsKey, cancellationToken);
+        var result = await context.TryReadAsync(ControlPlanePods.List);
         try
         {
             return result.Succeeded

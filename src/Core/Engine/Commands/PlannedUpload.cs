@@ -6,9 +6,14 @@ namespace ClusterPanel.Core.Engine;
 internal sealed class PlannedUpload(AttemptScope scope)
 {
     /// <summary>Uploads a file and shows the progress as the attempt's activity.</summary>
-    public async Task RunAsync(string key, string localPath, string remotePath, string sha256, CancellationToken cancellationToken)
+    public async Task RunAsync(
+        PlannedCommand command,
+        string localPath,
+        string remotePath,
+        string sha256,
+        CancellationToken cancellationToken
+    )
     {
-        var command = scope.Find(key, CommandKind.Upload);
         var session = await scope.SessionAsync(scope.Target, cancellationToken);
         var startTime = scope.Run.Time.GetTimestamp();
         UploadProgress last = default;

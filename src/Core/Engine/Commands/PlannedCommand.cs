@@ -18,13 +18,6 @@ public sealed record PlannedCommand(string Key, CommandKind Kind, Message Senten
     /// <summary>The time limit.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>Creates a command that changes nothing.</summary>
-    public static PlannedCommand Read(string key, Message sentence, string script) => new(key, CommandKind.Read, sentence, script);
-
-    /// <summary>Creates a command for a short change.</summary>
-    public static PlannedCommand Change(string key, Message sentence, string script) => new(key, CommandKind.Change, sentence, script);
-
-    /// <summary>Creates a command for a long change.</summary>
-    public static PlannedCommand Background(string key, Message sentence, string script, int minutes) =>
-        new(key, CommandKind.Background, sentence, script) { Timeout = TimeSpan.FromMinutes(minutes) };
+    /// <summary>The same command, but a master runs it on behalf of the stage's host.</summary>
+    public PlannedCommand OnAnyMaster() => this with { OnControlPlane = true };
 }

@@ -1,0 +1,1 @@
+cat > /dev/null; echo '@REASON@' >&2; exit 1
