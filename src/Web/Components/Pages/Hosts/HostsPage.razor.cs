@@ -184,7 +184,7 @@ public sealed partial class HostsPage
         {
             try
             {
-                await Hosts.DeleteAsync(host.Id, Leaving);
+                await Hosts.DeleteAsync(host.Id, CancellationToken.None);
             }
             catch (Core.ConflictException e)
             {

@@ -1,7 +1,5 @@
 using System.Globalization;
 using ClusterPanel.Core;
-using ClusterPanel.Core.Changes;
-using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Web.Components.Controls;

@@ -1,8 +1,6 @@
 using ClusterPanel.Core.Changes;
-using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
-using ClusterPanel.Web.Components.Controls;
 using ClusterPanel.Web.Components.Pages.Clusters.Create;
 using Microsoft.AspNetCore.Components;
 

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
-using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters;

@@ -4,7 +4,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
-using ClusterPanel.Web.Components.Controls;
 using ClusterPanel.Web.Components.Pages.Clusters.Create;
 using Microsoft.AspNetCore.Components;
 

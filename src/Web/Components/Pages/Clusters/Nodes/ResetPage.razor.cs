@@ -3,7 +3,6 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters;
