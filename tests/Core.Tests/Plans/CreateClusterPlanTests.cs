@@ -6,6 +6,7 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Plans;
 
@@ -30,7 +31,7 @@ public sealed class CreateClusterPlanTests
             }
         }
 
-        Golden.Match("plan.create-cluster", text.ToString());
+        Golden.Match("plan.create-cluster", new Abridger().Show([("plan", text.ToString())]));
     }
 
     [Fact]
