@@ -16,18 +16,14 @@ public sealed partial class MessageCatalog(string className)
 
     private static readonly ConcurrentDictionary<string, ResourceManager?> Resources = new();
 
+    // Parsers name a field for every word that they read.
+    private readonly ConcurrentDictionary<string, Message> _constants = new();
+
     /// <summary>The message whose template has the name of the calling member.</summary>
     /// <param name="arguments">Texts, messages, numbers, times, or lists of them.</param>
     /// <param name="name">Set by the compiler.</param>
-    public Message Get(object?[]? arguments = null, [CallerMemberName] string name = "")
-    {
-        var key = $"{className[..^Ending.Length]}.{name}";
-        var template = Template(key, CultureInfo.InvariantCulture) ?? throw new MissingManifestResourceException(key);
-        // Numbers and times get their format now, so that a stored message needs no types.
-        var formats = Format().Matches(template).ToLookup(m => int.Parse(m.Groups[1].Value, null), m => m.Groups[2].Value);
-        Message[] values = [.. (arguments ?? []).Select((value, index) => ToMessage(value, formats[index].FirstOrDefault()))];
-        return new(key, values, string.Format(CultureInfo.InvariantCulture, template, [.. values]));
-    }
+    public Message Get(object?[]? arguments = null, [CallerMemberName] string name = "") =>
+        arguments is null ? _constants.GetOrAdd(name, static (n, catalog) => catalog.Create(n, []), this) : Create(name, arguments);
 
     /// <summary>Another wording or a part of the calling member's message. Its template is named <c>MEMBER.VARIANT</c>.</summary>
     public Message Variant(string variant, object?[]? arguments = null, [CallerMemberName] string name = "") =>
@@ -40,6 +36,16 @@ public sealed partial class MessageCatalog(string className)
         && CompositeFormat.Parse(template).MinimumArgumentCount == arguments.Count
             ? string.Format(language, template, [.. arguments])
             : null;
+
+    private Message Create(string name, object?[] arguments)
+    {
+        var key = $"{className[..^Ending.Length]}.{name}";
+        var template = Template(key, CultureInfo.InvariantCulture) ?? throw new MissingManifestResourceException(key);
+        // Numbers and times get their format now, so that a stored message needs no types.
+        var formats = Format().Matches(template).ToLookup(m => int.Parse(m.Groups[1].Value, null), m => m.Groups[2].Value);
+        Message[] values = [.. arguments.Select((value, index) => ToMessage(value, formats[index].FirstOrDefault()))];
+        return new(key, values, string.Format(CultureInfo.InvariantCulture, template, [.. values]));
+    }
 
     private static string? Template(string key, CultureInfo language) =>
         key.Split('.', 2) is [var catalog, var name] ? Resources.GetOrAdd(catalog + Ending, Find)?.GetString(name, language) : null;
