@@ -197,7 +197,11 @@ internal static class Samples
                     .Stages
             )
             .Append(
-                PlanStages.On(Input(version, masters), [spec.Members[0]], new ApplyAddOn(), 1, arguments: new AddOnOptions("shop", false))!
+                new PlanBuilder(Input(version, masters))
+                    .Run(new ApplyAddOn(), new AddOnOptions("shop", false))
+                    .On(spec.Members[0])
+                    .OneByOne()
+                    .Build()!
             )
             .Concat(MaintenanceStages(new PlanInput(ClusterId, spec, null), [spec.Members[0], spec.Members[masters]]))
             .Concat(
@@ -213,7 +217,13 @@ internal static class Samples
                     )
                     .Stages
             )
-            .Append(PlanStages.On(new PlanInput(ClusterId, spec, PackageWithEtcdUpdate()), [spec.Members[0]], new UpdateEtcd(), 1)!)
+            .Append(
+                new PlanBuilder(new PlanInput(ClusterId, spec, PackageWithEtcdUpdate()))
+                    .Run(new UpdateEtcd())
+                    .On(spec.Members[0])
+                    .OneByOne()
+                    .Build()!
+            )
             .DistinctBy(s => s.Step);
     }
 
@@ -222,12 +232,12 @@ internal static class Samples
 
     // Plans have separate stages for masters and workers.
     private static IEnumerable<Stage> MaintenanceStages(PlanInput input, IReadOnlyList<ClusterMember> hosts) =>
-        PlanStages.Together(
-            PlanStages.On(input, hosts, new EnterMaintenance(), 1),
-            PlanStages.On(input, hosts, new RunCommand(), 1),
-            PlanStages.On(input, hosts, new RestartHost(), 1),
-            PlanStages.On(input, hosts, new UncordonNode(), 1)
-        );
+        [
+            new PlanBuilder(input).Run(new EnterMaintenance()).On(hosts).OneByOne().Build()!,
+            new PlanBuilder(input).Run(new RunCommand()).On(hosts).OneByOne().Build()!,
+            new PlanBuilder(input).Run(new RestartHost()).On(hosts).OneByOne().Build()!,
+            new PlanBuilder(input).Run(new UncordonNode()).On(hosts).OneByOne().Build()!,
+        ];
 
     /// <summary>The healthy etcd member of a master.</summary>
     public static EtcdMemberState Etcd(ClusterMember master, bool leader = false, params EtcdAlarm[] alarms) =>

@@ -1,8 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -17,44 +15,34 @@ public static class AddNodesPlan
     /// <param name="members">The current members.</param>
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> members)
     {
-        var added = Added(input, members);
-        return new Plan(
-            PlanMessages.AddNodes(added, input.Spec),
-            [.. Prepare(input, added), .. CheckBeforeJoin(input, added), .. Join(input, members)],
-            input.Spec
-        );
+        var added = input.Spec.Members.ExceptBy(members.Select(m => m.HostId), m => m.HostId).ToList();
+        var plan = new PlanBuilder(input);
+        plan.Run(new ClaimHost()).On(added);
+        plan.Then().Prepare(added);
+        plan.Then().CheckBeforeJoin(added);
+        plan.Then().Join(added, members);
+        return plan.Build(PlanMessages.AddNodes(added, input.Spec));
     }
 
     /// <summary>The stages after the preparation of the new hosts.</summary>
-    internal static IEnumerable<Stage> Join(PlanInput input, IReadOnlyList<ClusterMember> members)
+    internal static void Join(this PlanBuilder plan, IReadOnlyList<ClusterMember> added, IReadOnlyList<ClusterMember> members)
     {
-        var added = Added(input, members);
-        var masters = added.Where(m => m.Role == NodeRole.ControlPlane).ToList();
-        var workers = added.Where(m => m.Role == NodeRole.Worker).ToList();
-        var others = masters.Count == 0 ? [] : members.Where(m => m.Role == NodeRole.Worker).ToList();
-        return
-        [
-            .. Together(
-                On(input, masters, new JoinControlPlane(), OneByOne),
-                ReleaseLeases(input, masters),
-                On(input, masters, new UseOwnApiServer(), Wide),
-                Label(input, masters, "labels-of-masters"),
-                On(input, masters, new ConfigureKubectl(), Wide),
-                On(input, masters, new IssueKubeletCertificates(), Wide, "kubelet-certificates-of-masters"),
-                On(input, masters, new VerifyNode(), Wide, "verify-masters")
-            ),
-            .. KeepEtcdRunning(input, masters),
-            .. Together(Lists(input, others, "enter-load-balancer-lists", PlanMessages.ListAddedMasters)),
-            .. Together(
-                On(input, workers, new InstallLoadBalancer(), Wide),
-                On(input, workers, new JoinWorker(), Wide),
-                Label(input, workers),
-                On(input, workers, new IssueKubeletCertificates(), Wide),
-                On(input, workers, new VerifyNode(), Wide)
-            ),
-        ];
-    }
+        var (masters, workers) = (added.Masters(), added.Workers());
+        if (masters.Count > 0)
+        {
+            plan.JoinMasters(masters);
+            plan.Label(masters).Named("labels-of-masters");
+            plan.Run(new ConfigureKubectl()).On(masters);
+            plan.Run(new IssueKubeletCertificates()).On(masters).Named("kubelet-certificates-of-masters");
+            plan.Run(new VerifyNode()).On(masters).Named("verify-masters");
+            plan.Then().KeepEtcdRunning().On(masters);
+            plan.Then().UpdateLoadBalancers(PlanMessages.ListAddedMasters).On(members.Workers()).Named("enter-load-balancer-lists");
+        }
 
-    private static List<ClusterMember> Added(PlanInput input, IReadOnlyList<ClusterMember> members) =>
-        [.. input.Spec.Members.Where(m => members.All(o => o.HostId != m.HostId))];
+        plan.Then().Run(new InstallLoadBalancer()).On(workers);
+        plan.Run(new JoinWorker()).On(workers);
+        plan.Label(workers);
+        plan.Run(new IssueKubeletCertificates()).On(workers);
+        plan.Run(new VerifyNode()).On(workers);
+    }
 }

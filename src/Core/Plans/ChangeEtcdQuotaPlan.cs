@@ -2,7 +2,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -23,18 +22,11 @@ public static class ChangeEtcdQuotaPlan
             throw new ConflictException(PlanMessages.EtcdMemberUnhealthy(unhealthy.Member));
         }
 
-        IReadOnlyList<ClusterMember> masters =
-        [
-            .. input.Spec.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))),
-        ];
-        return new(
-            PlanMessages.ChangeEtcdQuota(input.Spec),
-            [
-                .. Together(On(input, masters, new SetEtcdQuota(), OneByOne)),
-                .. Together(On(input, [masters[0]], new DisarmEtcd(), OneByOne)),
-                .. Together(On(input, [masters[0]], new UpdateEtcdQuotaConfiguration(), OneByOne)),
-            ],
-            input.Spec
-        );
+        var masters = input.Spec.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
+        var plan = new PlanBuilder(input);
+        plan.Run(new SetEtcdQuota()).On(masters).OneByOne();
+        plan.Then().Run(new DisarmEtcd()).On(masters[0]).OneByOne();
+        plan.Then().Run(new UpdateEtcdQuotaConfiguration()).On(masters[0]).OneByOne();
+        return plan.Build(PlanMessages.ChangeEtcdQuota(input.Spec));
     }
 }

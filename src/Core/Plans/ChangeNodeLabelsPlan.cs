@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -12,10 +11,10 @@ public static class ChangeNodeLabelsPlan
     /// <param name="input">The cluster with the new labels and taints.</param>
     /// <param name="nodes">The nodes.</param>
     /// <param name="labels">The change, as <see cref="Kubernetes.NodeLabels"/> reads it.</param>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, string labels) =>
-        new(
-            PlanMessages.ChangeNodeLabels(nodes, input.Spec),
-            [.. Together(On(input, nodes, new SetNodeLabels(), Wide, arguments: labels))],
-            input.Spec
-        );
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, string labels)
+    {
+        var plan = new PlanBuilder(input);
+        plan.Run(new SetNodeLabels(), labels).On(nodes);
+        return plan.Build(PlanMessages.ChangeNodeLabels(nodes, input.Spec));
+    }
 }

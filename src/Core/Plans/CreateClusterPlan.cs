@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -12,38 +11,28 @@ public static class CreateClusterPlan
     public static Plan Build(PlanInput input)
     {
         var all = input.Spec.Members;
-        var masters = input.Spec.ControlPlane.ToList();
-        var workers = input.Spec.Workers.ToList();
-        return new Plan(
-            PlanMessages.CreateCluster(input.Spec),
-            [
-                .. Prepare(input, all),
-                // The first master does not wait until the last host has the package.
-                .. Together(
-                        On(input, masters[..1], new CheckSettings(), OneByOne),
-                        On(input, masters[..1], new RunKubeadmInit(), OneByOne),
-                        On(input, input.Spec.HasOwnNetwork ? [] : masters[..1], new InstallPodNetwork(), OneByOne)
-                    )
-                    .Select(stage => stage with { WithPrevious = true }),
-                .. Together(
-                    On(input, masters[1..], new JoinControlPlane(), OneByOne),
-                    ReleaseLeases(input, masters[1..]),
-                    On(input, masters[1..], new UseOwnApiServer(), Wide),
-                    On(input, workers, new InstallLoadBalancer(), Wide),
-                    On(input, workers, new JoinWorker(), Wide),
-                    Label(input, all),
-                    On(input, masters, new ConfigureKubectl(), Wide),
-                    On(input, all, new IssueKubeletCertificates(), Wide),
-                    On(input, all, new VerifyNode(), Wide)
-                ),
-                .. KeepEtcdRunning(input, masters),
-                .. Together(On(input, masters[..1], new VerifyCluster(), OneByOne)),
-                // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
-                .. ApplyAddOnsPlan
-                    .Stages(input, masters[0], input.Spec.AddOns ?? [], overwrite: false)
-                    .Select(stage => stage with { Optional = true }),
-            ],
-            input.Spec
-        );
+        var (masters, workers) = (all.Masters(), all.Workers());
+        var plan = new PlanBuilder(input);
+        plan.Run(new ClaimHost()).On(all);
+
+        // The first master does not wait until the last host has the package.
+        plan.Then().Prepare(all);
+        plan.Run(new CheckSettings()).On(masters[0]).OneByOne();
+        plan.Run(new RunKubeadmInit()).On(masters[0]).OneByOne();
+        plan.Run(new InstallPodNetwork()).On(masters[0]).OneByOne().When(!input.Spec.HasOwnNetwork);
+
+        plan.Then().JoinMasters(masters[1..]);
+        plan.Run(new InstallLoadBalancer()).On(workers);
+        plan.Run(new JoinWorker()).On(workers);
+        plan.Label(all);
+        plan.Run(new ConfigureKubectl()).On(masters);
+        plan.Run(new IssueKubeletCertificates()).On(all);
+        plan.Run(new VerifyNode()).On(all);
+
+        plan.Then().KeepEtcdRunning().On(masters);
+        plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
+        // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
+        plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, optional: true);
+        return plan.Build(PlanMessages.CreateCluster(input.Spec));
     }
 }

@@ -2,7 +2,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -37,9 +36,7 @@ public static class FreeEtcdSpacePlan
             .ToList();
         // With another member down, a restart could interrupt the quorum. During an alarm, kubelet restarts the members anyway.
         var mayRestart = members.All(m => m.Healthy) || members.Any(m => m.Alarms.Count > 0);
-        return masters.Count == 0
-            ? throw new ConflictException(FreeEtcdSpaceMessages.MembersUnknown)
-            : Build(input, masters, mayRestart ? masters : []);
+        return masters.Count == 0 ? throw new ConflictException(FreeEtcdSpaceMessages.MembersUnknown) : Build(input, masters, mayRestart);
     }
 
     /// <summary>
@@ -48,7 +45,7 @@ public static class FreeEtcdSpacePlan
     /// </summary>
     /// <param name="input">The cluster.</param>
     /// <param name="masters">The masters with etcd data.</param>
-    public static Plan BuildWithoutQuorum(PlanInput input, IReadOnlyList<ClusterMember> masters) => Build(input, masters, masters);
+    public static Plan BuildWithoutQuorum(PlanInput input, IReadOnlyList<ClusterMember> masters) => Build(input, masters, mayRestart: true);
 
     /// <summary>A sentence about masters that the plan skips, or null if there are none.</summary>
     /// <param name="plan">The plan.</param>
@@ -57,15 +54,13 @@ public static class FreeEtcdSpacePlan
             ? FreeEtcdSpaceMessages.MembersSkipped(skipped)
             : null;
 
-    private static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> masters, IReadOnlyList<ClusterMember> restarted) =>
-        new(
-            FreeEtcdSpaceMessages.Title(masters, input.Spec),
-            [
-                .. KeepEtcdRunning(input, restarted),
-                .. Together(On(input, [masters[0]], new CompactEtcd(), OneByOne)),
-                .. Together(On(input, masters, new DefragmentEtcd(), OneByOne)),
-                .. Together(On(input, [masters[0]], new DisarmEtcd(), OneByOne)),
-            ],
-            input.Spec
-        );
+    private static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> masters, bool mayRestart)
+    {
+        var plan = new PlanBuilder(input);
+        plan.KeepEtcdRunning().On(masters).When(mayRestart);
+        plan.Then().Run(new CompactEtcd()).On(masters[0]).OneByOne();
+        plan.Then().Run(new DefragmentEtcd()).On(masters).OneByOne();
+        plan.Then().Run(new DisarmEtcd()).On(masters[0]).OneByOne();
+        return plan.Build(FreeEtcdSpaceMessages.Title(masters, input.Spec));
+    }
 }

@@ -1,8 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -23,73 +21,34 @@ public static class MaintainNodesPlan
         {
             StayCordoned = work.OnlyDrains ? [.. nodes.Select(m => m.NodeName)] : [],
         };
-        return new(
-            PlanMessages.MaintainNodes(nodes, work, input.Spec),
-            [
-                .. nodes
-                    .Where(m => m.Role == NodeRole.ControlPlane)
-                    .SelectMany((master, index) => OfMaster(input, master, work, limits with { MaxUnavailable = null }, index + 1)),
-                .. InWave(
-                    Together([.. OnHosts(input, [.. nodes.Where(m => m.Role == NodeRole.Worker)], work, limits, wave.AtOnce, "")]),
-                    wave
-                ),
-            ],
-            input.Spec
-        );
+        var plan = new PlanBuilder(input);
+        foreach (var (index, master) in nodes.Masters().Index())
+        {
+            // Between two masters, the load balancers use all of them, because the deployment can pause there for days.
+            var turn = $"-{index + 1}";
+            plan.Then(mayPause: true).Unlist(master).Named($"lists-without{turn}").UndoneBy($"lists-with{turn}").When(!work.OnlyDrains);
+            plan.Then().Enter(work, limits with { MaxUnavailable = null }).On(master).OneByOne().Suffixed(turn);
+            plan.Maintain(work).ForEach(stage => stage.On(master).OneByOne().Suffixed(turn));
+            plan.Then().ListAllMasters().Named($"lists-with{turn}").When(!work.OnlyDrains);
+        }
+
+        plan.Then().Enter(work, limits).On(nodes.Workers()).StartsWave(wave);
+        plan.Maintain(work).ForEach(stage => stage.On(nodes.Workers()).AtOnce(wave.AtOnce));
+        return plan.Build(PlanMessages.MaintainNodes(nodes, work, input.Spec));
     }
 
-    // Between two masters, the load balancers use all of them, because the deployment can pause there for days.
-    private static IEnumerable<Stage> OfMaster(
-        PlanInput input,
-        ClusterMember master,
-        MaintenanceWork work,
-        MaintenanceLimits limits,
-        int number
-    )
+    private static StageBuilder Enter(this PlanBuilder plan, MaintenanceWork work, MaintenanceLimits limits)
     {
-        var isSkipped = !work.OnlyDrains && input.Spec.ControlPlane.Count() > 1;
-        var listsWithAll = $"lists-with-{number}";
-        return AfterPause([
-            .. isSkipped ? Together(ListsWithout(input, master, $"lists-without-{number}", listsWithAll)) : [],
-            .. Together([.. OnHosts(input, [master], work, limits, OneByOne, $"-{number}")]),
-            .. isSkipped ? Together(Lists(input, [.. input.Spec.Workers], listsWithAll, PlanMessages.ListAllMasters)) : [],
-        ]);
+        var stage = plan.Run(new EnterMaintenance(), limits);
+        return work.Cordons ? stage.Cordons() : stage.Titled(PlanMessages.CheckBeforeMaintenance);
     }
 
-    private static IEnumerable<Stage?> OnHosts(
-        PlanInput input,
-        IReadOnlyList<ClusterMember> hosts,
-        MaintenanceWork work,
-        MaintenanceLimits limits,
-        int width,
-        string suffix
-    )
-    {
-        var (enter, drain, command, restart) = (new EnterMaintenance(), new DrainNode(), new RunCommand(), new RestartHost());
-        var (verify, uncordon) = (new VerifyNode(), new UncordonNode());
-        var entered = On(input, hosts, enter, width, enter.Key + suffix, limits);
-        yield return entered is null ? null
-        : work.Cordons ? entered with { Effect = StageEffect.Cordons }
-        : entered with { Title = PlanMessages.CheckBeforeMaintenance };
-        if (work.Drain is not null)
-        {
-            yield return On(input, hosts, drain, width, drain.Key + suffix, work.Drain);
-        }
-
-        if (work.Command is not null)
-        {
-            yield return On(input, hosts, command, width, command.Key + suffix, work.Command);
-        }
-
-        if (work.Restart is not null)
-        {
-            yield return On(input, hosts, restart, width, restart.Key + suffix, work.Restart);
-        }
-
-        if (!work.OnlyDrains)
-        {
-            yield return On(input, hosts, verify, width, verify.Key + suffix);
-            yield return work.Cordons ? On(input, hosts, uncordon, width, uncordon.Key + suffix) : null;
-        }
-    }
+    private static List<StageBuilder> Maintain(this PlanBuilder plan, MaintenanceWork work) =>
+        [
+            plan.Run(new DrainNode(), work.Drain).When(work.Drain is not null),
+            plan.Run(new RunCommand(), work.Command).When(work.Command is not null),
+            plan.Run(new RestartHost(), work.Restart).When(work.Restart is not null),
+            plan.Run(new VerifyNode()).When(!work.OnlyDrains),
+            plan.Run(new UncordonNode()).When(work.Cordons && !work.OnlyDrains),
+        ];
 }

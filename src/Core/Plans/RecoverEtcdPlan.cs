@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -17,16 +16,10 @@ public static class RecoverEtcdPlan
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> lost)
     {
         var survivor = input.Spec.ControlPlane.Single();
-        return new(
-            PlanMessages.RecoverEtcd(survivor, input.Spec),
-            [
-                .. Together(On(input, [survivor], new RestoreEtcd(), OneByOne)),
-                .. lost.Count == 0
-                    ? []
-                    : Together(Lists(input, [.. input.Spec.Workers], "leave-load-balancer-lists", PlanMessages.UnlistLostMasters)),
-                .. Together(On(input, lost, new DeleteNode(), Wide)),
-            ],
-            input.Spec
-        );
+        var plan = new PlanBuilder(input);
+        plan.Run(new RestoreEtcd()).On(survivor).OneByOne();
+        plan.Then().UpdateLoadBalancers(PlanMessages.UnlistLostMasters).Named("leave-load-balancer-lists").When(lost.Count > 0);
+        plan.Then().Run(new DeleteNode()).On(lost);
+        return plan.Build(PlanMessages.RecoverEtcd(survivor, input.Spec));
     }
 }

@@ -1,8 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -16,32 +14,36 @@ public static class RemoveNodesPlan
     /// <param name="input">The cluster after the removal, including the list of hosts that were not cleaned.</param>
     /// <param name="leaving">The leaving nodes. Their etcd members are removed in this order.</param>
     /// <param name="drain">How the nodes are drained.</param>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> leaving, DrainOptions drain) =>
-        new(PlanMessages.RemoveNodes(leaving, input.Spec), [.. Stages(input, leaving, drain)], input.Spec);
-
-    internal static IEnumerable<Stage> Stages(PlanInput input, IReadOnlyList<ClusterMember> leaving, DrainOptions drain)
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> leaving, DrainOptions drain)
     {
-        var masters = leaving.Where(m => m.Role == NodeRole.ControlPlane).ToList();
-        var responding = leaving.Where(m => !input.Spec.IsNotCleaned(m.HostId)).ToList();
-        return
-        [
-            .. Together(On(input, masters, new SnapshotEtcd(), OneByOne)),
-            .. Together(On(input, responding, new DrainNode(), Wide, arguments: drain)),
-            .. masters.Count == 0
-                ? []
-                : Together(Lists(input, [.. input.Spec.Workers], "leave-load-balancer-lists", PlanMessages.UnlistRemovedMasters)),
-            .. Together(
-                On(input, masters, new RemoveEtcdMember(), OneByOne),
-                On(input, leaving, new DeleteNode(), Wide),
-                On(input, responding, new CleanHost(), Wide),
-                // A kubelet that started before its host was clean can have registered the Node again.
-                On(input, responding, new DeleteNode(), Wide, "nodes-stay-away") is { } stage
-                    ? stage with
-                    {
-                        Title = PlanMessages.VerifyNodesStayDeleted,
-                    }
-                    : null
-            ),
-        ];
+        var plan = new PlanBuilder(input);
+        plan.Remove(leaving, drain);
+        return plan.Build(PlanMessages.RemoveNodes(leaving, input.Spec));
     }
+
+    internal static void Remove(this PlanBuilder plan, IReadOnlyList<ClusterMember> leaving, DrainOptions drain)
+    {
+        var masters = leaving.Masters();
+        var responding = leaving.Where(m => !plan.Input.Spec.IsNotCleaned(m.HostId)).ToList();
+        plan.Run(new SnapshotEtcd()).On(masters).OneByOne();
+        plan.Then().Run(new DrainNode(), drain).On(responding);
+        plan.Then().UnlistRemovedMasters().When(masters.Count > 0);
+        plan.Then().Run(new RemoveEtcdMember()).On(masters).OneByOne();
+        plan.Run(new DeleteNode()).On(leaving);
+        plan.Run(new CleanHost()).On(responding);
+        // A kubelet that started before its host was clean can have registered the Node again.
+        plan.Run(new DeleteNode()).On(responding).Named("nodes-stay-away").Titled(PlanMessages.VerifyNodesStayDeleted);
+    }
+
+    /// <summary>Workers lose nothing if they unlist a master that is off, so they need not wait for the check of the quorum.</summary>
+    internal static void RemoveWhileOff(this PlanBuilder plan, ClusterMember master)
+    {
+        plan.UnlistRemovedMasters();
+        plan.Then().Run(new SnapshotEtcd()).On(master).OneByOne();
+        plan.Run(new RemoveEtcdMember()).On(master).OneByOne();
+        plan.Run(new DeleteNode()).On(master);
+    }
+
+    private static StageBuilder UnlistRemovedMasters(this PlanBuilder plan) =>
+        plan.UpdateLoadBalancers(PlanMessages.UnlistRemovedMasters).Named("leave-load-balancer-lists");
 }

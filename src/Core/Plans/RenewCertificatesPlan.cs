@@ -1,9 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -18,24 +16,19 @@ public static class RenewCertificatesPlan
     /// <param name="nodes">The nodes.</param>
     public static Plan Build(PlanInput input, IReadOnlyList<string> names, IReadOnlyList<ClusterMember> nodes)
     {
-        IReadOnlyList<ClusterMember> masters = names.Any(n => n != RenewableCertificate.Kubelet)
-            ? [.. nodes.Where(m => m.Role == NodeRole.ControlPlane)]
-            : [];
-        var kubelets = names.Contains(RenewableCertificate.Kubelet) ? nodes : [];
-        var renewal = new CertificateRenewal(names);
-        return new(
-            PlanMessages.RenewCertificates(names, [.. nodes.Where(n => masters.Contains(n) || kubelets.Contains(n))], input.Spec),
-            [
-                .. Renew(input, masters, renewal),
-                .. Together(On(input, names.Contains(Admin) ? masters : [], new ConfigureKubectl(), Wide)),
-                .. Together(
-                    On(input, kubelets, new IssueKubeletCertificates(), Wide, arguments: renewal),
-                    On(input, kubelets, new VerifyNode(), Wide)
-                ),
-                .. Together(On(input, [input.Spec.ControlPlane.First()], new VerifyCluster(), OneByOne)),
-            ],
-            input.Spec
-        );
+        var (masters, renewal) = (nodes.Masters(), new CertificateRenewal(names));
+        var (ofMasters, ofKubelets) = (names.Any(n => n != RenewableCertificate.Kubelet), names.Contains(RenewableCertificate.Kubelet));
+        var plan = new PlanBuilder(input);
+        if (ofMasters && masters.Count > 0)
+        {
+            plan.Renew(masters, renewal);
+            plan.Then().Run(new ConfigureKubectl()).On(masters).When(names.Contains(Admin));
+        }
+
+        plan.Then().Run(new IssueKubeletCertificates(), renewal).On(nodes).When(ofKubelets);
+        plan.Run(new VerifyNode()).On(nodes).When(ofKubelets);
+        plan.Then().Run(new VerifyCluster()).On(input.Spec.ControlPlane.First()).OneByOne();
+        return plan.Build(PlanMessages.RenewCertificates(names, ofKubelets ? nodes : masters, input.Spec));
     }
 
     /// <summary>Computes the plan that changes the additional API server names (SANs).</summary>
@@ -43,34 +36,29 @@ public static class RenewCertificatesPlan
     /// <param name="before">The previous additional names.</param>
     public static Plan BuildForNames(PlanInput input, IReadOnlyList<string> before)
     {
-        IReadOnlyList<ClusterMember> masters = [.. input.Spec.ControlPlane];
-        return new(
-            PlanMessages.ChangeApiServerNames(input.Spec),
-            [
-                .. Together(On(input, [masters[0]], new UpdateApiServerNames(), OneByOne, arguments: before)),
-                .. Renew(input, masters, new CertificateRenewal(["apiserver"], NewSans: true)),
-                .. Together(On(input, [masters[0]], new VerifyCluster(), OneByOne)),
-            ],
-            input.Spec
-        );
+        var masters = input.Spec.Members.Masters();
+        var plan = new PlanBuilder(input);
+        plan.Run(new UpdateApiServerNames(), before).On(masters[0]).OneByOne();
+        plan.Then().Renew(masters, new CertificateRenewal(["apiserver"], NewSans: true));
+        plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
+        return plan.Build(PlanMessages.ChangeApiServerNames(input.Spec));
     }
 
     // If clients would notice the restart of a component, the workers' load balancers skip that master in the meantime.
-    private static IEnumerable<Stage> Renew(PlanInput input, IReadOnlyList<ClusterMember> masters, CertificateRenewal renewal)
+    private static void Renew(this PlanBuilder plan, List<ClusterMember> masters, CertificateRenewal renewal)
     {
-        var step = new RenewMasterCertificates();
-        if (input.Spec.ControlPlane.Count() == 1 || !RenewableCertificate.Restarted(renewal.Names).Any(RenewableCertificate.IsNoticed))
+        if (plan.Input.Spec.ControlPlane.Count() == 1 || !RenewableCertificate.Restarted(renewal.Names).Any(RenewableCertificate.IsNoticed))
         {
-            return Together(On(input, masters, step, OneByOne, arguments: renewal));
+            plan.Run(new RenewMasterCertificates(), renewal).On(masters).OneByOne();
+            return;
         }
 
-        return
-        [
-            .. masters.SelectMany(master =>
-                Together(ListsWithout(input, master, $"lists-without-{master.HostName}", ListsWithAll))
-                    .Concat(Together(On(input, [master], step, OneByOne, $"{step.Key}-{master.HostName}", renewal)))
-            ),
-            .. masters.Count == 0 ? [] : Together(Lists(input, [.. input.Spec.Workers], ListsWithAll, PlanMessages.ListAllMasters)),
-        ];
+        foreach (var master in masters)
+        {
+            plan.Then().Unlist(master);
+            plan.Then().Run(new RenewMasterCertificates(), renewal).InTurnOf(master);
+        }
+
+        plan.Then().ListAllMasters();
     }
 }

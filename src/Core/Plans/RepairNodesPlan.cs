@@ -1,8 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -10,32 +8,28 @@ namespace ClusterPanel.Core.Plans;
 public static class RepairNodesPlan
 {
     /// <summary>Computes the plan.</summary>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes) =>
-        new(
-            PlanMessages.RepairNodes(nodes, input.Spec),
-            [
-                .. Together(
-                    // This step comes first because it refuses hosts that never joined. They have no record of their original state.
-                    On(input, nodes, new StartNodeServices(), Wide),
-                    On(input, nodes, new ConfigureKernel(), Wide),
-                    On(input, nodes, new ConfigureApiServerName(), Wide),
-                    On(input, [.. nodes.Where(m => m.Role == NodeRole.Worker)], new InstallLoadBalancer(), Wide),
-                    On(input, nodes, new RegisterNode(), Wide),
-                    Label(input, nodes),
-                    // If a deployment was stopped after a join, clients on the master still use another API server.
-                    On(input, [.. nodes.Where(m => m.Role == NodeRole.ControlPlane)], new UseOwnApiServer(), Wide),
-                    On(input, nodes, new IssueKubeletCertificates(), Wide),
-                    On(input, nodes, new VerifyNode(), Wide)
-                ),
-            ],
-            input.Spec
-        );
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes)
+    {
+        var plan = new PlanBuilder(input);
+        // This step comes first because it refuses hosts that never joined. They have no record of their original state.
+        plan.Run(new StartNodeServices()).On(nodes);
+        plan.Run(new ConfigureKernel()).On(nodes);
+        plan.Run(new ConfigureApiServerName()).On(nodes);
+        plan.Run(new InstallLoadBalancer()).On(nodes.Workers());
+        plan.Run(new RegisterNode()).On(nodes);
+        plan.Label(nodes);
+        // If a deployment was stopped after a join, clients on the master still use another API server.
+        plan.Run(new UseOwnApiServer()).On(nodes.Masters());
+        plan.Run(new IssueKubeletCertificates()).On(nodes);
+        plan.Run(new VerifyNode()).On(nodes);
+        return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));
+    }
 
     /// <summary>Computes the plan that updates the load balancers of workers that were unreachable while the masters changed.</summary>
-    public static Plan BuildForLists(PlanInput input, IReadOnlyList<ClusterMember> workers) =>
-        new(
-            PlanMessages.UpdateLoadBalancers(workers, input.Spec),
-            [Lists(input, workers, "load-balancer", PlanMessages.UpdateReturnedWorkers)!],
-            input.Spec
-        );
+    public static Plan BuildForLists(PlanInput input, IReadOnlyList<ClusterMember> workers)
+    {
+        var plan = new PlanBuilder(input);
+        plan.UpdateLoadBalancers(PlanMessages.UpdateReturnedWorkers).On(workers);
+        return plan.Build(PlanMessages.UpdateLoadBalancers(workers, input.Spec));
+    }
 }

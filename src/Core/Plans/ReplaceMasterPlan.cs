@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -22,26 +21,33 @@ public static class ReplaceMasterPlan
     public static Plan Build(PlanInput without, PlanInput input, ClusterMember old, DrainOptions drain, bool staysUntilReady)
     {
         var added = input.Spec.ControlPlane.Single(m => without.Spec.Members.All(o => o.HostId != m.HostId));
-        var preparation = Prepare(input, [added]);
-        var removal = RemoveNodesPlan.Stages(without, [old], drain).ToList();
-        // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
-        var check = CheckBeforeJoin(input, [added]);
-        var stages =
-            staysUntilReady ? preparation.Concat(check).Concat(removal)
-            : without.Spec.IsNotCleaned(old.HostId) ? WhileOff(old, removal, preparation).Concat(check)
-            : removal.Concat(preparation.Select(stage => stage with { WithPrevious = true })).Concat(check);
-        return new Plan(
-            PlanMessages.ReplaceMaster(old, added, input.Spec),
-            [.. stages, .. AddNodesPlan.Join(input, without.Spec.Members)],
-            input.Spec
-        );
-    }
+        var plan = new PlanBuilder(input);
+        if (staysUntilReady)
+        {
+            plan.Run(new ClaimHost()).On(added);
+            plan.Then().Prepare(added);
+            plan.Then().CheckBeforeJoin(added);
+            plan.Then().For(without).Remove([old], drain);
+        }
+        else
+        {
+            if (without.Spec.IsNotCleaned(old.HostId))
+            {
+                plan.For(without).RemoveWhileOff(old);
+            }
+            else
+            {
+                plan.For(without).Remove([old], drain);
+            }
 
-    // Workers lose nothing if they unlist a master that is off, so they need not wait for the check of the quorum. Then both masters begin
-    // at once. A host that replaces itself goes through its stages one after the other.
-    private static IEnumerable<Stage> WhileOff(ClusterMember old, List<Stage> removal, IEnumerable<Stage> preparation)
-    {
-        var own = removal.FindAll(stage => stage.Hosts.All(h => h.Member.HostId == old.HostId));
-        return [.. removal.Except(own), .. Together([.. own, .. preparation])];
+            // Both masters work at once. A host that replaces itself goes through its stages one after the other.
+            plan.Run(new ClaimHost()).On(added);
+            plan.Prepare(added);
+            // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
+            plan.Then().CheckBeforeJoin(added);
+        }
+
+        plan.Then().Join([added], without.Spec.Members);
+        return plan.Build(PlanMessages.ReplaceMaster(old, added, input.Spec));
     }
 }

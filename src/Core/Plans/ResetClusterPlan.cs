@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -30,16 +29,13 @@ public static class ResetClusterPlan
             [.. cluster.Spec.NotCleaned.Where(m => hosts.Contains(m.HostId))]
         );
 
-    private static Plan Build(Message title, Cluster cluster, ClusterSpec spec, IReadOnlyList<ClusterMember> hosts) =>
-        new(title, [.. Stages(new PlanInput(cluster.Id, spec, null), hosts)], spec);
-
-    // If the cluster still exists, the kubelet of a host that started again may have registered its Node. Does not delete a Node whose name
-    // now belongs to another host.
-    private static IEnumerable<Stage> Stages(PlanInput input, IReadOnlyList<ClusterMember> hosts) =>
-        Together(
-            On(input, hosts, new CleanHost(), Wide),
-            input.Spec.ControlPlane.Any()
-                ? On(input, [.. hosts.Where(h => input.Spec.Members.All(m => m.NodeName != h.NodeName))], new DeleteNode(), Wide)
-                : null
-        );
+    private static Plan Build(Message title, Cluster cluster, ClusterSpec spec, IReadOnlyList<ClusterMember> hosts)
+    {
+        var plan = new PlanBuilder(new PlanInput(cluster.Id, spec, null));
+        plan.Run(new CleanHost()).On(hosts);
+        // If the cluster still exists, the kubelet of a host that started again may have registered its Node. Does not delete a Node whose
+        // name now belongs to another host.
+        plan.Run(new DeleteNode()).On(hosts.Where(h => spec.Members.All(m => m.NodeName != h.NodeName))).When(spec.ControlPlane.Any());
+        return plan.Build(title);
+    }
 }

@@ -6,7 +6,6 @@ using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Upgrades;
-using static ClusterPanel.Core.Plans.PlanStages;
 
 namespace ClusterPanel.Core.Plans;
 
@@ -62,96 +61,57 @@ public static class UpgradeClusterPlan
     )
     {
         var all = input.Spec.Members;
-        return
-        [
-            .. AfterPause(
-                Together(On(input, [masters[0]], new CheckClusterForUpgrade(), OneByOne), On(input, all, new CheckHostForUpgrade(), Wide))
-            ),
-            .. Together(
-                On(input, all, new SendPackage(), Transfers),
-                On(input, all, new ImportImages(), Wide),
-                On(input, all, new CheckSettings(), Wide, arguments: SettingsCheck.Upgrade)
-            ),
-            // From here on, the deployment does not pause until all masters have the new version.
-            // The static pods are checked last, because somebody can edit them or kubeadm's configuration during a pause.
-            .. AfterPause(Together(On(input, masters, new CheckStaticPodsForUpgrade(), Wide))),
-            .. Together(
-                On(input, masters, new SnapshotBeforeUpgrade(), OneByOne),
-                On(input, [masters[0]], new ConfigureUpgrade(), OneByOne)
-            ),
-            .. EtcdUpdate.In(input.Package.Manifest) is null ? [] : masters.SelectMany(m => UpdateEtcdOf(input, m)),
-            .. masters.SelectMany((_, index) => UpgradeMaster(input, masters, index, drain)),
-            .. masters.Count == 1 ? [] : Together(Lists(input, workers, ListsWithAll, PlanMessages.ListAllMasters)),
-            .. Together(
-                On(
-                    input,
-                    KubeadmApi.KnowsValidity(input.Spec.Version) ? [masters[0]] : [],
-                    new ConfigureUpgrade(),
-                    OneByOne,
-                    "configure-upgrade-validity"
-                )
-            ),
-            .. InWave(
-                Together(
-                    On(input, workers, new EnterMaintenance(), wave.AtOnce, "cordon-workers", new MaintenanceLimits(wave.MaxUnavailable))
-                        is { } cordon
-                        ? cordon with
-                        {
-                            Title = PlanMessages.CordonWorkers,
-                            Effect = StageEffect.Cordons,
-                        }
-                        : null,
-                    On(input, workers, new UpgradeNode(), wave.AtOnce, "upgrade-workers", drain) is { } upgrade
-                        ? upgrade with
-                        {
-                            Title = PlanMessages.UpgradeWorkers,
-                        }
-                        : null
-                ),
-                wave
-            ),
-            .. Together(
-                On(input, masters, new ConfigureKubectl(), Wide),
-                On(input, all, new VerifyNode(), Wide),
-                On(input, ImagePins.ExistIn(input.Spec) ? all : [], new UnpinOldImages(), Wide),
-                On(input, masters, new VerifyUpgrade(), Wide)
-            ),
-        ];
+        var plan = new PlanBuilder(input);
+        plan.Then(mayPause: true).Run(new CheckClusterForUpgrade()).On(masters[0]).OneByOne();
+        plan.Run(new CheckHostForUpgrade()).On(all);
+
+        plan.Then().SendPackageTo(all);
+        plan.Run(new ImportImages()).On(all);
+        plan.Run(new CheckSettings(), SettingsCheck.Upgrade).On(all);
+
+        // From here on, the deployment does not pause until all masters have the new version.
+        // The static pods are checked last, because somebody can edit them or kubeadm's configuration during a pause.
+        plan.Then(mayPause: true).Run(new CheckStaticPodsForUpgrade()).On(masters);
+        plan.Then().Run(new SnapshotBeforeUpgrade()).On(masters).OneByOne();
+        plan.Run(new ConfigureUpgrade()).On(masters[0]).OneByOne();
+        plan.Then().UpgradeMasters(masters, drain);
+        plan.Then().ListAllMasters().On(workers);
+        var knowsValidity = KubeadmApi.KnowsValidity(input.Spec.Version);
+        plan.Then().Run(new ConfigureUpgrade()).On(masters[0]).OneByOne().Named("configure-upgrade-validity").When(knowsValidity);
+
+        var cordon = plan.Then().Run(new EnterMaintenance(), new MaintenanceLimits(wave.MaxUnavailable)).On(workers).StartsWave(wave);
+        cordon.Cordons().Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
+        plan.Run(new UpgradeNode(), drain).On(workers).AtOnce(wave.AtOnce).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
+
+        plan.Then().Run(new ConfigureKubectl()).On(masters);
+        plan.Run(new VerifyNode()).On(all);
+        plan.Run(new UnpinOldImages()).On(all).When(ImagePins.ExistIn(input.Spec));
+        plan.Run(new VerifyUpgrade()).On(masters);
+        return plan.Stages();
     }
 
-    // An API server uses only the etcd of its own master.
-    private static IEnumerable<Stage> UpdateEtcdOf(PlanInput input, ClusterMember master) =>
-        [
-            .. input.Spec.ControlPlane.Count() == 1
-                ? []
-                : Together(ListsWithout(input, master, $"etcd-lists-without-{master.HostName}", ListsWithAll)),
-            .. Together(On(input, [master], new UpdateEtcd(), OneByOne, $"update-etcd-{master.HostName}")),
-        ];
-
-    // Clients would notice that its API server restarts, so the workers' load balancers skip it.
-    private static IEnumerable<Stage> UpgradeMaster(PlanInput input, IReadOnlyList<ClusterMember> masters, int index, DrainOptions drain)
+    // Clients would notice that an API server or its etcd restarts, so the workers' load balancers skip that master.
+    private static void UpgradeMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, DrainOptions drain)
     {
-        var master = masters[index];
-        var upgrade = new ControlPlaneUpgrade(index == 0, masters[index == masters.Count - 1 ? 0 : masters.Count - 1].Address);
-        return
-        [
-            .. Together(
-                On(input, input.Spec.Members.Count > 1 ? [master] : [], new MoveDnsPods(), OneByOne, $"move-dns-pods-{master.HostName}")
-            ),
-            .. masters.Count == 1 ? [] : Together(ListsWithout(input, master, $"lists-without-{master.HostName}", ListsWithAll)),
-            .. Together(
-                On(input, [master], new UpgradeControlPlane(), OneByOne, $"upgrade-control-plane-{master.HostName}", upgrade),
-                On(
-                    input,
-                    input.Spec.Version.Release.RestartsEtcdOnAlarm ? [master] : [],
-                    new RelaxEtcdProbes(),
-                    OneByOne,
-                    $"etcd-probes-{master.HostName}"
-                ),
-                On(input, [master], new KeepCertificateValidity(), OneByOne, $"keep-certificate-validity-{master.HostName}"),
-                On(input, [master], new UpgradeNode(), OneByOne, $"upgrade-node-{master.HostName}", drain)
-            ),
-        ];
+        if (EtcdUpdate.In(plan.Input.Package.Manifest) is not null)
+        {
+            foreach (var master in masters)
+            {
+                plan.Then().Unlist(master).Named($"etcd-lists-without-{master.HostName}");
+                plan.Then().Run(new UpdateEtcd()).InTurnOf(master);
+            }
+        }
+
+        foreach (var master in masters)
+        {
+            var nextLeader = master == masters[^1] ? masters[0] : masters[^1];
+            plan.Then().Run(new MoveDnsPods()).InTurnOf(master).When(plan.Input.Spec.Members.Count > 1);
+            plan.Then().Unlist(master);
+            plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);
+            plan.KeepEtcdRunning().InTurnOf(master);
+            plan.Run(new KeepCertificateValidity()).InTurnOf(master);
+            plan.Run(new UpgradeNode(), drain).InTurnOf(master);
+        }
     }
 
     // Keys are unique in a plan, and each version has the same stages. The number is in front, because some keys end with the name of a

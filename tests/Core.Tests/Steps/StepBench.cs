@@ -75,7 +75,7 @@ internal sealed class StepBench
     public StepBench With<T>(IStep<T> step, T arguments)
         where T : class
     {
-        _stage = PlanStages.On(_input, [_work.Member], step, 1, arguments: arguments)!;
+        _stage = new PlanBuilder(_input).Run(step, arguments).On(_work.Member).Build()!;
         _work = _stage.Hosts[0];
         return this;
     }

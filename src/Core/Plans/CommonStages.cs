@@ -1,0 +1,76 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>Stages that several plans have.</summary>
+internal static class CommonStages
+{
+    private const string ListsWithAll = "lists-with-all";
+
+    public static List<ClusterMember> Masters(this IEnumerable<ClusterMember> nodes) =>
+        [.. nodes.Where(n => n.Role == NodeRole.ControlPlane)];
+
+    public static List<ClusterMember> Workers(this IEnumerable<ClusterMember> nodes) => [.. nodes.Where(n => n.Role == NodeRole.Worker)];
+
+    /// <summary>Gives claimed hosts all that they need before they join.</summary>
+    public static void Prepare(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
+    {
+        plan.Run(new ConfigureKernel()).On(hosts);
+        plan.Run(new DisableSwap()).On(hosts);
+        plan.Run(new OpenFirewall()).On(hosts);
+        plan.Run(new ConfigureApiServerName()).On(hosts);
+        plan.SendPackageTo(hosts);
+        plan.Run(new InstallContainerRuntime()).On(hosts);
+        plan.Run(new InstallKubernetes()).On(hosts);
+        plan.Run(new ImportImages()).On(hosts);
+    }
+
+    /// <summary>To few hosts at once, because they share the panel's network.</summary>
+    public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts) =>
+        plan.Run(new SendPackage()).On(hosts).AtOnce(5);
+
+    /// <summary>
+    /// Checks the settings that new nodes get: somebody can have edited the ConfigMaps, and flags can be older than the cluster's version.
+    /// </summary>
+    public static void CheckBeforeJoin(this PlanBuilder plan, params IReadOnlyList<ClusterMember> nodes) =>
+        plan.Run(new CheckSettings(), SettingsCheck.Join).On(plan.Input.Spec.KubeadmConfiguration is null ? nodes.Masters() : nodes);
+
+    /// <summary>One by one, because etcd accepts only one new member at a time.</summary>
+    public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters)
+    {
+        var spec = plan.Input.Spec;
+        var hadOneMaster = spec.ControlPlane.Count() - masters.Count == 1;
+        plan.Run(new JoinControlPlane()).On(masters).OneByOne();
+        // Lets new leaders start at once after the second master has joined.
+        plan.Run(new ReleaseExpiredLeases())
+            .On(masters.Take(1))
+            .OneByOne()
+            .When(hadOneMaster && ReleaseExpiredLeases.IsNeeded(spec.Version));
+        plan.Run(new UseOwnApiServer()).On(masters);
+    }
+
+    /// <summary>Gives nodes the labels and taints that users have chosen for them.</summary>
+    public static StageBuilder Label(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new SetNodeLabels()).On(nodes.Where(n => n.Labels is not null));
+
+    /// <summary>Prevents etcd's restarts during alarms, if this version of Kubernetes causes them.</summary>
+    public static StageBuilder KeepEtcdRunning(this PlanBuilder plan) =>
+        plan.Run(new RelaxEtcdProbes()).OneByOne().When(plan.Input.Spec.Version.Release.RestartsEtcdOnAlarm);
+
+    /// <summary>For workers that stay. One that does not respond causes a warning, and is repaired when it returns.</summary>
+    public static StageBuilder UpdateLoadBalancers(this PlanBuilder plan, Message title) =>
+        plan.Run(new InstallLoadBalancer()).On(plan.Input.Spec.Workers).Titled(title).Optional();
+
+    /// <summary>Lets the load balancers skip a master until <see cref="ListAllMasters"/>, unless it is the only one.</summary>
+    public static StageBuilder Unlist(this PlanBuilder plan, ClusterMember master)
+    {
+        var others = plan.Input.Spec with { Members = [.. plan.Input.Spec.Members.Except([master])] };
+        var stage = plan.For(new PlanInput(plan.Input.ClusterId, others, null)).UpdateLoadBalancers(PlanMessages.UnlistMaster(master));
+        return stage.Named($"lists-without-{master.HostName}").UndoneBy(ListsWithAll).When(others.ControlPlane.Any());
+    }
+
+    public static StageBuilder ListAllMasters(this PlanBuilder plan) =>
+        plan.UpdateLoadBalancers(PlanMessages.ListAllMasters).Named(ListsWithAll).When(plan.Input.Spec.ControlPlane.Count() > 1);
+}

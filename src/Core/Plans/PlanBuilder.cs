@@ -1,0 +1,67 @@
+using System.Text.Json;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>
+/// Lists the stages of a plan in order. Each host goes through its stages at its own pace, and waits for the others only at
+/// <see cref="Then"/>.
+/// </summary>
+internal sealed class PlanBuilder(PlanInput input)
+{
+    // Stages, and the waits between them.
+    private List<(StageBuilder? Stage, bool MayPause)> _entries = [];
+
+    /// <summary>The cluster from which the stages are computed.</summary>
+    public PlanInput Input => input;
+
+    /// <summary>The same plan, for stages that are computed from another state of the cluster.</summary>
+    public PlanBuilder For(PlanInput other) => new(other) { _entries = _entries };
+
+    /// <summary>What follows starts when all hosts have completed everything before.</summary>
+    /// <param name="mayPause">True if nothing is incomplete here, so that the deployment can wait for its maintenance window.</param>
+    public PlanBuilder Then(bool mayPause = false)
+    {
+        _entries.Add((null, mayPause));
+        return this;
+    }
+
+    public StageBuilder Run(IStep step) => Add(new(Input, step, null, step.Commands));
+
+    /// <summary>Adds a stage with these arguments, or with the step's default.</summary>
+    public StageBuilder Run<T>(IStep<T> step, T? arguments = null)
+        where T : class
+    {
+        var given = arguments ?? step.DefaultArguments(Input);
+        var stored = JsonSerializer.SerializeToElement(given, JsonSerializerOptions.Web);
+        return Add(new(Input, step, stored, (cluster, host) => step.Commands(cluster, host, given)));
+    }
+
+    public Plan Build(Message title) => new(title, [.. Stages()], Input.Spec);
+
+    /// <summary>The stages that have work. A wait or pause before one without work applies to the next.</summary>
+    public IEnumerable<Stage> Stages()
+    {
+        var (waits, mayPause) = (true, false);
+        foreach (var entry in _entries)
+        {
+            (waits, mayPause) = (waits || entry.Stage is null, mayPause || entry.MayPause);
+            if (entry.Stage?.Build() is { } stage)
+            {
+                yield return stage with
+                {
+                    WithPrevious = !waits,
+                    MayPause = mayPause,
+                };
+                (waits, mayPause) = (false, false);
+            }
+        }
+    }
+
+    private StageBuilder Add(StageBuilder stage)
+    {
+        _entries.Add((stage, false));
+        return stage;
+    }
+}
