@@ -53,13 +53,10 @@ internal sealed class JoiningMembers(RunningCluster running, ClusterHealthServic
     }
 
     /// <summary>The packages from which the cluster's nodes could be installed, its own first.</summary>
-    public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken)
-    {
-        var wanted = (spec.Version, spec.IsSimulator, spec.Runtime, spec.ArchitectureIn(await hosts.ListAsync(cancellationToken)));
-        return (await packages.ListAsync(cancellationToken))
-            .Where(p => (p.Manifest.Version, p.Manifest.IsSimulator, p.Manifest.Runtime, p.Manifest.Architecture) == wanted)
+    public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
+        (await packages.ListFittingAsync(spec, hosts, cancellationToken))
+            .Where(p => p.Manifest.Version == spec.Version)
             .OrderBy(p => p.Id != spec.PackageId);
-    }
 
     /// <summary>A warning if new nodes lack plugins or images of the pod network or of add-ons, or null.</summary>
     public async Task<Message?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)

@@ -20,7 +20,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
         CancellationToken cancellationToken
     )
     {
-        var own = await ListAsync(spec, cancellationToken);
+        var own = await packages.ListFittingAsync(spec, hosts, cancellationToken);
         var (someOld, mastersOld) = (MayRepeat(spec, nodes, own), IsIncomplete(spec.ControlPlane, spec, nodes));
         return
         [
@@ -36,7 +36,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     /// <summary>What can be built for the cluster's minor version, and for each later one up to <paramref name="newest"/>.</summary>
     public async Task<IReadOnlyList<MissingPackages>> MissingAsync(ClusterSpec spec, int newest, CancellationToken cancellationToken)
     {
-        var usable = (await ListAsync(spec, cancellationToken)).Where(p => ObstacleOf(spec, p) is null).ToList();
+        var usable = (await packages.ListFittingAsync(spec, hosts, cancellationToken)).Where(p => ObstacleOf(spec, p) is null).ToList();
         var architecture = spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
         var basis = usable.Find(p => p.Id == spec.PackageId)?.Id;
         var (missing, gaps) = (new List<MissingPackages>(), new List<int>());
@@ -73,7 +73,7 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     )
     {
         const string Field = "packages";
-        var own = await ListAsync(spec, cancellationToken);
+        var own = await packages.ListFittingAsync(spec, hosts, cancellationToken);
         List<OfflinePackage> chosen = [.. ids.Select(id => own.FirstOrDefault(p => p.Id == id)).OfType<OfflinePackage>()];
         if (ids.Count == 0 || chosen.Count < ids.Count)
         {
@@ -146,20 +146,6 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
         : next != current && mustRepeat ? ChangesMessages.UpgradeToBeCompleted(current)
         : next.Minor > current.Minor + 1 ? ChangesMessages.MinorSkipped(current, next)
         : null;
-
-    // Newest first, as the store lists them.
-    private async Task<IReadOnlyList<OfflinePackage>> ListAsync(ClusterSpec spec, CancellationToken cancellationToken)
-    {
-        var architecture = spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
-        return
-        [
-            .. (await packages.ListAsync(cancellationToken)).Where(p =>
-                p.Manifest.IsSimulator == spec.IsSimulator
-                && p.Manifest.Runtime == spec.Runtime
-                && (architecture is null || p.Manifest.Architecture == architecture)
-            ),
-        ];
-    }
 
     // The cluster gets its package only when an upgrade is verified. Until then, its add-ons can be old even if no node is.
     private static bool MayRepeat(ClusterSpec spec, IReadOnlyList<NodeState> nodes, IReadOnlyList<OfflinePackage> own) =>
