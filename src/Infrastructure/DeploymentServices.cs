@@ -41,6 +41,7 @@ public static class DeploymentServices
         services.AddSingleton(new RsaKeys());
         services.AddScoped<DeploymentRunner>();
         services.AddSingleton<WaitingDeployments>();
+        services.AddScoped<QueueingService>();
         services.AddScoped<DeploymentService>();
         services.AddScoped<ClusterChangeService>();
         services.AddScoped<ClusterResolver>();

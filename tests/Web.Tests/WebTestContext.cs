@@ -56,6 +56,7 @@ public abstract class WebTestContext : BunitContext
         Services.AddScoped<BuildService>().AddScoped<PackageSourceService>();
         Services.AddScoped<PreflightService>().AddScoped<HostFixService>().AddScoped<ClusterService>().AddScoped<DeploymentService>();
         Services
+            .AddScoped<QueueingService>()
             .AddScoped<ClusterChangeService>()
             .AddScoped<ClusterResolver>()
             .AddScoped<UpgradeService>()

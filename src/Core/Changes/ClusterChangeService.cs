@@ -17,7 +17,7 @@ public sealed class ClusterChangeService
     private readonly IDeploymentStore _store;
     private readonly IClusterStore _clusters;
     private readonly IHostStore _hosts;
-    private readonly TimeProvider _time;
+    private readonly QueueingService _queue;
     private readonly PlannerServices _services;
 
     /// <summary>Creates the service, and what its planners share.</summary>
@@ -29,10 +29,10 @@ public sealed class ClusterChangeService
         ClusterHealthService health,
         IHostStore hosts,
         IPackageStore packages,
-        TimeProvider time
+        QueueingService queue
     )
     {
-        (_access, _store, _clusters, _hosts, _time) = (access, store, clusters, hosts, time);
+        (_access, _store, _clusters, _hosts, _queue) = (access, store, clusters, hosts, queue);
         var running = new RunningCluster(api, health);
         _services = new PlannerServices(
             running,
@@ -77,23 +77,16 @@ public sealed class ClusterChangeService
             await _access.ConfirmAsync(actor, act, cancellationToken);
         }
 
-        var deployment = Deployment.Queued(cluster, planner.Kind, actor.Name, _time.GetUtcNow());
-        await _store.ChangeClusterAsync(
-            deployment,
-            preview.Plan.Accepting(change.AcceptedWarnings) with
-            {
-                Start = change.Start,
-            },
+        var plan = preview.Plan.Accepting(change.AcceptedWarnings) with { Start = change.Start };
+        return await _queue.ChangeAsync(
+            actor,
             cluster,
-            actor.Did(
-                planner.Action,
-                ChangesMessages.AuditedCluster(cluster),
-                null,
-                ChangesMessages.PlanStarted(preview.Plan, preview.Hash, planner.AuditedCommand(change))
-            ),
+            planner.Kind,
+            plan,
+            planner.Action,
+            planner.AuditedCommand(change),
             cancellationToken
         );
-        return deployment;
     }
 
     /// <summary>The package for additional nodes. It has the version that the cluster currently runs.</summary>
@@ -132,18 +125,20 @@ public sealed class ClusterChangeService
     private async Task<(Cluster Cluster, PlanPreview Preview)> PlanAsync(ClusterChange change, CancellationToken cancellationToken)
     {
         var cluster = await _clusters.RequireAsync(change.ClusterId, cancellationToken);
-        var newest = await _store.ListAsync(cluster.Id, 1, cancellationToken) is [var first, ..] ? first : null;
-        if (newest is { IsFinished: false })
+        var current = await _store.FindCurrentAsync(cluster.Id, cancellationToken);
+        if (current is { IsFinished: false })
         {
-            throw new ConflictException(newest.InTheWay);
+            throw new ConflictException(current.InTheWay);
         }
 
-        var plan = await change.NewPlanner(_services).PlanAsync(cluster, change, cancellationToken);
+        var planner = change.NewPlanner(_services);
+        var plan = await planner.PlanAsync(cluster, change, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
         var replacedWarning =
-            newest is { CanRetry: true } ? ChangesMessages.StoppedDeploymentReplaced(newest.Kind, cluster)
-            : newest is { Status: DeploymentStatus.Waiting } ? ChangesMessages.WaitingDeploymentOutdated(newest.Kind, cluster)
+            !planner.Kind.SupersedesStopped() ? null
+            : current is { CanRetry: true } ? ChangesMessages.StoppedDeploymentReplaced(current.Kind, cluster)
+            : current is { Status: DeploymentStatus.Waiting } ? ChangesMessages.WaitingDeploymentOutdated(current.Kind, cluster)
             : null;
         // Other labels make no new member.
         var added = plan

@@ -14,6 +14,7 @@ public sealed class DeploymentService(
     IHostStore hosts,
     IPackageStore packages,
     IClusterStore clusters,
+    QueueingService queue,
     TimeProvider time
 )
 {
@@ -93,30 +94,7 @@ public sealed class DeploymentService(
             throw new ConflictException(ChangesMessages.CreationPlanOutdated);
         }
 
-        var now = time.GetUtcNow();
-        var cluster = new Cluster
-        {
-            Id = request.ClusterId,
-            Name = preview.Plan.Spec.Name,
-            Spec = preview.Plan.Spec,
-            Status = ClusterStatus.Creating,
-            NeededPackageId = preview.Plan.Spec.PackageId,
-            CreatedAt = now,
-        };
-        var deployment = Deployment.Queued(cluster, CreateClusterPlanner.Kind, actor.Name, now);
-        await store.CreateClusterAsync(
-            cluster,
-            deployment,
-            preview.Plan.Accepting(request.AcceptedWarnings),
-            actor.Did(
-                CreateClusterPlanner.Action,
-                ChangesMessages.AuditedCluster(cluster),
-                null,
-                ChangesMessages.PlanStarted(preview.Plan, preview.Hash)
-            ),
-            cancellationToken
-        );
-        return deployment;
+        return await queue.CreateAsync(actor, request.ClusterId, preview.Plan.Accepting(request.AcceptedWarnings), cancellationToken);
     }
 
     /// <summary>

@@ -35,7 +35,7 @@ public sealed class CertificateReader(
     public async Task<ClusterCertificates> ReadAsync(Cluster cluster, CancellationToken cancellationToken)
     {
         // A deployment may have replaced certificates that were read before its end.
-        var changed = await deployments.ListAsync(cluster.Id, 1, cancellationToken) is [{ EndedAt: { } ended }, ..]
+        var changed = await deployments.FindCurrentAsync(cluster.Id, cancellationToken) is { EndedAt: { } ended }
             ? ended
             : DateTimeOffset.MinValue;
         Task<ClusterCertificates> result;

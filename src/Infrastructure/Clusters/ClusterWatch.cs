@@ -180,16 +180,8 @@ public sealed class ClusterWatch(
                 .ServiceProvider.GetRequiredService<ClusterHealthService>()
                 .ReadAsync(cluster, views.Of(cluster.Id).Health, stop);
             views.Set(cluster.Id, v => v with { Health = health });
-            if (
-                await returned.StartRepairAsync(
-                    cluster,
-                    health,
-                    scope.ServiceProvider.GetRequiredService<IDeploymentStore>(),
-                    time,
-                    stop
-                ) is
-                { } deployment
-            )
+            var queue = scope.ServiceProvider.GetRequiredService<QueueingService>();
+            if (await returned.StartRepairAsync(cluster, health, queue, stop) is { } deployment)
             {
                 Log.ListsSet(logger, cluster.Name, deployment.Id);
             }

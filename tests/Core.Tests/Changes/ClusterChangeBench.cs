@@ -34,7 +34,7 @@ internal sealed class ClusterChangeBench
             new ClusterHealthService(hosts, Sessions, Time),
             hosts,
             Packages,
-            Time
+            new QueueingService(Store, Time)
         );
         Upgrades = new UpgradeService(
             Access,

@@ -32,6 +32,7 @@ public sealed class DeploymentServiceTests
             _hosts,
             new FakePackageStore(Samples.Package()),
             _clusters,
+            new QueueingService(_store, time),
             time
         );
     }

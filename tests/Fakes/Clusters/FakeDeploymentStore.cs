@@ -182,6 +182,9 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         }
     }
 
+    public async Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken) =>
+        Deployment.Current(await ListAsync(clusterId, int.MaxValue, cancellationToken));
+
     public Task<Deployment?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         lock (_gate)

@@ -164,6 +164,7 @@ internal sealed class PanelSeed(IServiceProvider services, CancellationToken sto
             Hosts,
             services.GetRequiredService<IPackageStore>(),
             Clusters,
+            new QueueingService(services.GetRequiredService<IDeploymentStore>(), TimeProvider.System),
             TimeProvider.System
         );
         var request = new ClusterRequest

@@ -117,7 +117,7 @@ public sealed class ClusterService(
         cluster.ThrowUnlessReady();
 
         // A drained node must stay empty until its deployment has ended.
-        if (await deployments.ListAsync(id, 1, cancellationToken) is [{ IsFinished: false } unfinished])
+        if (await deployments.FindCurrentAsync(id, cancellationToken) is { IsFinished: false } unfinished)
         {
             throw new ConflictException(unfinished.InTheWay);
         }

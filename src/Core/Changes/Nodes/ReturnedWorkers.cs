@@ -20,8 +20,7 @@ public sealed class ReturnedWorkers
     public async Task<Deployment?> StartRepairAsync(
         Cluster cluster,
         ClusterHealth health,
-        IDeploymentStore store,
-        TimeProvider time,
+        QueueingService queue,
         CancellationToken cancellationToken
     )
     {
@@ -36,37 +35,26 @@ public sealed class ReturnedWorkers
             return null;
         }
 
-        // A later deployment would prevent users from resuming a stopped change. The resumed change updates the load balancers itself.
-        if ((await store.ListAsync(cluster.Id, 1, cancellationToken)) is [{ CanRetry: true }])
-        {
-            return null;
-        }
-
         var plan = RepairNodesPlan.BuildForLists(new PlanInput(cluster.Id, cluster.Spec, null), returned);
-        var deployment = Deployment.Queued(cluster, DeploymentKind.RepairNodes, Actor.Panel.Name, time.GetUtcNow());
         try
         {
-            await store.ChangeClusterAsync(
-                deployment,
-                plan,
+            var deployment = await queue.ChangeAsync(
+                Actor.Panel,
                 cluster,
-                Actor.Panel.Did(
-                    "nodes.repair",
-                    ChangesMessages.AuditedCluster(cluster),
-                    null,
-                    ChangesMessages.PlanStarted(plan, plan.Hash())
-                ),
+                DeploymentKind.RepairNodes,
+                plan,
+                "nodes.repair",
+                null,
                 cancellationToken
             );
+            // Only one attempt. If it fails, users decide.
+            _upToDate.UnionWith(returned.Select(w => w.HostId));
+            return deployment;
         }
         catch (ConflictException)
         {
-            // Another deployment was faster. The next call checks whether it has updated the load balancer.
+            // Another deployment runs, or can be resumed. The next call checks whether it has updated the load balancer.
             return null;
         }
-
-        // Only one attempt. If it fails, users decide.
-        _upToDate.UnionWith(returned.Select(w => w.HostId));
-        return deployment;
     }
 }

@@ -51,6 +51,13 @@ public sealed class Deployment
             CreatedAt = createdAt,
         };
 
+    /// <summary>
+    /// The deployment that determines a cluster's state: the unfinished one, or else the newest that supersedes those before it.
+    /// </summary>
+    /// <param name="deployments">Deployments of the cluster, newest first.</param>
+    public static Deployment? Current(IReadOnlyList<Deployment> deployments) =>
+        deployments.FirstOrDefault(d => !d.IsFinished) ?? deployments.FirstOrDefault(d => d.Kind.SupersedesStopped());
+
     /// <summary>A message that refuses other changes of the cluster until this deployment ends.</summary>
     public Message InTheWay => EngineMessages.DeploymentUnfinished(this);
 

@@ -27,6 +27,9 @@ public interface IDeploymentStore
     /// </exception>
     Task ChangeClusterAsync(Deployment deployment, Plan plan, Cluster seen, AuditEntry entry, CancellationToken cancellationToken);
 
+    /// <summary>The <see cref="Deployment.Current"/> deployment of a cluster, or null.</summary>
+    Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken);
+
     /// <summary>Deployments of one cluster or of all clusters, newest first.</summary>
     Task<IReadOnlyList<Deployment>> ListAsync(Guid? clusterId, int take, CancellationToken cancellationToken);
 

@@ -91,16 +91,19 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
             lease,
             async db =>
             {
-                var cluster = await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken);
-                cluster.Succeed(spec, time.GetUtcNow());
-                await db.SaveChangesAsync(cancellationToken);
-                var held = spec.Members.Concat(spec.NotCleaned).Select(m => m.HostId).ToList();
-                await db
-                    .ClusterHosts.Where(r => r.ClusterId == lease.ClusterId && !held.Contains(r.HostId))
-                    .ExecuteDeleteAsync(cancellationToken);
-                if (cluster.Status == ClusterStatus.Removed)
+                if (await db.Deployments.WhereSuperseding().AnyAsync(d => d.Id == lease.DeploymentId, cancellationToken))
                 {
-                    await db.ClusterSecrets.Where(r => r.ClusterId == lease.ClusterId).ExecuteDeleteAsync(cancellationToken);
+                    var cluster = await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken);
+                    cluster.Succeed(spec, time.GetUtcNow());
+                    await db.SaveChangesAsync(cancellationToken);
+                    var held = spec.Members.Concat(spec.NotCleaned).Select(m => m.HostId).ToList();
+                    await db
+                        .ClusterHosts.Where(r => r.ClusterId == lease.ClusterId && !held.Contains(r.HostId))
+                        .ExecuteDeleteAsync(cancellationToken);
+                    if (cluster.Status == ClusterStatus.Removed)
+                    {
+                        await db.ClusterSecrets.Where(r => r.ClusterId == lease.ClusterId).ExecuteDeleteAsync(cancellationToken);
+                    }
                 }
 
                 await EndAsync(db, lease, DeploymentStatus.Succeeded, reason, cancellationToken);

@@ -52,11 +52,8 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
                     throw new ConflictException(StoreMessages.ClusterChanged(seen.Name));
                 }
 
-                db.ClusterHosts.AddRange(
-                    cluster
-                        .Begin(plan.Spec, plan.NeededPackageId())
-                        .Select(m => new ClusterHostRow { HostId = m.HostId, ClusterId = cluster.Id })
-                );
+                var added = deployment.Kind.SupersedesStopped() ? cluster.Begin(plan.Spec, plan.NeededPackageId()) : [];
+                db.ClusterHosts.AddRange(added.Select(m => new ClusterHostRow { HostId = m.HostId, ClusterId = cluster.Id }));
                 db.Deployments.Add(deployment);
                 db.Plans.Add(new PlanRow { DeploymentId = deployment.Id, Json = plan.ToJson() });
                 db.Note(entry, time);
@@ -86,6 +83,14 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
             .ThenBy(d => d.Id)
             .Take(take)
             .ToListAsync(cancellationToken);
+    }
+
+    public async Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        var own = db.Deployments.AsNoTracking().Where(d => d.ClusterId == clusterId).OrderByDescending(d => d.CreatedAt).ThenBy(d => d.Id);
+        return await own.WhereUnfinished().FirstOrDefaultAsync(cancellationToken)
+            ?? await own.WhereSuperseding().FirstOrDefaultAsync(cancellationToken);
     }
 
     public async Task<Deployment?> FindAsync(Guid id, CancellationToken cancellationToken)
@@ -290,9 +295,8 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
         }
 
         // The cluster is no longer in the state in which this deployment left it.
-        if (
-            await db.Deployments.AnyAsync(d => d.ClusterId == deployment.ClusterId && d.CreatedAt > deployment.CreatedAt, cancellationToken)
-        )
+        var later = db.Deployments.Where(d => d.ClusterId == deployment.ClusterId && d.CreatedAt > deployment.CreatedAt);
+        if (await later.WhereSuperseding().AnyAsync(cancellationToken))
         {
             throw new ConflictException(StoreMessages.DeploymentSuperseded(deployment.ClusterName));
         }

@@ -25,8 +25,14 @@ internal static class Unfinished
     /// </summary>
     public static IQueryable<Deployment> WhereSpecChanges(this IQueryable<Deployment> deployments, AppDbContext db)
     {
-        var keeping = Enum.GetValues<DeploymentKind>().Where(k => k.KeepsSpec()).ToList();
-        return deployments.Where(d => db.Attempts.Any(a => a.DeploymentId == d.Id) && !keeping.Contains(d.Kind));
+        var changing = Enum.GetValues<DeploymentKind>().Where(k => k.ChangesSpec()).ToList();
+        return deployments.Where(d => db.Attempts.Any(a => a.DeploymentId == d.Id) && changing.Contains(d.Kind));
+    }
+
+    public static IQueryable<Deployment> WhereSuperseding(this IQueryable<Deployment> deployments)
+    {
+        var superseding = Enum.GetValues<DeploymentKind>().Where(k => k.SupersedesStopped()).ToList();
+        return deployments.Where(d => superseding.Contains(d.Kind));
     }
 
     /// <summary>

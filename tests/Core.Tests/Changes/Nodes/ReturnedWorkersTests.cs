@@ -130,8 +130,7 @@ public sealed class ReturnedWorkersTests
                 [],
                 _time.GetUtcNow()
             ),
-            _store,
-            _time,
+            new QueueingService(_store, _time),
             TestContext.Current.CancellationToken
         );
 

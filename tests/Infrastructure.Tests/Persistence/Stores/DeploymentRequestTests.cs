@@ -64,6 +64,26 @@ public abstract class DeploymentRequestTests(IDatabases databases) : DatabaseTes
     }
 
     [Fact]
+    public async Task Requeue_LaterDeploymentOnlyRead_ResumesWithTheClusterAsItWas()
+    {
+        var (cluster, _) = await Panel.AddClusterAsync();
+        await Panel.FinishAsync(DeploymentStatus.Failed);
+        var before = (await Panel.Clusters.FindAsync(cluster.Id, Stop))!;
+        // The panel has no such kind yet.
+        var reading = Deployment.Queued(cluster, (DeploymentKind)100, "panel", Sample.Noon.AddMinutes(1));
+        await Panel.Deployments.ChangeClusterAsync(reading, Sample.Plan(cluster), cluster, TestPanel.Seeded, Stop);
+        Assert.Equal(reading.Id, (await Panel.Deployments.FindCurrentAsync(cluster.Id, Stop))!.Id);
+        await Panel.FinishAsync(DeploymentStatus.Succeeded);
+
+        var stopped = (await Panel.Deployments.FindCurrentAsync(cluster.Id, Stop))!;
+        await Panel.Deployments.RequeueAsync(stopped.Id, [], TestPanel.Seeded, Stop);
+
+        var after = (await Panel.Clusters.FindAsync(cluster.Id, Stop))!;
+        Assert.Equal((before.Status, before.Version, before.NeededPackageId), (after.Status, after.Version, after.NeededPackageId));
+        Assert.Equal(DeploymentStatus.Queued, (await Panel.Deployments.FindAsync(stopped.Id, Stop))!.Status);
+    }
+
+    [Fact]
     public async Task Requeue_LaterDeploymentChangedTheCluster_IsRefused()
     {
         var (cluster, deployment) = await Panel.AddClusterAsync();

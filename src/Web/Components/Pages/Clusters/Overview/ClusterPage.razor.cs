@@ -30,7 +30,7 @@ public sealed partial class ClusterPage
 
     // The newest deployment if it is in progress or incomplete.
     private Deployment? Incomplete =>
-        _deployments is [var newest, ..]
+        Deployment.Current(_deployments) is { } newest
         && (
             Cluster.Status is ClusterStatus.Creating or ClusterStatus.Resetting
             || !newest.IsFinished

@@ -1,0 +1,39 @@
+namespace ClusterPanel.Core.Engine;
+
+/// <summary>What each kind of deployment is called, and what it means for the cluster's other deployments.</summary>
+public static class DeploymentKinds
+{
+    /// <summary>The title: "Add nodes", or with a cluster "Add nodes to blue".</summary>
+    /// <param name="kind">The kind.</param>
+    /// <param name="cluster">Name of the cluster, or null.</param>
+    public static Message Text(this DeploymentKind kind, string? cluster = null) =>
+        cluster is null ? EngineMessages.Title(kind) : EngineMessages.TitleWithCluster(kind, cluster);
+
+    /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
+    public static bool ChangesSpec(this DeploymentKind kind) =>
+        kind
+            is DeploymentKind.CreateCluster
+                or DeploymentKind.AddNodes
+                or DeploymentKind.RemoveNodes
+                or DeploymentKind.ReplaceMaster
+                or DeploymentKind.ResetCluster
+                or DeploymentKind.CleanHosts
+                or DeploymentKind.ChangeApiServerNames
+                or DeploymentKind.ChangeEtcdQuota
+                or DeploymentKind.RecoverEtcd
+                or DeploymentKind.UpgradeCluster
+                or DeploymentKind.ChangeNodeLabels
+                or DeploymentKind.ApplyAddOns;
+
+    /// <summary>
+    /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind must only read them.
+    /// The cluster's record then stays as it is.
+    /// </summary>
+    public static bool SupersedesStopped(this DeploymentKind kind) =>
+        kind.ChangesSpec()
+        || kind
+            is DeploymentKind.RepairNodes
+                or DeploymentKind.RenewCertificates
+                or DeploymentKind.FreeEtcdSpace
+                or DeploymentKind.MaintainNodes;
+}
