@@ -32,6 +32,7 @@ internal static class EarlierCommands
         step switch
         {
             "container-runtime" => [Change("restart-runtime")],
+            "load-balancer" => [Read("program", "echo right"), Change("start-program")],
             "join-control-plane" => ClusterInfo,
             "join-worker" => [.. ClusterInfo, Change("serving-certificate", DiscardInput)],
             "register-node" => [Read("labels", "echo node-role.kubernetes.io/"), .. Socket],

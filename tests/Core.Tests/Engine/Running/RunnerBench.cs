@@ -28,6 +28,8 @@ internal sealed class RunnerBench
 
     public LogLimits Limits { get; set; } = LogLimits.Default;
 
+    public int Format { get; init; } = Plan.CurrentFormat;
+
     public SteppingTime Time { get; } = new();
 
     public FakeDeploymentStore Store { get; }
@@ -166,7 +168,12 @@ internal sealed class RunnerBench
     /// <summary>Runs the plan until it ends or the process is asked to stop.</summary>
     public void RunUntil(CancellationToken shutdown)
     {
-        Store.Plans[Samples.DeploymentId] = new Plan("Test", _stages, Samples.Spec()) { Start = Start, Milestones = Milestones };
+        Store.Plans[Samples.DeploymentId] = new Plan("Test", _stages, Samples.Spec())
+        {
+            Format = Format,
+            Start = Start,
+            Milestones = Milestones,
+        };
         var runner = new DeploymentRunner(
             Store,
             Store,

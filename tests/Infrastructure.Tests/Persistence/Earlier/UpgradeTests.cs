@@ -1,12 +1,9 @@
-using System.Runtime.CompilerServices;
 using System.Text;
-using System.Text.Json.Nodes;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
@@ -15,6 +12,7 @@ using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.EntityFrameworkCore.Migrations;
 using Microsoft.Extensions.DependencyInjection;
+using static ClusterPanel.Infrastructure.Tests.Persistence.EarlierDatabase;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
 
@@ -130,13 +128,13 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
         );
         foreach (var host in hosts.Take(2))
         {
-            await AssertKeptAsync($"""SELECT "Facts" AS "Value" FROM "Hosts" WHERE "Id" = {host.Id}""", Json(host.Facts));
-            await AssertKeptAsync($"""SELECT "TrustedKey" AS "Value" FROM "Hosts" WHERE "Id" = {host.Id}""", Json(host.TrustedKey));
+            await Panel.AssertKeptAsync($"""SELECT "Facts" AS "Value" FROM "Hosts" WHERE "Id" = {host.Id}""", Json(host.Facts));
+            await Panel.AssertKeptAsync($"""SELECT "TrustedKey" AS "Value" FROM "Hosts" WHERE "Id" = {host.Id}""", Json(host.TrustedKey));
         }
 
         var package = Assert.Single(await Panel.Packages.ListAsync(Stop));
         Assert.Equal(("kube1.20.2-amd64.tar.gz", 262_144_000L), (package.FileName, package.Size));
-        await AssertKeptAsync($"""SELECT "Manifest" AS "Value" FROM "Packages" """, Json(package.Manifest));
+        await Panel.AssertKeptAsync($"""SELECT "Manifest" AS "Value" FROM "Packages" """, Json(package.Manifest));
     }
 
     [Fact]
@@ -153,9 +151,9 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
             (deployment.Kind, deployment.Status, deployment.CreatedBy)
         );
         Assert.Equal(27, attempts.Count);
-        await AssertKeptAsync($"""SELECT "Spec" AS "Value" FROM "Clusters" """, Json(cluster.Spec));
-        await AssertKeptAsync($"""SELECT "Json" AS "Value" FROM "Plans" """, (await PlanAsync()).ToJson());
-        await AssertKeptAsync($"""SELECT "Failure" AS "Value" FROM "Attempts" WHERE "Id" = {failed.Id}""", Json(failed.Failure));
+        await Panel.AssertKeptAsync($"""SELECT "Spec" AS "Value" FROM "Clusters" """, Json(cluster.Spec));
+        await Panel.AssertKeptAsync($"""SELECT "Json" AS "Value" FROM "Plans" """, (await PlanAsync()).ToJson());
+        await Panel.AssertKeptAsync($"""SELECT "Failure" AS "Value" FROM "Attempts" WHERE "Id" = {failed.Id}""", Json(failed.Failure));
         var request = Assert.Single(await Panel.Deployments.ListRequestsAsync(Creation, Stop));
         Assert.Equal((RequestKind.Retry, Worker, "join-worker", 1), (request.Kind, request.HostId, request.Stage, request.Attempt));
         Assert.Equal(
@@ -166,11 +164,11 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
         Assert.Equal(new StreamOffsets(Unit, 4096, 0), await Panel.Log.ReadOffsetsAsync(Creation, Unit, Stop));
     }
 
-    // Steps must also run with stored plans. A command that a step gets later is listed here after the step works without it.
+    // Steps must also run with stored plans. A command that a step gets later needs a placeholder in EarlierCommands.
     [Fact]
     public async Task Commands_OfAnEarlierPlan_AreAllThatTheStepsNeed()
     {
-        var plan = await PlanAsync();
+        var plan = EarlierPlans.Catalog.Runnable(await PlanAsync());
         var input = new PlanInput(Blue, plan.Spec, await Panel.Packages.FindAsync(plan.Spec.PackageId, Stop));
 
         var missing = plan
@@ -183,20 +181,7 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
                     .Select(c => $"{w.Step}/{c.Key}")
             );
 
-        Assert.Equal(
-            [
-                "container-runtime/restart-runtime",
-                "join-worker/authority",
-                "join-worker/cluster-info",
-                "join-worker/serving-certificate",
-                "join-worker/sign-cluster-info",
-                "verify-node/allow-logs",
-                "verify-node/dns",
-                "verify-node/logs",
-                "verify-node/machine",
-            ],
-            missing.Distinct().Order(StringComparer.Ordinal)
-        );
+        Assert.Empty(missing);
     }
 
     [Fact]
@@ -216,24 +201,8 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
             Respond = (_, command, _) => Task.FromResult(FakeSessions.Ok(answers[commands.Single(c => c.Script == command.Script).Key])),
         };
         await Panel.ExpireLeasesAsync();
-        var lease = (await Panel.Leases.ClaimAsync("panel-2", Stop))!;
-        var runner = new DeploymentRunner(
-            Panel.Deployments,
-            Panel.Leases,
-            Panel.Log,
-            Panel.Clusters,
-            Panel.Packages,
-            Panel.Hosts,
-            Panel.Credentials,
-            sessions,
-            EarlierPlans.Catalog,
-            new PanelIdentity(Panel.Get<PanelId>().Value, "panel-2"),
-            LogLimits.Default,
-            TimeProvider.System,
-            new RsaKeys()
-        );
 
-        await runner.RunAsync(lease, TimeProvider.System.GetTimestamp(), Stop);
+        var lease = await Panel.RunNextAsync(sessions);
 
         var deployment = (await Panel.Deployments.FindAsync(Creation, Stop))!;
         Assert.Equal((4, DeploymentStatus.Succeeded, null), (lease.Token, deployment.Status, deployment.Reason));
@@ -242,42 +211,6 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
     }
 
     private Task<Plan> PlanAsync() => Panel.Deployments.ReadPlanAsync(Creation, Stop);
-
-    private static string Json<T>(T? value)
-        where T : class => JsonColumn<T>.Write(value!);
-
-    // The current text of an object contains everything of the stored one.
-    private async Task AssertKeptAsync(FormattableString query, string now)
-    {
-        await using var db = Panel.OpenDatabase();
-        var stored = (await db.Database.SqlQuery<string>(query).ToListAsync(Stop)).Single();
-        AssertKept("$", JsonNode.Parse(stored), JsonNode.Parse(now));
-    }
-
-    private static void AssertKept(string path, JsonNode? before, JsonNode? now)
-    {
-        switch (before)
-        {
-            case JsonObject members:
-                foreach (var (name, value) in members)
-                {
-                    AssertKept($"{path}.{name}", value, now?[name]);
-                }
-
-                break;
-            case JsonArray items:
-                Assert.True(items.Count == now?.AsArray().Count, $"{path} had {items.Count} items.");
-                for (var i = 0; i < items.Count; i++)
-                {
-                    AssertKept($"{path}[{i}]", items[i], now![i]);
-                }
-
-                break;
-            default:
-                Assert.True(JsonNode.DeepEquals(before, now), $"{path} was {before?.ToJsonString()} and is {now?.ToJsonString()}.");
-                break;
-        }
-    }
 
     // The parameters of the rows. Another database provides its key ring, because secrets were encrypted before the upgrade.
     private async Task<Dictionary<string, object>> EncryptAsync(TestSettings earlier)
@@ -327,7 +260,7 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
         await using var db = panel.OpenDatabase();
         await db.Database.OpenConnectionAsync(Stop);
         await using var command = db.Database.GetDbConnection().CreateCommand();
-        command.CommandText = Read(tables) + Read("rows");
+        command.CommandText = Read($"8791b25.{tables}") + Read("8791b25.rows");
         foreach (var (name, value) in parameters)
         {
             var parameter = command.CreateParameter();
@@ -341,7 +274,4 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
             await db.GetService<IMigrator>().MigrateAsync("HostLabelsAndBastions", Stop);
         }
     }
-
-    private static string Read(string name, [CallerFilePath] string file = "") =>
-        File.ReadAllText(Path.Combine(Path.GetDirectoryName(file)!, $"8791b25.{name}.sql"));
 }
