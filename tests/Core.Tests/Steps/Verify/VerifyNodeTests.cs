@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Tests.Fakes;
 using ClusterPanel.Core.Tests.Networking;
 
 namespace ClusterPanel.Core.Tests.Steps;
@@ -26,7 +27,7 @@ public sealed class VerifyNodeTests : IAsyncDisposable
 
     public VerifyNodeTests()
     {
-        _worker.Sessions.OnForward = (_, _, _) => new FakeForward(_dns.Port);
+        _worker.Sessions.OnForward = (_, _, _) => new TimelessForward(_dns.Port);
         _master.Sessions.OnForward = _worker.Sessions.OnForward;
     }
 
@@ -241,7 +242,7 @@ public sealed class VerifyNodeTests : IAsyncDisposable
         _worker.Sessions.OnForward = (host, address, port) =>
         {
             forwards.Add($"{host.Name} {address}:{port}");
-            return new FakeForward(_dns.Port);
+            return new TimelessForward(_dns.Port);
         };
 
         _worker.Run();
