@@ -1,4 +1,6 @@
+using System.Security.Cryptography;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
@@ -19,12 +21,25 @@ public static class EarlierPlans
     public static Plan Read(string json)
     {
         var plan = Plan.FromJson(json);
-        return plan.Format == 0 && plan.Stages.All(s => s.Effect == StageEffect.None)
-            ? plan with
-            {
-                Stages = [.. plan.Stages.Select(s => s with { Effect = Catalog.EffectOf(s.Step) })],
-            }
-            : plan;
+        if (plan.Format > 0)
+        {
+            return plan;
+        }
+
+        var hasEffects = plan.Stages.Any(s => s.Effect != StageEffect.None);
+        return plan with
+        {
+            EarlierHash = Hash(json),
+            Stages = hasEffects ? plan.Stages : [.. plan.Stages.Select(s => s with { Effect = Catalog.EffectOf(s.Step) })],
+        };
+    }
+
+    private static string Hash(string json)
+    {
+        var previewed = JsonNode.Parse(json)!.AsObject();
+        previewed.Remove("acceptedWarnings");
+        previewed.Remove("start");
+        return System.Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(previewed)));
     }
 
     private static Plan Convert(Plan plan) =>

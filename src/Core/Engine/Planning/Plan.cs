@@ -46,6 +46,9 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Milestone>? Milestones { get; init; }
 
+    /// <summary>The hash that was approved, if an earlier version computed it in another way. The audit log has it.</summary>
+    internal string? EarlierHash { get; init; }
+
     /// <summary>This plan with the warnings that the user has accepted.</summary>
     public Plan Accepting(IReadOnlyList<string> warnings) => this with { AcceptedWarnings = warnings.Count > 0 ? warnings : null };
 
@@ -54,7 +57,8 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// arguments of messages, and not their wording.
     /// </summary>
     public string Hash() =>
-        Convert.ToHexStringLower(
+        EarlierHash
+        ?? Convert.ToHexStringLower(
             SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this with { AcceptedWarnings = null, Start = null }, HashOptions))
         );
 

@@ -76,6 +76,18 @@ public abstract class FailedRepairTests(IDatabases databases) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task ReadPlan_Of4534669_HasTheHashThatWasApproved()
+    {
+        const string AddedAtTheStart = """ "acceptedWarnings":["Little memory"],"start":{"needsApproval":true},"stages": """;
+        await Panel.ExecuteAsync($"""UPDATE "Plans" SET "Json" = replace("Json", '"stages":', {AddedAtTheStart})""");
+
+        var plan = await Panel.Deployments.ReadPlanAsync((await Panel.Deployments.FindCurrentAsync(Blue, Stop))!.Id, Stop);
+
+        Assert.True(plan.Start!.NeedsApproval);
+        Assert.Equal("18f2ffb272f94cf4489d984b006a7fb361685406a7e9e2ec288e855c632a2bd5", plan.Hash());
+    }
+
+    [Fact]
     public async Task RunAsync_ResumedRepair_SucceedsWithTheApprovedCommands()
     {
         var id = (await Panel.Deployments.FindCurrentAsync(Blue, Stop))!.Id;
