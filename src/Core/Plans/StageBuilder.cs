@@ -4,7 +4,7 @@ using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.Core.Plans;
 
-/// <summary>Describes a <see cref="Stage"/>. It runs on 50 hosts at once, and has its step's key and title, unless it says otherwise.</summary>
+/// <summary>Describes a <see cref="Stage"/>. By default, it runs on 50 hosts at once, with its step's key and title.</summary>
 internal sealed class StageBuilder(
     PlanInput input,
     IStep step,

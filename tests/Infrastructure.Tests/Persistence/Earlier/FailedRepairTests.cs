@@ -8,7 +8,7 @@ using static ClusterPanel.Infrastructure.Tests.Persistence.EarlierDatabase;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
 
-/// <summary>Starts with the rows that commit 4534669 wrote: a change of labels has succeeded, and the repair of worker h2 has failed.</summary>
+/// <summary>Starts with rows of commit 4534669: a change of labels has succeeded, and the repair of worker h2 has failed.</summary>
 public abstract class FailedRepairTests(IDatabases databases) : IAsyncLifetime
 {
     private static readonly Guid Blue = new("bbbbbbbb-0000-4000-8000-000000000002");
