@@ -64,7 +64,7 @@ public static class EarlierPlans
     private static object? Arguments(string step, HashSet<string> keys) =>
         step switch
         {
-            "send-package" => keys.Contains("fetch") ? "the URL in the script" : "",
+            "send-package" => keys.Contains("fetch") ? "url-in-script" : "",
             "drain-node" or "upgrade-node" => new DrainOptions(Force: !keys.Contains("budgets")),
             "kubelet-certificate" => new CertificateRenewal(keys.Overlaps(["replace", "anew"]) ? [RenewableCertificate.Kubelet] : []),
             "renew-certificates" => new CertificateRenewal(Renewed(keys), NewSans: keys.Contains("sans")),
