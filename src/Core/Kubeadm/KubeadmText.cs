@@ -26,7 +26,7 @@ public static class KubeadmText
     /// </remarks>
     public static string Upgrade(ClusterSpec spec, bool isFirst)
     {
-        // Only kubeadm 1.32 and 1.33 refuse old kernels, and no upgrade can skip them. The gate Kernel warns instead.
+        // Only kubeadm 1.32 and 1.33 refuse old kernels, and no upgrade can skip them. An upgrade check warns instead.
         var ignored = (isFirst, KubeadmApi.AllowsCgroupV1(spec) || spec.Version.Release.OldestKernel is not null) switch
         {
             (true, true) => " --ignore-preflight-errors=CreateJob,SystemVerification",

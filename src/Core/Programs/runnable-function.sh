@@ -1,2 +1,2 @@
-# Hosts can mount /var noexec. A new node has the same programs in /usr/bin, and a gate prevents an upgrade.
+# Hosts can mount /var noexec. A new node has the same programs in /usr/bin, and a check prevents an upgrade.
 runnable() { if [ -x "$1" ]; then echo "$1"; else echo "/usr/bin/${1##*/}"; fi; }

@@ -38,7 +38,7 @@ public sealed partial class SentenceTests
         var text = RawStringPattern().Replace(File.ReadAllText(file), m => new string('\n', m.Value.Count(c => c == '\n')));
         foreach (var (number, line) in text.Split('\n').Index())
         {
-            if (line.TrimStart().StartsWith("//", StringComparison.Ordinal) || TitlePattern().IsMatch(line))
+            if (line.TrimStart().StartsWith("//", StringComparison.Ordinal))
             {
                 continue;
             }
@@ -55,9 +55,6 @@ public sealed partial class SentenceTests
 
     [GeneratedRegex("""\$*"{3}[\s\S]*?"{3}""", RegexOptions.CultureInvariant)]
     private static partial Regex RawStringPattern();
-
-    [GeneratedRegex(@"Title\b", RegexOptions.CultureInvariant)]
-    private static partial Regex TitlePattern();
 
     [GeneratedRegex(@"\$?""(?:[^""\\]|\\.)*""", RegexOptions.CultureInvariant)]
     private static partial Regex StringPattern();
