@@ -42,7 +42,7 @@ public sealed partial class ChangePassword
         }
         catch (TooManyTriesException e)
         {
-            errors = [new("current", e.Message)];
+            errors = [new("current", e.Reason)];
         }
 
         if (errors.Count > 0)

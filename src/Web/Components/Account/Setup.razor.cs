@@ -53,7 +53,7 @@ public sealed partial class Setup
         catch (ConflictException e)
         {
             HttpContext!.Response.StatusCode = StatusCodes.Status409Conflict;
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
             return;
         }
 

@@ -38,7 +38,7 @@ public sealed partial class SignIn
         }
         catch (TooManyTriesException e)
         {
-            _message = e.Message;
+            _message = e.Reason.ToString();
         }
 
         if (outcome == SignInOutcome.SignedIn)

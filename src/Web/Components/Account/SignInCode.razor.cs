@@ -36,7 +36,7 @@ public sealed partial class SignInCode
         }
         catch (TooManyTriesException e)
         {
-            _message = e.Message;
+            _message = e.Reason.ToString();
         }
 
         if (outcome == SignInOutcome.SignedIn)

@@ -54,7 +54,7 @@ public sealed partial class TwoFactor
         }
         catch (TooManyTriesException e)
         {
-            _error = e.Message;
+            _error = e.Reason.ToString();
             return;
         }
 
@@ -70,7 +70,7 @@ public sealed partial class TwoFactor
         }
         catch (TooManyTriesException e)
         {
-            _error = e.Message;
+            _error = e.Reason.ToString();
         }
 
         if (_error is not null)

@@ -12,9 +12,13 @@ public sealed class DeploymentKindTests
     public void Text_WithACluster_NamesIt(DeploymentKind kind, string text) => Assert.Equal(text, kind.Text("blue"));
 
     [Fact]
-    public void Text_EveryKind_IsUnique() => Assert.Distinct(Enum.GetValues<DeploymentKind>().Select(k => k.Text()).Concat(Enum.GetValues<DeploymentKind>().Select(k => k.Text("blue"))));
+    public void Text_EveryKind_IsUnique() =>
+        Assert.Distinct(
+            Enum.GetValues<DeploymentKind>().Select(k => k.Text()).Concat(Enum.GetValues<DeploymentKind>().Select(k => k.Text("blue")))
+        );
 
     // A new kind that nobody has listed would count as one that only reads.
     [Fact]
-    public void SupersedesStopped_EveryKindThatChangesNodes_IsTrue() => Assert.All(Enum.GetValues<DeploymentKind>(), k => Assert.True(k.SupersedesStopped()));
+    public void SupersedesStopped_EveryKindThatChangesNodes_IsTrue() =>
+        Assert.All(Enum.GetValues<DeploymentKind>(), k => Assert.True(k.SupersedesStopped()));
 }

@@ -48,7 +48,7 @@ public sealed partial class AccountDialog
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         finally
         {

@@ -50,7 +50,7 @@ public sealed partial class AccountsPage
         }
         catch (RefusedException e)
         {
-            _error = $"{account.Name}: {e.Message}";
+            _error = $"{account.Name}: {e.Reason}";
         }
 
         // Also after an error, so that the list shows the stored values again.

@@ -36,7 +36,7 @@ public sealed partial class AuditPage
             }
             catch (InvalidInputException e)
             {
-                (_entries, _more, _error) = ([], false, e.Message);
+                (_entries, _more, _error) = ([], false, e.Reason.ToString());
             }
         }
     }

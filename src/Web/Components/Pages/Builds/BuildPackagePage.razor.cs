@@ -99,7 +99,7 @@ public sealed partial class BuildPackagePage
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
     }
 }

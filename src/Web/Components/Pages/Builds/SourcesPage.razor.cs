@@ -81,7 +81,7 @@ public sealed partial class SourcesPage
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
 
         _busy = false;

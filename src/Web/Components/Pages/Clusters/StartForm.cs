@@ -41,7 +41,7 @@ public sealed class StartForm(TimeZoneInfo timeZone)
         }
         catch (InvalidInputException e)
         {
-            Error = e.Message;
+            Error = e.Reason.ToString();
             return false;
         }
     }

@@ -83,7 +83,7 @@ public sealed partial class CredentialDialog
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         finally
         {

@@ -61,11 +61,11 @@ public sealed partial class InstallKeyForm
         }
         catch (InvalidInputException e)
         {
-            invalid = e.Message;
+            invalid = e.Reason.ToString();
         }
         catch (Exception e) when (e is HostException or RefusedException)
         {
-            problem = e.Message;
+            problem = e.Reason.ToString();
         }
 
         await InvokeAsync(() =>

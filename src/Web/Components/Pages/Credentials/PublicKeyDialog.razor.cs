@@ -27,7 +27,7 @@ public sealed partial class PublicKeyDialog
         }
         catch (Exception e) when (e is RefusedException or KeyNotFoundException)
         {
-            _problem = e.Message;
+            _problem = e.Reason.ToString();
         }
     }
 }

@@ -247,7 +247,7 @@ public sealed partial class DeploymentPage
         }
         catch (RefusedException e)
         {
-            _error = e.Message;
+            _error = e.Reason.ToString();
         }
         finally
         {

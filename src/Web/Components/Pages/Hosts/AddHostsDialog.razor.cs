@@ -107,7 +107,7 @@ public sealed partial class AddHostsDialog
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         finally
         {
@@ -157,7 +157,7 @@ public sealed partial class AddHostsDialog
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
             _canSeparate = e is ConflictException && HostList.Separate(_text ?? "", []).Hosts.Count > 1;
         }
         finally

@@ -120,7 +120,7 @@ public sealed partial class ApproveKeysDialog
         }
         catch (Exception e) when (e is InvalidInputException or RefusedException)
         {
-            _knownHostsError = e.Message;
+            _knownHostsError = e.Reason.ToString();
         }
 
         StateHasChanged();
@@ -143,7 +143,7 @@ public sealed partial class ApproveKeysDialog
                 }
                 catch (RefusedException e)
                 {
-                    outcome = () => (row.Stage, row.Problem) = (KeyStage.Failed, e.Message);
+                    outcome = () => (row.Stage, row.Problem) = (KeyStage.Failed, e.Reason.ToString());
                 }
 
                 await InvokeAsync(() =>

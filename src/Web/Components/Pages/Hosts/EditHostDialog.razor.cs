@@ -80,7 +80,7 @@ public sealed partial class EditHostDialog
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         finally
         {

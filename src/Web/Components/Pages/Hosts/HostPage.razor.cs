@@ -87,7 +87,7 @@ public sealed partial class HostPage
         }
         catch (Core.RefusedException e)
         {
-            Snackbar.Add(e.Message, Severity.Warning);
+            Snackbar.Add(e.Reason.ToString(), Severity.Warning);
         }
         finally
         {

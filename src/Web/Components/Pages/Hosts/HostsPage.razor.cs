@@ -136,7 +136,7 @@ public sealed partial class HostsPage
                 }
                 catch (Core.RefusedException e)
                 {
-                    await InvokeAsync(() => Snackbar.Add(e.Message, Severity.Warning));
+                    await InvokeAsync(() => Snackbar.Add(e.Reason.ToString(), Severity.Warning));
                 }
 
                 await InvokeAsync(() =>
@@ -188,7 +188,7 @@ public sealed partial class HostsPage
             }
             catch (Core.ConflictException e)
             {
-                refused.Add(hosts.Count == 1 ? e.Message : $"{host.Name}: {e.Message}");
+                refused.Add(hosts.Count == 1 ? e.Reason.ToString() : $"{host.Name}: {e.Reason}");
             }
         }
 

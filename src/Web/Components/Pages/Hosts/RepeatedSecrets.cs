@@ -38,7 +38,7 @@ public sealed class RepeatedSecrets
             return false;
         }
 
-        (Credential, Reason) = (credential, e.Message);
+        (Credential, Reason) = (credential, e.Reason.ToString());
         return true;
     }
 

@@ -117,11 +117,11 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         catch (KeyNotFoundException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         catch (Exception e) when (e is OperationCanceledException or JSDisconnectedException)
         {
@@ -156,7 +156,7 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
             }
             catch (Exception e) when (e is InvalidInputException or RefusedException)
             {
-                _results[file] = new Result(e.Message, true);
+                _results[file] = new Result(e.Reason.ToString(), true);
             }
         }
 

@@ -42,7 +42,7 @@ public sealed partial class TokenDialog
         }
         catch (RefusedException e)
         {
-            _errors.SetGeneral(e.Message);
+            _errors.SetGeneral(e.Reason.ToString());
         }
         finally
         {

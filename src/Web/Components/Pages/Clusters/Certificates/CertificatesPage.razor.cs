@@ -40,7 +40,7 @@ public sealed partial class CertificatesPage
         }
         catch (RefusedException e)
         {
-            _error = e.Message;
+            _error = e.Reason.ToString();
         }
         finally
         {

@@ -127,11 +127,11 @@ public sealed partial class CreateClusterPage
         }
         catch (RefusedException e)
         {
-            await ShowAgainAsync(e.Message);
+            await ShowAgainAsync(e.Reason.ToString());
         }
         catch (InvalidInputException e)
         {
-            await ShowAgainAsync(e.Message);
+            await ShowAgainAsync(e.Reason.ToString());
         }
     }
 

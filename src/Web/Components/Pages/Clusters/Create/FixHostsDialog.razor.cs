@@ -84,7 +84,7 @@ public sealed partial class FixHostsDialog
         }
         catch (Exception e) when (e is HostException or RefusedException)
         {
-            failures.Enqueue(e.Message);
+            failures.Enqueue(e.Reason.ToString());
         }
     }
 

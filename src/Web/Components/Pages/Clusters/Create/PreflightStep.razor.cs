@@ -89,7 +89,7 @@ public sealed partial class PreflightStep
         }
         catch (Exception e) when (e is InvalidInputException or ConflictException)
         {
-            _problem = e.Message;
+            _problem = e.Reason.ToString();
         }
         catch (OperationCanceledException) when (token.IsCancellationRequested)
         {

@@ -41,7 +41,7 @@ public sealed partial class RemoveNodesPage
             }
             catch (RefusedException e)
             {
-                row.Error = e.Message;
+                row.Error = e.Reason.ToString();
             }
 
             row.Checking = false;

@@ -56,7 +56,7 @@ public sealed partial class ReplaceMasterPage
         }
         catch (RefusedException e)
         {
-            _error = e.Message;
+            _error = e.Reason.ToString();
         }
 
         Plan();

@@ -37,7 +37,7 @@ public sealed partial class ResetPage
         }
         catch (Exception e) when (e is HostException or RefusedException)
         {
-            row.Error = e.Message;
+            row.Error = e.Reason.ToString();
             await InvokeAsync(() => Set(row, true));
         }
 

@@ -97,7 +97,7 @@ public sealed partial class ClusterPage
         }
         catch (HostException e)
         {
-            throw new Core.ConflictException(e.Message, e);
+            throw new Core.ConflictException(e.Reason, e);
         }
     }
 

@@ -63,7 +63,7 @@ public sealed partial class UpgradePage
         }
         catch (RefusedException e)
         {
-            _problem = e.Message;
+            _problem = e.Reason.ToString();
         }
     }
 
@@ -114,7 +114,7 @@ public sealed partial class UpgradePage
         }
         catch (Exception e) when (e is RefusedException or InvalidInputException)
         {
-            problem = e.Message;
+            problem = e.Reason.ToString();
         }
 
         // The user may have made another choice in the meantime.
