@@ -13,9 +13,12 @@ internal static class RealPackage
     public static string? Covers => Missing is null ? Scenario.NotFull : null;
 
     private static string? NotMade =>
-        (Variable("PATH") ?? "").Split(':').Any(folder => File.Exists(Path.Combine(folder, "micromamba")))
-            ? LabHosts.Missing
-            : "needs a real Kubernetes: install micromamba";
+        LabHosts.Missing
+        ?? (
+            (Variable("PATH") ?? "").Split(':').Any(folder => File.Exists(Path.Combine(folder, "micromamba")))
+                ? null
+                : "needs a real Kubernetes: install micromamba"
+        );
 
     /// <summary>The package of a version, such as 1.34.</summary>
     public static Task<string> OfAsync(string version, params string[] options)
