@@ -26,7 +26,10 @@ public sealed class PreflightTableTests : IAsyncDisposable
     public async Task Preflight_Of3And30And300Hosts_ShowsThemInBothThemes()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        Assert.SkipWhen(Scenario.Simulator is null, "needs the simulator: run it by ./test, which sets CLUSTERPANEL_SIMULATOR_PACKAGE");
+        Assert.SkipWhen(
+            Scenario.Simulator is null,
+            LabHosts.Missing ?? "needs the simulator: run it by ./test, which sets CLUSTERPANEL_SIMULATOR_PACKAGE"
+        );
         var facts = Enumerable.Range(1, Most).ToDictionary(i => $"n{i}", Facts);
         var plan = new FaultPlan(Directory.CreateDirectory(Path.Combine(_data, "faults")).FullName);
         plan.Write([]);
