@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
@@ -45,7 +46,7 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
     public List<Guid> Requeued { get; } = [];
 
     /// <summary>Every query of the log, for tests of what is read.</summary>
-    public List<LogQuery> Queries { get; } = [];
+    public ConcurrentQueue<LogQuery> Queries { get; } = [];
 
     /// <summary>Searches in the log wait for it.</summary>
     public Task SearchesStart { get; set; } = Task.CompletedTask;
@@ -285,7 +286,7 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         await (query.Search is null ? Task.CompletedTask : SearchesStart);
         lock (_gate)
         {
-            Queries.Add(query);
+            Queries.Enqueue(query);
             var lines = _logs
                 .GetValueOrDefault(deploymentId, [])
                 .Skip((int)query.After)
