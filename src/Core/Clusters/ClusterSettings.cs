@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Clusters;
@@ -54,6 +55,34 @@ public record ClusterSettings
     /// The user's own kubeadm configuration: YAML documents without secrets, or null. A spec keeps the part that is added to the panel's.
     /// </summary>
     public string? KubeadmConfiguration { get; init; }
+
+    /// <summary>Patches for what kubeadm writes, in the order in which they apply. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<KubeadmPatch>? Patches { get; init; }
+
+    /// <summary>True if the cluster has no kube-proxy, because its pod network serves Services.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WithoutKubeProxy { get; init; }
+
+    /// <summary>True if the cluster does not have kubeadm's CoreDNS.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WithoutCoreDns { get; init; }
+
+    /// <summary>Files that every master gets. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<MasterFile>? Files { get; init; }
+
+    /// <summary>The audit log of the API servers. Null if it is off.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public AuditLog? AuditLog { get; init; }
+
+    /// <summary>True if the API servers encrypt Secrets in etcd with a key that the panel has made.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool EncryptsSecrets { get; init; }
+
+    /// <summary>Mirrors, CAs and logins of container registries, for all nodes. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<Registry>? Registries { get; init; }
 
     /// <summary>Splits a text field into names, which line breaks, blanks or commas separate.</summary>
     public static IReadOnlyList<string> SplitSans(string? text) =>

@@ -10,7 +10,7 @@ internal static class LineDiff
     /// </summary>
     public static string Of(string before, string after)
     {
-        var (old, now) = (before.TrimEnd('\n').Split('\n'), after.TrimEnd('\n').Split('\n'));
+        var (old, now) = (Lines(before), Lines(after));
 
         // The number of lines that the rests of both texts have in common.
         var common = new int[old.Length + 1, now.Length + 1];
@@ -43,4 +43,6 @@ internal static class LineDiff
 
         return diff.ToString();
     }
+
+    private static string[] Lines(string text) => text.Length == 0 ? [] : text.TrimEnd('\n').Split('\n');
 }

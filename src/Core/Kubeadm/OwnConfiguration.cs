@@ -121,13 +121,17 @@ internal sealed class OwnConfiguration
             ? [.. taints.Select(t => $"{t.Find("key")?.Value}={t.Find("value")?.Value}:{t.Find("effect")?.Value}")]
             : null;
 
+    /// <summary>The settings of one kind in a stored text, in the form that a version's kubeadm reads. Empty if there are none.</summary>
+    public static ConfigurationNode Document(string? text, string kind, KubernetesVersion version) =>
+        For(text ?? "", version).GetValueOrDefault(kind) ?? ConfigurationNode.Map();
+
     /// <summary>Adds the cluster's own settings to a configuration that the panel has generated.</summary>
     /// <param name="generated">The text for kubeadm.</param>
     /// <param name="spec">The cluster.</param>
     /// <param name="role">The role of the node that gets it.</param>
     public static string AddTo(string generated, ClusterSpec spec, NodeRole role)
     {
-        if (spec.KubeadmConfiguration is not { } text)
+        if (EffectiveConfiguration.Of(spec) is not { } text)
         {
             return generated;
         }

@@ -12,12 +12,13 @@ internal sealed class PlanBuilder(PlanInput input)
 {
     // Stages, and the waits between them.
     private List<(StageBuilder? Stage, bool MayPause)> _entries = [];
+    private List<Message> _restarts = [];
 
     /// <summary>The cluster from which the stages are computed.</summary>
     public PlanInput Input => input;
 
     /// <summary>The same plan, for stages that are computed from another state of the cluster.</summary>
-    public PlanBuilder For(PlanInput other) => new(other) { _entries = _entries };
+    public PlanBuilder For(PlanInput other) => new(other) { _entries = _entries, _restarts = _restarts };
 
     /// <summary>What follows starts when all hosts have completed everything before.</summary>
     /// <param name="mayPause">True if nothing is incomplete here, so that the deployment can wait for its maintenance window.</param>
@@ -38,7 +39,10 @@ internal sealed class PlanBuilder(PlanInput input)
         return Add(new(Input, step, stored, (cluster, host) => step.Commands(cluster, host, given)));
     }
 
-    public Plan Build(Message title) => new(title, [.. Stages()], Input.Spec);
+    /// <summary>Tells the user of a restart: "kubelet on h4".</summary>
+    public void Restarts(Message what) => _restarts.Add(what);
+
+    public Plan Build(Message title) => new(title, [.. Stages()], Input.Spec) { Restarts = _restarts.Count > 0 ? _restarts : null };
 
     /// <summary>The stages that have work. A wait or pause before one without work applies to the next.</summary>
     public IEnumerable<Stage> Stages()

@@ -43,6 +43,8 @@ public static class AllSteps
             new SetNodeLabels(),
             new RenewMasterCertificates(),
             new UpdateApiServerNames(),
+            new ConfigureControlPlane(),
+            new StoreSettings(),
             new RelaxEtcdProbes(),
             new CompactEtcd(),
             new DefragmentEtcd(),

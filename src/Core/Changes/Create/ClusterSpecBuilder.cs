@@ -86,7 +86,7 @@ public static class ClusterSpecBuilder
         InvalidInputException.ThrowIfAny(errors);
 
         var cni = PodNetworkRules.Choose(package!.Manifest, request.CniManifest)!;
-        return new ClusterSpec(request.Settings)
+        var spec = new ClusterSpec(request.Settings)
         {
             Name = request.Name,
             PackageId = package.Id,
@@ -106,6 +106,8 @@ public static class ClusterSpecBuilder
             CniManifest = cni,
             PodMtu = PodNetworkRules.PodMtu(request, package.Manifest, cni, hosts),
         };
+        InvalidInputException.ThrowIfAny(SettingsRules.Check(spec));
+        return spec;
     }
 
     /// <summary>Adds members to the spec of a cluster.</summary>

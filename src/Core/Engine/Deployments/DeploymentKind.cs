@@ -51,4 +51,7 @@ public enum DeploymentKind
 
     /// <summary>Installs or updates add-ons of a package.</summary>
     ApplyAddOns,
+
+    /// <summary>Changes settings of the cluster, and keeps or reverts edits by hand.</summary>
+    ChangeSettings,
 }

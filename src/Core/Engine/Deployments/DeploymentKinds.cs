@@ -23,7 +23,8 @@ public static class DeploymentKinds
                 or DeploymentKind.RecoverEtcd
                 or DeploymentKind.UpgradeCluster
                 or DeploymentKind.ChangeNodeLabels
-                or DeploymentKind.ApplyAddOns;
+                or DeploymentKind.ApplyAddOns
+                or DeploymentKind.ChangeSettings;
 
     /// <summary>
     /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind must only read them.

@@ -34,6 +34,14 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Message? Warning { get; init; }
 
+    /// <summary>How the cluster's settings change, with <c>+</c> and <c>-</c> before lines that differ. Null if they stay.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Difference { get; init; }
+
+    /// <summary>What a change of settings restarts, in order. Null if it restarts nothing, and for other plans.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Message>? Restarts { get; init; }
+
     /// <summary>Warnings of the preflight checks that the user has accepted, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? AcceptedWarnings { get; init; }

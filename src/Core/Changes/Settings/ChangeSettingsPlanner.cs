@@ -1,0 +1,47 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Preflight;
+
+namespace ClusterPanel.Core.Changes;
+
+internal sealed class ChangeSettingsPlanner(PlannerServices services)
+    : ChangePlanner<ChangeSettings>(DeploymentKind.ChangeSettings, "cluster.settings")
+{
+    // A patch or a file can run anything as root on every master.
+    public override Message? Confirms => ChangeSettingsMessages.Act;
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeSettings change, CancellationToken cancellationToken)
+    {
+        var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        // Each master writes its manifests with its own kubeadm, and from the version in the ConfigMap.
+        RunningCluster.ThrowIfUpgrading(cluster, stored, [], await services.Running.ReadStateAsync(cluster, cancellationToken));
+        var wanted = Wanted(stored, change.Settings);
+        InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted));
+        var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
+        var plan = ChangeSettingsPlan.Build(cluster.Id, new SettingsChange(stored, wanted), etcd);
+        return plan with { Difference = SettingsDifference.Of(stored, plan.Spec) is { Length: > 0 } difference ? difference : null };
+    }
+
+    private static ClusterSpec Wanted(ClusterSpec stored, ClusterSettings settings)
+    {
+        List<FieldError> errors = [];
+        var own = OwnConfiguration.Read(settings.KubeadmConfiguration, stored.Version, errors);
+        var names = own?.ServerNames.Except(MasterCertificates.Sans(stored)) ?? [];
+        errors.AddRange(names.Select(n => new FieldError(OwnConfiguration.Field, ChangeSettingsMessages.NameNeedsCertificates(n))));
+        InvalidInputException.ThrowIfAny(errors);
+        return stored with
+        {
+            KubeadmConfiguration = own?.Text,
+            Patches = settings.Patches,
+            WithoutKubeProxy = settings.WithoutKubeProxy,
+            WithoutCoreDns = settings.WithoutCoreDns,
+            Files = settings.Files,
+            AuditLog = settings.AuditLog,
+            EncryptsSecrets = settings.EncryptsSecrets,
+            Registries = settings.Registries,
+        };
+    }
+}

@@ -1,0 +1,19 @@
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Plans;
+
+internal static class ChangeSettingsMessages
+{
+    private static readonly MessageCatalog Texts = new(nameof(ChangeSettingsMessages));
+
+    public static Message Title(ClusterSpec spec) => Texts.Get([spec.Name]);
+
+    public static Message Act => Texts.Get();
+
+    public static Message Restart(string component, IReadOnlyList<ClusterMember> nodes) =>
+        Texts.Get([component, PlanMessages.Names(nodes)]);
+
+    public static Message ApiPauses => Texts.Get();
+
+    public static Message NameNeedsCertificates(string name) => Texts.Get([name]);
+}

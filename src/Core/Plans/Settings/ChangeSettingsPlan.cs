@@ -1,0 +1,71 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Etcd;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>
+/// Changes the settings of a cluster. kubeadm's ConfigMaps come after the nodes, so that no join or upgrade gets a setting with which a
+/// component did not start.
+/// </summary>
+public static class ChangeSettingsPlan
+{
+    /// <summary>Computes the plan.</summary>
+    /// <param name="clusterId">ID of the cluster.</param>
+    /// <param name="change">The settings before and after it.</param>
+    /// <param name="etcd">The members of etcd. The master of the leader comes last.</param>
+    /// <exception cref="ConflictException">A member is unhealthy, so nothing can restart on another master.</exception>
+    public static Plan Build(Guid clusterId, SettingsChange change, IReadOnlyList<EtcdMemberState> etcd)
+    {
+        var masters = change.After.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
+        var restarted = masters.SelectMany(m => ChangedComponents.On(m, change)).ToList();
+        if (restarted.Count > 0 && etcd.FirstOrDefault(e => !e.Member.Healthy) is { } unhealthy)
+        {
+            throw new ConflictException(PlanMessages.EtcdMemberUnhealthy(unhealthy.Member));
+        }
+
+        var plan = new PlanBuilder(new PlanInput(clusterId, change.After, null));
+        plan.ConfigureMasters(masters, change);
+
+        plan.Then().Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before))).On(masters[0]).OneByOne();
+
+        var pauses =
+            (masters.Count < 3 && restarted.Contains(ChangedComponents.Etcd))
+            || (masters.Count == 1 && restarted.Contains(ChangedComponents.ApiServer));
+        return plan.Build(ChangeSettingsMessages.Title(change.After)) with { Warning = pauses ? ChangeSettingsMessages.ApiPauses : null };
+    }
+
+    /// <summary>Changes one master at a time. If clients would notice it, the workers' load balancers skip that master.</summary>
+    /// <param name="plan">The plan.</param>
+    /// <param name="masters">All masters, in order.</param>
+    /// <param name="change">The settings before and after this round.</param>
+    /// <param name="round">The beginning of the stages' keys, if the plan has several rounds.</param>
+    internal static void ConfigureMasters(
+        this PlanBuilder plan,
+        IReadOnlyList<ClusterMember> masters,
+        SettingsChange change,
+        string round = ""
+    )
+    {
+        var turns = masters.Select(m => (Master: m, Components: ChangedComponents.On(m, change))).ToList();
+        var (before, after) = (EffectiveConfiguration.Of(change.Before), EffectiveConfiguration.Of(change.After));
+        var listsWithAll = round + "lists-with-all";
+        plan = plan.For(new PlanInput(plan.Input.ClusterId, change.After, null));
+        foreach (var (master, components) in turns.Where(t => t.Components.Count > 0))
+        {
+            var unlist = plan.Then().Unlist(master).When(components.Any(RenewableCertificate.IsNoticed));
+            unlist.Named($"{round}lists-without-{master.HostName}").UndoneBy(listsWithAll);
+            var configure = plan.Then().Run(new ConfigureControlPlane(), new ControlPlaneChange(before, after, components));
+            configure.Named(round + "configure-control-plane").InTurnOf(master);
+        }
+
+        plan.Then().ListAllMasters().Named(listsWithAll).When(turns.Exists(t => t.Components.Any(RenewableCertificate.IsNoticed)));
+        foreach (var component in turns.SelectMany(t => t.Components, (t, c) => (t.Master, c)).GroupBy(r => r.c, r => r.Master))
+        {
+            plan.Restarts(ChangeSettingsMessages.Restart(component.Key, [.. component]));
+        }
+    }
+}

@@ -1,0 +1,51 @@
+. static-pod-functions.sh
+. for-master-function.sh
+staged=/var/lib/clusterpanel/settings/files
+components='@COMPONENTS@'
+for_master @VERSION@ "$(cat)" > kubeadm.yaml
+mkdir -p new
+# kubeadm always writes to the directory of the manifests. It gets another one, which no other process sees there.
+# shellcheck disable=SC2016
+unshare -m sh -ec '
+  mount --make-rprivate /
+  mount -n --bind new "$1"
+  kubeadm init phase control-plane all --config kubeadm.yaml@PATCHES@
+  kubeadm init phase etcd local --config kubeadm.yaml@PATCHES@' sh "$manifests" > said 2>&1 ||
+  { echo "[ERROR kubeadm]: $(grep -v '^To see the stack trace' said | tail -n 1)" >&2; exit @REJECTED@; }
+# kubeadm has written the first member of a new etcd: with these flags, a master that loses its data would start a second cluster.
+# Before 1.19, it also has no patch for the probes.
+awk '
+  NR == FNR { if (/^ *- --initial-cluster(-state)?=/) members = members "    - " $2 "\n"; if (/path: .metrics/) relaxed = 1; next }
+  /^ *- --initial-cluster=/ && members { printf "%s", members; next }
+  relaxed { sub(/path: .health$/, "path: /metrics") }
+  { print }' "$manifests/etcd.yaml" new/etcd.yaml > etcd.yaml
+cat etcd.yaml > new/etcd.yaml
+
+files=$(files_in "$staged" | while read -r file; do cmp -s "$staged$file" "$file" || echo "$file"; done)
+mkdir -p "$previous"
+chmod 700 "$previous"
+# A new file stays when the master goes back: it can have a key.
+for file in $files; do
+  [ ! -e "$file" ] || place "$file" "$previous/files$file"
+  place "$staged$file" "$file"
+done
+hand_over() {
+. hand-over-etcd.sh
+}
+for component in $components; do
+  if [ -z "$files" ] && cmp -s "new/$component.yaml" "$manifests/$component.yaml"; then
+    echo "$component already has these settings"
+    continue
+  fi
+  [ "$component" != etcd ] || hand_over
+  [ ! -e "$manifests/$component.yaml" ] || place "$manifests/$component.yaml" "$previous/$component.yaml"
+  echo "restarting $component"
+  if ! switch "$component" "new/$component.yaml"; then
+    error=$reason
+    go_back
+    echo "$error (this master has its previous settings again)" >&2
+    exit @REJECTED@
+  fi
+done
+forget_previous
+rm -rf "$staged"

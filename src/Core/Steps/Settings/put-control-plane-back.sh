@@ -1,0 +1,3 @@
+. static-pod-functions.sh
+cd /var/lib/clusterpanel/settings || exit
+go_back

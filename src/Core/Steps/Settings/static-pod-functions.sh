@@ -1,0 +1,85 @@
+## "switch COMPONENT MANIFEST" restarts a static pod, and fails with $reason if it does not come up. "go_back" undoes an unfinished change.
+. etcd-function.sh
+. etcd-works-function.sh
+. stop-container-function.sh
+. last-words-functions.sh
+. hurry-etcd-function.sh
+manifests=/etc/kubernetes/manifests
+previous=/var/lib/clusterpanel/settings/previous
+# kubelet ignores names that start with a dot.
+place() {
+  mkdir -p "${2%/*}" && to=$(readlink -f "$2") && cp -p "$1" "${to%/*}/.clusterpanel" && sync && mv -f "${to%/*}/.clusterpanel" "$to"
+}
+files_in() { [ ! -d "$1" ] || (cd "$1" && find . -type f | cut -c 2-); }
+api_is_ready() (
+. api-ready.sh
+)
+is_healthy() {
+  case $1 in
+    etcd) works; return ;;
+    kube-apiserver) api_is_ready > /dev/null; return ;;
+    kube-controller-manager) port=10257 ;;
+    *) port=10259 ;;
+  esac
+  for bound in 127.0.0.1 @ADDRESS@; do
+    case $(curl -sk -o /dev/null -w '%{http_code}' --noproxy '*' --max-time 5 "https://$bound:$port/healthz") in
+      200 | 401 | 403) return 0 ;;
+    esac
+  done
+  return 1
+}
+# kubelet deletes the logs of earlier starts within seconds, so they are collected.
+last_words_of() {
+  { cat starts; pod_words watching | grep -vFf earlier-logs; } |
+    awk -F '\t' -v program="$1" '$1 == program { newest[$2] = $0 } END { for (start in newest) print newest[start] }' | sort > starts.new
+  mv -f starts.new starts
+  cat starts
+}
+switch() {
+  old=$(running "$1" | head -n 1) began=$(date +%s) patience=45 healthy=0 silent=0 reason="the manifest of $1 cannot be written"
+  printf '%s\n' /var/log/pods/kube-system_"$1"-*/"$1"/*.log > earlier-logs
+  : > watching
+  : > starts
+  if cmp -s "$2" "$manifests/$1.yaml"; then patience=0; else place "$2" "$manifests/$1.yaml" || return; fi
+  while waited=$(($(date +%s) - began)) && [ "$waited" -lt 240 ]; do
+    now=$(running "$1" | head -n 1)
+    if [ "$now" ] && [ "$now" = "$old" ]; then
+      # kubelet restarts no pod for another file, or for a manifest that means the same.
+      if [ "$waited" -ge "$patience" ]; then patience=$((waited + 45)); stop_container 30 "$old" 2> /dev/null 9>&- & fi
+      # The old API server waits for its watches until it is killed. Other requests get three seconds.
+      listens @PORT@ || { silent=$((silent + 1)); [ "$silent" -le 3 ] || close 'sport = :@PORT@' > /dev/null 2>&1; }
+    elif [ "$now" ] && is_healthy "$1"; then
+      # A program can respond before it has read all its settings.
+      healthy=$((healthy + 1))
+      [ "$healthy" -lt 5 ] || return 0
+    else
+      healthy=0
+      reason=$(last_words_of "$1" | configuration_error 2)
+      [ -z "$reason" ] || return 1
+      [ "$(wc -l < starts)" -lt 5 ] || break
+    fi
+    [ "$1" != etcd ] || listens 2379 || hurry_etcd > /dev/null 2>&1
+    sleep 1
+  done
+  # If the program never started, only kubelet knows why.
+  words=$({
+    journalctl -u kubelet --since "@$began" --no-pager -q -o cat | grep -F "$1" | grep -v -e 'dial tcp' -e 'irror pod' |
+      sed -n 's/^E[0-9]* [^]]*] //p'
+    cut -f 2 starts | xargs -r cat | sed -n 's/^.*E[0-9]\{4\} [^]]*] //p'
+    cut -f 3 starts
+  } 2> /dev/null | grep . | tail -n 1)
+  reason="[ERROR $1]: not healthy after $waited s: $words"
+  return 1
+}
+go_back() {
+  files_in "$previous/files" | while read -r file; do place "$previous/files$file" "$file" || exit; done
+  for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+    [ -e "$previous/$pod.yaml" ] || continue
+    echo "$pod goes back to its previous settings"
+    # A kubelet that has started without its API server deletes no pod, so the previous one would wait for the broken one forever.
+    switch "$pod" "$previous/$pod.yaml" || { systemctl restart kubelet; echo "it is not back yet: $reason" >&2; }
+  done
+  forget_previous
+}
+# In one step, because a part of the folder would bring back a part of the settings.
+forget_previous() { rm -rf "$previous.old" && mv "$previous" "$previous.old" && sync && rm -rf "$previous.old"; }
