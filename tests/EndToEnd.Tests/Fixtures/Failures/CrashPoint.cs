@@ -71,10 +71,22 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("uncordon-node", "h4", "uncordon h4", 1),
     ];
 
+    /// <summary>The stages of a change of settings. The masters are hit at different times of their restarts.</summary>
+    private static readonly (string Stage, string Host, string Command, double After)[] SettingsStages =
+    [
+        ("lists-without-h2", "h4", Change, 1),
+        ("configure-control-plane-h2", "h2", "kubeadm init phase", 1),
+        ("configure-control-plane-h3", "h3", "kubeadm init phase", 5),
+        ("configure-control-plane-h1", "h1", "kubeadm init phase", 11),
+        ("lists-with-all", "h4", Change, 1),
+        ("store-settings", "h1", ReplaceMap, 1),
+    ];
+
     // The path of the fence's file is in every changing command.
     private const string Change = "/var/lib/clusterpanel/lease.new";
     private const string Look = "";
     private const string PatchLease = "patch lease";
+    private const string ReplaceMap = "replace -f -";
 
     /// <summary>The fault at that moment of every stage.</summary>
     public static IReadOnlyList<CrashPoint> Everywhere(CrashFault fault, FaultMoment when) =>
@@ -88,12 +100,17 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     public static IReadOnlyList<CrashPoint> EverywhereInMaintenance(CrashFault fault, FaultMoment when) =>
         [.. MaintenanceStages.Select(s => At(s.Stage, s.Host, fault, when))];
 
+    /// <summary>The same in a change of settings.</summary>
+    public static IReadOnlyList<CrashPoint> EverywhereInSettings(CrashFault fault, FaultMoment when) =>
+        [.. SettingsStages.Select(s => At(s.Stage, s.Host, fault, when))];
+
     /// <summary>One point. In the stages of changes, it is a command that changes something.</summary>
     public static CrashPoint At(string stage, string host, CrashFault fault, FaultMoment when)
     {
         var (_, _, command, after) = Stages
             .Concat(UpgradeStages)
             .Concat(MaintenanceStages)
+            .Concat(SettingsStages)
             .Where(s => s.Stage == stage)
             .OrderByDescending(s => s.Host == host)
             .FirstOrDefault((stage, host, Change, 1));
@@ -108,8 +125,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             new FaultPoint(stage, host, when, action)
             {
                 Command = command,
-                // Masters run kubectl for the host: commands that end with its node's name, and the patch of the Leases.
-                OnMaster = command.EndsWith($" {host}", StringComparison.Ordinal) || command == PatchLease,
+                // Masters run kubectl for the host: commands that end with its node's name, and changes of Leases and ConfigMaps.
+                OnMaster = command.EndsWith($" {host}", StringComparison.Ordinal) || command is PatchLease or ReplaceMap,
                 After = TimeSpan.FromSeconds(after),
             },
             fault

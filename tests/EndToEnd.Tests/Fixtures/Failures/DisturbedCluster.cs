@@ -105,7 +105,8 @@ internal sealed class DisturbedCluster(Scenario scenario, CrashRun run, IReadOnl
         await scenario.UntilAsync(deployment, (d, _) => !d.IsFinished, Minute);
     }
 
-    private async Task FinishAsync(Deployment deployment, IReadOnlyList<CrashPoint> points)
+    /// <summary>Disturbs a deployment, and asserts that it gets over every point.</summary>
+    public async Task FinishAsync(Deployment deployment, IReadOnlyList<CrashPoint> points)
     {
         await run.FinishAsync(deployment, hosts, (12 + 2 * points.Count) * Minute);
         var rows = await run.RowsAsync(deployment, hosts, points);

@@ -1,0 +1,98 @@
+using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Shell;
+
+namespace ClusterPanel.Core.Tests.Steps;
+
+public sealed class ConfigureControlPlaneTests : IDisposable
+{
+    private const string Step = "configure-control-plane";
+    private const string Manifest = "etc/kubernetes/manifests/kube-apiserver.yaml";
+    private const string Settings = "var/lib/clusterpanel/settings";
+    private const string Old = "- --advertise-address=10.0.0.1\n";
+
+    private readonly Sandbox _box = new();
+
+    public void Dispose() => _box.Dispose();
+
+    [Fact]
+    public void RunAsync_AfterAnInterruption_GoesBackAndSavesEtcdFirst()
+    {
+        var bench = Bench("interrupted", "h3");
+
+        bench.Run();
+
+        Assert.Equal(["h1 go-back", "h1 snapshot", "h1 configure"], bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_AnotherMemberIsDown_RestartsNothing()
+    {
+        var bench = Bench("right", "h3!");
+
+        Assert.Contains("h3 unhealthy", bench.RunFails().Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("h1 configure", bench.Changes);
+    }
+
+    [Theory]
+    [InlineData("- --good", 0, Old + "- --good\n", "new")]
+    [InlineData("- --bad", RejectedConfiguration.ExitCode, Old, "old")]
+    public async Task Configure_NewManifestAndFile_StayOnlyIfTheComponentComesUp(string flag, int code, string manifest, string file)
+    {
+        Master(flag);
+        _box.Folder.Write("etc/policy", "old");
+        _box.Folder.Write($"{Settings}/files{_box.Folder["etc/policy"]}", "new");
+
+        var result = await _box.RunPlannedAsync(Step, "h1", "configure", "apiVersion: a");
+
+        Assert.Equal((code, manifest, file), (result.ExitCode, _box.Folder.Read(Manifest), _box.Folder.Read("etc/policy")));
+        Assert.Equal(code != 0, result.Error.Contains("unknown flag: --bad", StringComparison.Ordinal));
+        Assert.Equal("right\n", (await _box.RunPlannedAsync(Step, "h1", "unfinished")).Output);
+    }
+
+    [Fact]
+    public async Task GoBack_HostLostPowerInTheMiddle_PutsThePreviousManifestBack()
+    {
+        Master("");
+        _box.Folder.Write(Manifest, Old + "- --bad\n");
+        _box.Folder.Write($"{Settings}/previous/kube-apiserver.yaml", Old);
+        Assert.NotEqual("right\n", (await _box.RunPlannedAsync(Step, "h1", "unfinished")).Output);
+
+        var result = await _box.RunPlannedAsync(Step, "h1", "go-back");
+
+        Assert.Equal((0, Old), (result.ExitCode, _box.Folder.Read(Manifest)));
+    }
+
+    private static StepBench Bench(string state, string third) =>
+        new StepBench(Step, "h1")
+            .With(new ConfigureControlPlane(), new(null, null, ["etcd"]))
+            .On("h1", "unfinished", state)
+            .On("h1", "api-ready", "")
+            .On("h2", "api-ready", "")
+            .On("h2", "configuration", "kind: ClusterConfiguration")
+            .On("h1", "members", Etcdctl.Members("h1", "h2", third))
+            .Takes("h1", "members", 60);
+
+    // Its kubeadm adds the flag. Each manifest has a container of its own, and one with --bad exits again and again.
+    private void Master(string flag)
+    {
+        const string Logs = "var/log/pods/kube-system_kube-apiserver-h1_1/kube-apiserver";
+        _box.Folder.Write(Manifest, Old);
+        _box.Folder.Write("etc/kubernetes/manifests/etcd.yaml", "kind: Pod\n");
+        _box.Folder.Program("unshare", $"cp etc/kubernetes/manifests/* new; echo '{flag}' >> new/kube-apiserver.yaml\n");
+        _box.Folder.Program(
+            "crictl",
+            $"""
+            cd {_box.Folder.Path}
+            grep -q bad {Manifest} || exec cksum {Manifest}
+            mkdir -p {Logs}
+            echo 'now stderr F Error: unknown flag: --bad' > {Logs}/$$.log
+            touch -d tomorrow {Logs}/$$.log
+            """
+        );
+        _box.Folder.Program("curl", "echo 200\n");
+        foreach (var program in new[] { "ss", "sleep", "sync", "systemctl", "journalctl" })
+        {
+            _box.Folder.Program(program, "exit 0\n");
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.EndToEnd.Tests.Fixtures;
+
+namespace ClusterPanel.EndToEnd.Tests;
+
+/// <summary>Changes of the control plane's settings in a real Kubernetes.</summary>
+public sealed class ControlPlaneSettingsTests
+{
+    private const string Head = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n";
+
+    private const string Right = """
+        apiServer: {extraArgs: {service-node-port-range: 20000-32767}}
+        controllerManager: {extraArgs: {terminated-pod-gc-threshold: "77"}}
+        scheduler: {extraArgs: {v: "1"}}
+        etcd: {local: {extraArgs: {snapshot-count: "7777"}}}
+        """;
+
+    private const string RunsRight = """
+        pgrep -f '[k]ube-apiserver.*range=20000-' && pgrep -f '[k]ube-controller.*threshold=77' &&
+          pgrep -f '[k]ube-scheduler.*--v=1' && pgrep -f '[e]tcd.*snapshot-count=7777'
+        """;
+
+    private const string ReadMap = $"{Life.Kubectl} -n kube-system get cm kubeadm-config -o 'jsonpath={{.data.ClusterConfiguration}}'";
+    private const string ReadAll = $"cat /etc/kubernetes/manifests/* && {ReadMap}";
+
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
+
+    [Fact]
+    public async Task ThreeMasters_AllComponentsChangeAndOneIsRefused_NoRequestFails()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        var package = await RealPackage.OfAsync("1.34");
+        await using var scenario = await Scenario.BeginAsync(4);
+        var id = await UpgradeLab.CreateAsync(scenario, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 3, package);
+        var clients = await VipClients.StartAsync(scenario.Lab, "h4", "h1", new ClusterSettings().VirtualIp, perSecond: 4);
+
+        clients.Mark("four components change");
+        await scenario.DoAsync(Change(id, Right), Limit);
+        clients.Mark("an API server goes back");
+        await GoesBackAsync(scenario, id, "service-node-port-range", "no-such-flag");
+
+        var phases = await clients.EndAsync();
+        TestContext.Current.TestOutputHelper?.WriteLine(VipClients.Table(phases));
+        await Task.WhenAll(scenario.Lab.Hosts.Take(3).Select(h => scenario.Lab.RunAsync(h.Name, RunsRight)));
+        await scenario.Lab.RunAsync("h3", "grep -q initial-cluster-state=existing /etc/kubernetes/manifests/etcd.yaml");
+        Assert.True(phases.All(p => p.Requests > 0 && p.Failed == p.Stalled), VipClients.Table(phases));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task OneMaster_SettingsAreSetRefusedAndRemoved_EndsAsItBegan(bool withDocker)
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        var package = await (withDocker ? RealPackage.WithDockerAsync("1.17") : RealPackage.OfAsync("1.34"));
+        await using var scenario = await Scenario.BeginAsync(1);
+        var id = await UpgradeLab.CreateAsync(scenario, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 1, package);
+        var manifests = await scenario.Lab.RunAsync("h1", "cat /etc/kubernetes/manifests/*");
+
+        await scenario.DoAsync(Change(id, Right), Limit);
+        await GoesBackAsync(scenario, id, "20000-32767", "all-ports");
+        await GoesBackAsync(scenario, id, "snapshot-count", "no-such-flag");
+        await scenario.Lab.RunAsync("h1", RunsRight);
+        Assert.Contains("20000-32767", await scenario.Lab.RunAsync("h1", ReadMap), StringComparison.Ordinal);
+
+        await scenario.DoAsync(Change(id, ""), Limit);
+        Assert.Equal(manifests, await scenario.Lab.RunAsync("h1", "cat /etc/kubernetes/manifests/*"));
+        Assert.DoesNotContain("20000-32767", await scenario.Lab.RunAsync("h1", ReadMap), StringComparison.Ordinal);
+    }
+
+    private static ChangeSettings Change(Guid id, string fields) => new(id, new() { KubeadmConfiguration = Head + fields });
+
+    private static async Task GoesBackAsync(Scenario scenario, Guid id, string right, string wrong)
+    {
+        var before = await scenario.Lab.RunAsync("h1", ReadAll);
+        var change = await scenario.StartAsync(Change(id, Right.Replace(right, wrong, StringComparison.Ordinal)));
+        Assert.Contains(wrong, (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason, StringComparison.Ordinal);
+        await scenario.UntilHostAsync("h1", ReadMap, Limit);
+        Assert.Equal(before, await scenario.Lab.RunAsync("h1", ReadAll));
+    }
+}
