@@ -34,6 +34,7 @@ public static class PersistenceServices
         services.AddSingleton<SettingStore>();
         services.AddSingleton<IPackageSourceStore, PackageSourceStore>();
         services.AddSingleton<PanelId>();
+        services.AddSingleton<FingerprintKey>();
         services.TryAddSingleton(provider => provider.GetRequiredService<PanelId>().ToIdentity(configuration["Panel:Listen"]));
         services.TryAddSingleton<SqliteJournal>();
         services.AddSingleton<DatabaseStart>();

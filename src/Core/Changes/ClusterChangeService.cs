@@ -35,6 +35,7 @@ public sealed class ClusterChangeService
         (_access, _store, _clusters, _hosts, _queue) = (access, store, clusters, hosts, queue);
         var running = new RunningCluster(api, health);
         _services = new PlannerServices(
+            new SettingSecrets(clusters),
             running,
             new JoiningMembers(running, health, hosts, packages),
             new LeavingMembers(health),

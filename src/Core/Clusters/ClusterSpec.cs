@@ -82,6 +82,12 @@ public sealed record ClusterSpec : ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<AddOn>? AddOns { get; init; }
 
+    /// <summary>
+    /// The key for <see cref="ClusterSettings.EncryptsSecrets"/>, or null. It stays when that is switched off, because snapshots need it.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public ClusterSecret? EncryptionKey { get; init; }
+
     /// <summary>The masters, in the order in which they join.</summary>
     public IEnumerable<ClusterMember> ControlPlane => Members.Where(m => m.Role == NodeRole.ControlPlane);
 

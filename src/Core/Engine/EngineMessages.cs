@@ -209,4 +209,6 @@ internal static class EngineMessages
     public static Message Title(DeploymentKind kind) => Texts.Variant(kind.ToString());
 
     public static Message TitleWithCluster(DeploymentKind kind, string cluster) => Texts.Variant(kind.ToString(), [cluster]);
+
+    public static Message SecretNotStored(string name) => Texts.Get([name]);
 }

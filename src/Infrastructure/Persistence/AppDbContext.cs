@@ -32,6 +32,8 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
 
     internal DbSet<ClusterSecretRow> ClusterSecrets => Set<ClusterSecretRow>();
 
+    internal DbSet<SettingSecretRow> SettingSecrets => Set<SettingSecretRow>();
+
     internal DbSet<ClusterLeaseRow> ClusterLeases => Set<ClusterLeaseRow>();
 
     internal DbSet<Deployment> Deployments => Set<Deployment>();

@@ -14,6 +14,7 @@ internal sealed class DatabaseStart(
     Canary canary,
     SettingStore settings,
     PanelId panelId,
+    FingerprintKey fingerprints,
     SqliteJournal journal,
     TimeProvider time,
     ILogger<DatabaseStart> logger
@@ -29,6 +30,7 @@ internal sealed class DatabaseStart(
             await CredentialScopes.FillAsync(db, cancellationToken);
             await canary.CheckAsync(cancellationToken);
             await panelId.LoadAsync(settings, cancellationToken);
+            await fingerprints.EnsureAsync(cancellationToken);
         }
         catch (OptionsValidationException e)
         {

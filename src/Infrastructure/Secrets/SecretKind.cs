@@ -11,4 +11,6 @@ internal enum SecretKind
     SecondFactor,
     PackageAddress,
     PackageSources,
+    Setting,
+    FingerprintKey,
 }

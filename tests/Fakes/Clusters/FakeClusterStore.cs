@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Security.Cryptography;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -21,6 +22,14 @@ public sealed class FakeClusterStore : IClusterStore
 
     /// <summary>Records of hosts, by host and machine.</summary>
     public ConcurrentDictionary<(Guid Host, string Machine), byte[]> Records { get; } = new();
+
+    /// <summary>The content of the settings' secrets, by their IDs.</summary>
+    public ConcurrentDictionary<string, byte[]> Secrets { get; } = new();
+
+    public Task<byte[]> FingerprintAsync(byte[] content, CancellationToken cancellationToken) => Task.FromResult(SHA256.HashData(content));
+
+    public Task<byte[]?> OpenSecretAsync(Guid id, string secretId, CancellationToken cancellationToken) =>
+        Task.FromResult(Secrets.GetValueOrDefault(secretId));
 
     public void Add(Cluster cluster)
     {

@@ -108,6 +108,10 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
             if (plan is not null)
             {
                 Plans[deployment.Id] = plan;
+                foreach (var secret in plan.NewSecrets())
+                {
+                    clusters?.Secrets.TryAdd(secret.Id, secret.Content!);
+                }
             }
         }
     }

@@ -8,7 +8,18 @@ public sealed class SecretKindTests
     [Fact]
     public void Names_OfStoredSecrets_AreThoseUsedForTheirEncryption() =>
         Assert.Equal(
-            ["Canary", "Credential", "Kubeconfig", "HostRecord", "Answer", "SecondFactor", "PackageAddress", "PackageSources"],
+            [
+                "Canary",
+                "Credential",
+                "Kubeconfig",
+                "HostRecord",
+                "Answer",
+                "SecondFactor",
+                "PackageAddress",
+                "PackageSources",
+                "Setting",
+                "FingerprintKey",
+            ],
             Enum.GetNames<SecretKind>()
         );
 }

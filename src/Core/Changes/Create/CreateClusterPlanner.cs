@@ -27,6 +27,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
         var taken = (await clusters.ListAsync(cancellationToken)).Where(c => c.Status != ClusterStatus.Removed).Select(c => c.Name);
         var inventory = await hosts.ListAsync(cancellationToken);
         var spec = ClusterSpecBuilder.Build(request, inventory, package, taken);
+        spec = await new SettingSecrets(clusters).IdentifyAsync(request.ClusterId, spec, cancellationToken);
         var input = new PlanInput(request.ClusterId, spec, package);
         var own = OwnConfiguration.Read(request.Settings.KubeadmConfiguration, spec.Version, []);
         return new PlanPreview(CreateClusterPlan.Build(input))

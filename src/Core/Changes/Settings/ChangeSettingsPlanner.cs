@@ -20,6 +20,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         RunningCluster.ThrowIfUpgrading(cluster, stored, [], await services.Running.ReadStateAsync(cluster, cancellationToken));
         var wanted = Wanted(stored, change.Settings);
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted));
+        wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
         var plan = ChangeSettingsPlan.Build(cluster.Id, new SettingsChange(stored, wanted), etcd);
         return plan with { Difference = SettingsDifference.Of(stored, plan.Spec) is { Length: > 0 } difference ? difference : null };

@@ -29,6 +29,12 @@ public interface IClusterStore
     /// <summary>Deletes the credentials of the cluster's administrator.</summary>
     Task DropKubeconfigAsync(Guid id, CancellationToken cancellationToken);
 
+    /// <summary>A hash that is equal in all processes of this panel, and that nobody can compute without the master key.</summary>
+    Task<byte[]> FingerprintAsync(byte[] content, CancellationToken cancellationToken);
+
+    /// <summary>The decrypted content of a <see cref="ClusterSecret"/>. Null if no queued plan of the cluster has had it.</summary>
+    Task<byte[]?> OpenSecretAsync(Guid id, string secretId, CancellationToken cancellationToken);
+
     /// <summary>Stores the encrypted record of a host's original state until the host leaves the cluster.</summary>
     /// <param name="id">ID of the cluster.</param>
     /// <param name="hostId">ID of the host.</param>

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Clusters;
@@ -69,6 +70,14 @@ public sealed class StepContext
 
     /// <summary>The timeout of a command in the plan.</summary>
     public TimeSpan TimeLimit(StepCommand command) => _scope.Find(command).Timeout;
+
+    /// <summary>The content of a secret of the settings. From now on, the log masks it, or the keys in it if it is a document.</summary>
+    public async Task<byte[]> OpenAsync(ClusterSecret secret)
+    {
+        var content = await new SettingSecrets(_scope.Run.Clusters).OpenAsync(_scope.Run.Lease.ClusterId, secret, Stopped);
+        _scope.Run.Log.Redactor.AddContent(Encoding.UTF8.GetString(content));
+        return content;
+    }
 
     /// <summary>Writes a message of the panel to the log.</summary>
     public ValueTask SayAsync(Message text) => _scope.SayAsync(text, Stopped);

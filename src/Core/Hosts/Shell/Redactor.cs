@@ -53,6 +53,9 @@ public sealed partial class Redactor
         }
     }
 
+    /// <summary>Adds a single line, or the keys in a document. Its other lines stay readable, because errors quote them.</summary>
+    public void AddContent(string text) => Add(text.Trim().Contains('\n') ? PaddedKey().Matches(text).Select(m => m.Value) : [text]);
+
     /// <summary>Returns the text without secrets. A private key is replaced by a single line with the mask.</summary>
     public string Clean(string text)
     {
@@ -112,6 +115,10 @@ public sealed partial class Redactor
             ? lines.Concat([secret]).Distinct().Where(l => l.Trim().Length >= MinimumSecretLength)
             : lines.Where(l => l.Length >= MinimumPartLength && !l.StartsWith("-----", StringComparison.Ordinal));
     }
+
+    // Keys of 16 and 32 bytes in base64.
+    [GeneratedRegex("(?<![A-Za-z0-9+/])[A-Za-z0-9+/]{22,}=+", RegexOptions.CultureInvariant)]
+    private static partial Regex PaddedKey();
 
     // Tokens of the panel's API, see Access/TokenService.
     [GeneratedRegex("cpt_[A-Za-z0-9_-]{20,}", RegexOptions.CultureInvariant)]

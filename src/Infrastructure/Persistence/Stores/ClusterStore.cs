@@ -10,7 +10,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
 
-internal sealed class ClusterStore(IDbContextFactory<AppDbContext> factory, SecretProtector protector, TimeProvider time) : IClusterStore
+internal sealed class ClusterStore(
+    IDbContextFactory<AppDbContext> factory,
+    SecretProtector protector,
+    FingerprintKey fingerprints,
+    TimeProvider time
+) : IClusterStore
 {
     // Replaced whenever the kubeconfig is used. The certificate of every API server contains this name.
     private const string AnyServer = "kubernetes";
@@ -80,6 +85,16 @@ internal sealed class ClusterStore(IDbContextFactory<AppDbContext> factory, Secr
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         await db.ClusterSecrets.Where(r => r.ClusterId == id).ExecuteDeleteAsync(cancellationToken);
+    }
+
+    public Task<byte[]> FingerprintAsync(byte[] content, CancellationToken cancellationToken) =>
+        fingerprints.HashAsync(content, cancellationToken);
+
+    public async Task<byte[]?> OpenSecretAsync(Guid id, string secretId, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        var row = await db.SettingSecrets.FindAsync([id, secretId], cancellationToken);
+        return row is null ? null : Convert.FromBase64String(protector.Unprotect(SecretKind.Setting, id, row.Content));
     }
 
     public async Task SaveHostRecordAsync(

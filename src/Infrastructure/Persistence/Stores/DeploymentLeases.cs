@@ -103,6 +103,7 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
                     if (cluster.Status == ClusterStatus.Removed)
                     {
                         await db.ClusterSecrets.Where(r => r.ClusterId == lease.ClusterId).ExecuteDeleteAsync(cancellationToken);
+                        await db.SettingSecrets.Where(r => r.ClusterId == lease.ClusterId).ExecuteDeleteAsync(cancellationToken);
                     }
                 }
 

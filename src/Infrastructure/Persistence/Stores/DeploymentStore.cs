@@ -4,11 +4,13 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Infrastructure.Persistence.Rows;
+using ClusterPanel.Infrastructure.Secrets;
 using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
 
-internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, TimeProvider time) : IDeploymentStore
+internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, SecretProtector protector, TimeProvider time)
+    : IDeploymentStore
 {
     public async Task CreateClusterAsync(
         Cluster cluster,
@@ -23,7 +25,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
         db.ClusterLeases.Add(new ClusterLeaseRow { ClusterId = cluster.Id, ExpiresAt = DateTimeOffset.UnixEpoch });
         db.ClusterHosts.AddRange(cluster.Spec.Members.Select(m => new ClusterHostRow { HostId = m.HostId, ClusterId = cluster.Id }));
         db.Deployments.Add(deployment);
-        db.Plans.Add(new PlanRow { DeploymentId = deployment.Id, Json = plan.ToJson() });
+        await AddPlanAsync(db, deployment, plan, cancellationToken);
         db.Note(entry, time);
         try
         {
@@ -55,7 +57,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
                 var added = deployment.Kind.SupersedesStopped() ? cluster.Begin(plan.Spec, plan.NeededPackageId()) : [];
                 db.ClusterHosts.AddRange(added.Select(m => new ClusterHostRow { HostId = m.HostId, ClusterId = cluster.Id }));
                 db.Deployments.Add(deployment);
-                db.Plans.Add(new PlanRow { DeploymentId = deployment.Id, Json = plan.ToJson() });
+                await AddPlanAsync(db, deployment, plan, cancellationToken);
                 db.Note(entry, time);
                 try
                 {
@@ -219,6 +221,27 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, T
             .Where(r => r.DeploymentId == id)
             .OrderBy(r => r.Id)
             .ToListAsync(cancellationToken);
+    }
+
+    private async Task AddPlanAsync(AppDbContext db, Deployment deployment, Plan plan, CancellationToken cancellationToken)
+    {
+        db.Plans.Add(new PlanRow { DeploymentId = deployment.Id, Json = plan.ToJson() });
+        foreach (var secret in plan.NewSecrets())
+        {
+            ArgumentException.ThrowIfNullOrEmpty(secret.Id);
+            if (await db.SettingSecrets.FindAsync([deployment.ClusterId, secret.Id], cancellationToken) is null)
+            {
+                var encrypted = protector.Protect(SecretKind.Setting, deployment.ClusterId, Convert.ToBase64String(secret.Content!));
+                db.SettingSecrets.Add(
+                    new SettingSecretRow
+                    {
+                        ClusterId = deployment.ClusterId,
+                        Id = secret.Id,
+                        Content = encrypted,
+                    }
+                );
+            }
+        }
     }
 
     private static Message Outdated(Deployment waiting) => StoreMessages.WaitingPlanOutdated(waiting.ClusterName);

@@ -669,6 +669,23 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                     b.ToTable("Settings");
                 });
 
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.SettingSecretRow", b =>
+                {
+                    b.Property<Guid>("ClusterId")
+                        .HasColumnType("uuid");
+
+                    b.Property<string>("Id")
+                        .HasColumnType("text");
+
+                    b.Property<byte[]>("Content")
+                        .IsRequired()
+                        .HasColumnType("bytea");
+
+                    b.HasKey("ClusterId", "Id");
+
+                    b.ToTable("SettingSecrets");
+                });
+
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.StreamOffsetRow", b =>
                 {
                     b.Property<Guid>("DeploymentId")
@@ -994,6 +1011,15 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                     b.HasOne("ClusterPanel.Infrastructure.Persistence.AppUser", null)
                         .WithMany()
                         .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.SettingSecretRow", b =>
+                {
+                    b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
+                        .WithMany()
+                        .HasForeignKey("ClusterId")
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired();
                 });

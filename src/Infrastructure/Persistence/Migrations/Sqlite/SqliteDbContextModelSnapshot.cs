@@ -660,6 +660,23 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                     b.ToTable("Settings");
                 });
 
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.SettingSecretRow", b =>
+                {
+                    b.Property<Guid>("ClusterId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<byte[]>("Content")
+                        .IsRequired()
+                        .HasColumnType("BLOB");
+
+                    b.HasKey("ClusterId", "Id");
+
+                    b.ToTable("SettingSecrets");
+                });
+
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.StreamOffsetRow", b =>
                 {
                     b.Property<Guid>("DeploymentId")
@@ -979,6 +996,15 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                     b.HasOne("ClusterPanel.Infrastructure.Persistence.AppUser", null)
                         .WithMany()
                         .HasForeignKey("UserId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.SettingSecretRow", b =>
+                {
+                    b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
+                        .WithMany()
+                        .HasForeignKey("ClusterId")
                         .OnDelete(DeleteBehavior.Cascade)
                         .IsRequired();
                 });
