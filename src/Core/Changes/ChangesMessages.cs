@@ -259,7 +259,16 @@ internal static class ChangesMessages
     }
 
     public static Message PlanStarted(Plan plan, string hash, string? command = null) =>
-        Texts.Get([plan.Title, hash, command is null ? "" : Texts.Variant("Command", [command])]);
+        Texts.Get([
+            plan.Title,
+            hash,
+            (plan.Accepted is null ? null : Texts.Variant("Accepted", [plan.Accepted]))
+                + (command is null ? null : Texts.Variant("Command", [command])),
+        ]);
+
+    public static Message AcceptedNamesInvalid(int most) => Texts.Get([most]);
+
+    public static Message CheckNotAcceptable(string key) => Texts.Get([key]);
 
     private static Message Names(IEnumerable<Host> hosts) => ListMessages.And(hosts.Select(h => h.Name));
 

@@ -133,7 +133,8 @@ public sealed class ClusterChangeService
         }
 
         var planner = change.NewPlanner(_services);
-        var plan = await planner.PlanAsync(cluster, change, cancellationToken);
+        var accepted = AcceptedRisks.Of(change);
+        var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
         var replacedWarning =

@@ -25,6 +25,9 @@ public sealed record Finding(Check Check, Message Measured)
     /// <summary>What is affected: hosts, objects, flags. Can be empty.</summary>
     public IReadOnlyList<Message> Items { get; init; } = [];
 
+    /// <summary>All causes of a failure that users can accept. Empty if they cannot accept it.</summary>
+    public IReadOnlyList<Risk> Risks { get; init; } = [];
+
     /// <summary>What the panel can run on the host to fix it, the best way first. Empty if nothing is safe, or could be undone.</summary>
     public IReadOnlyList<HostFix> Commands { get; init; } = [];
 
@@ -44,6 +47,20 @@ public sealed record Finding(Check Check, Message Measured)
     /// <summary>This finding as a failure.</summary>
     public Finding Fails(Message fix) => this with { Verdict = Verdict.Failed, Fix = fix };
 
+    /// <summary>This finding without the risks of these names. A failure becomes a warning with its last risk.</summary>
+    public Finding Accepting(IReadOnlyList<string> names)
+    {
+        List<Risk> open = [.. Risks.Where(r => !names.Contains(r.Name))];
+        return Risks.Count == 0 ? this : this with { Risks = open, Verdict = open.Count == 0 ? Verdict.Warning : Verdict };
+    }
+
+    /// <summary>This finding with the risks of several of the same check. It has none if one of them cannot be accepted.</summary>
+    public Finding WithRisksOf(IReadOnlyList<Finding> same) =>
+        this with
+        {
+            Risks = same.Any(f => f is { Blocks: true, Risks: [] }) ? [] : [.. same.SelectMany(f => f.Risks).DistinctBy(r => r.Name)],
+        };
+
     internal Finding FailsOrWarns(bool fails, Message fix) => fails ? Fails(fix) : Warns(fix);
 
     internal Finding Affects(IEnumerable<Message> items) => this with { Items = [.. items] };
@@ -58,6 +75,7 @@ public sealed record Finding(Check Check, Message Measured)
         {
             Measured = redactor.Clean(Measured),
             Fix = Fix is null ? null : redactor.Clean(Fix),
+            Risks = [.. Risks.Select(r => new Risk(redactor.Clean(r.Name), redactor.Clean(r.What)))],
         };
 
     private static string CauseOf(Message fix) =>

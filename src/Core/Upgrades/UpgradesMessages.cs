@@ -51,7 +51,8 @@ internal static class UpgradesMessages
             finding.Check.Title,
             finding.Measured,
             finding.Fix,
-            finding.Items.Count == 0 ? "" : Texts.Variant("Affected", [finding.Items]),
+            (finding.Items.Count == 0 ? null : Texts.Variant("Affected", [finding.Items]))
+                + (finding.Risks.Count == 0 ? null : Texts.Variant("Risks", [finding.Risks.Select(r => r.Name)])),
         ]);
 
     public static Message CheckedLater => Texts.Get();

@@ -53,7 +53,10 @@ internal static class DeploymentsApi
     {
         var deployment = await RequireAsync(id, deployments, stop);
         var plan = await deployments.ReadPlanAsync(id, stop);
-        return PlanAnswer.Of(new PlanPreview(plan) { Warnings = [.. plan.AcceptedWarnings ?? []] }, deployment.ClusterId);
+        return PlanAnswer.Of(
+            new PlanPreview(plan) { Warnings = [.. plan.AcceptedWarnings ?? [], .. plan.Accepted ?? []] },
+            deployment.ClusterId
+        );
     }
 
     private static async Task<IReadOnlyList<CellAnswer>> StagesAsync(Guid id, DeploymentService deployments, CancellationToken stop)

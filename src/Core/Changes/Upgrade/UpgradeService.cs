@@ -88,7 +88,8 @@ public sealed class UpgradeService(
         var findings = (await clusterCheck).Concat(ofHosts).ToLookup(f => f.Check);
         return [.. UpgradeChecks.All.Where(findings.Contains).Select(c => Worst(findings[c])).OrderByDescending(f => f.Verdict)];
 
-        static Finding Worst(IEnumerable<Finding> same) => same.MaxBy(f => f.Verdict)!.Affects(same.SelectMany(f => f.Items));
+        static Finding Worst(IEnumerable<Finding> same) =>
+            same.MaxBy(f => f.Verdict)!.Affects(same.SelectMany(f => f.Items)).WithRisksOf([.. same]);
     }
 
     private async Task<IReadOnlyList<Finding>> CheckHostsAsync(PlanInput input, CancellationToken cancellationToken)

@@ -46,6 +46,10 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? AcceptedWarnings { get; init; }
 
+    /// <summary>Names of the risks that the user has accepted, or null. Steps act on them, so they count for the hash.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Accepted { get; init; }
+
     /// <summary>What the deployment waits for before it starts, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DeploymentStart? Start { get; init; }

@@ -20,6 +20,8 @@ internal sealed class DeploymentRun
     /// <summary>The input of the plan's last stages.</summary>
     public required PlanInput Input { get; init; }
 
+    public IReadOnlyList<string> Accepted { get; init; } = [];
+
     /// <summary>The inputs of stages that lead to a milestone, by their keys.</summary>
     public IReadOnlyDictionary<string, PlanInput> EarlierInputs { get; init; } = ReadOnlyDictionary<string, PlanInput>.Empty;
 

@@ -100,6 +100,7 @@ public sealed class DeploymentRunner(
         {
             Lease = lease,
             Input = parts[^1].Input,
+            Accepted = plan.Accepted ?? [],
             EarlierInputs = parts
                 .SkipLast(1)
                 .SelectMany(p => p.Stages.Select(s => (s.Key, p.Input)))

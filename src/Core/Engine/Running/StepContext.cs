@@ -37,6 +37,9 @@ public sealed class StepContext
     /// <summary>The host that the step changes.</summary>
     public ClusterMember Target => _scope.Target;
 
+    /// <summary>Names of the risks that the user has accepted with the plan.</summary>
+    public IReadOnlyList<string> Accepted => _scope.Run.Accepted;
+
     /// <summary>The clock for deadlines.</summary>
     public TimeProvider Time => _scope.Run.Time;
 

@@ -12,6 +12,7 @@ internal static class UpgradeFindings
     /// <exception cref="CommandFailedException">A check prevents the upgrade. The exception contains all that do.</exception>
     public static async Task ReportAsync(StepContext context, IReadOnlyList<Finding> findings)
     {
+        findings = [.. findings.Select(f => f.Accepting(context.Accepted))];
         foreach (var warning in findings.Where(f => f.Verdict == Verdict.Warning))
         {
             await context.SayAsync(UpgradesMessages.Finding(warning));

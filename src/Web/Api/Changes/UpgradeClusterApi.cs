@@ -26,6 +26,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
     /// </param>
     /// <param name="Window">When the deployment works on hosts. Default: always.</param>
     /// <param name="Approval">True if another user must approve the deployment before it starts.</param>
+    /// <param name="Accept">Names of the risks of the upgrade checks that you accept, also in the dry run.</param>
     internal sealed record Upgrade(
         string? PlanHash,
         IReadOnlyList<string>? Packages,
@@ -34,7 +35,8 @@ internal sealed class UpgradeClusterApi : ChangeApi
         int? DrainMinutes,
         bool? AllowCgroupV1,
         WindowBody? Window,
-        bool Approval
+        bool Approval,
+        IReadOnlyList<string>? Accept
     );
 
     public override void Map(RouteGroupBuilder group)
@@ -113,6 +115,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
         )
         {
             Start = WindowBody.StartOf(body.Window, body.Approval),
+            Accepted = body.Accept ?? [],
         };
         return await DoAsync(change, body.PlanHash, dryRun, changes, stop);
     }

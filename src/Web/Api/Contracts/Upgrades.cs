@@ -7,6 +7,11 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Obstacle">Why the cluster cannot be upgraded to it, or null.</param>
 internal sealed record UpgradeTargetAnswer(Guid PackageId, string Version, IReadOnlyList<Guid> Hops, string? Obstacle);
 
+/// <summary>Something that stops a change until you accept it.</summary>
+/// <param name="Name">What to send in "accept".</param>
+/// <param name="What">What was found.</param>
+internal sealed record RiskAnswer(string Name, string What);
+
 /// <summary>Something that is checked before an upgrade.</summary>
 /// <param name="Key">Its key, such as "etcd-version".</param>
 /// <param name="Title">What is checked.</param>
@@ -17,6 +22,7 @@ internal sealed record UpgradeTargetAnswer(Guid PackageId, string Version, IRead
 /// <param name="Why">Why the upgrade needs it.</param>
 /// <param name="Fix">How to fix it, or null.</param>
 /// <param name="Items">The hosts or objects concerned.</param>
+/// <param name="Risks">The causes of a failure that you can accept. Empty if you cannot accept it.</param>
 internal sealed record UpgradeGateAnswer(
     string Key,
     string Title,
@@ -26,7 +32,8 @@ internal sealed record UpgradeGateAnswer(
     string? Limit,
     string Why,
     string? Fix,
-    IReadOnlyList<string> Items
+    IReadOnlyList<string> Items,
+    IReadOnlyList<RiskAnswer> Risks
 )
 {
     // The name of this type is that of its schema in the OpenAPI document.
@@ -40,6 +47,7 @@ internal sealed record UpgradeGateAnswer(
             finding.Limit?.English,
             finding.Check.Why.English,
             finding.Fix?.English,
-            [.. finding.Items.Select(i => i.English)]
+            [.. finding.Items.Select(i => i.English)],
+            [.. finding.Risks.Select(r => new RiskAnswer(r.Name, r.What.English))]
         );
 }

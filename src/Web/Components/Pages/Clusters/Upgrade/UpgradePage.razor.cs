@@ -26,6 +26,7 @@ public sealed partial class UpgradePage
     private IReadOnlyList<MissingPackages> _missing = [];
     private UpgradeTarget? _target;
     private IReadOnlyList<Finding>? _findings;
+    private IReadOnlyList<string> _accepted = [];
     private UpgradeCluster? _change;
     private string? _width = "1";
     private string? _unavailable;
@@ -46,7 +47,11 @@ public sealed partial class UpgradePage
 
     private bool AllowsCgroupV1 => OffersCgroupV1 && _allowsCgroupV1;
 
-    private bool IsBlocked => _findings!.Any(f => f.Blocks);
+    private IReadOnlyList<Finding> Findings => [.. _findings!.Select(f => f.Accepting(_accepted))];
+
+    private IReadOnlyList<Risk> Risks => [.. _findings?.SelectMany(f => f.Risks) ?? []];
+
+    private bool IsBlocked => Findings.Any(f => f.Blocks);
 
     private IReadOnlyList<string> Warnings =>
         [.. _findings!.Where(f => f.Verdict == Verdict.Warning).Select(f => $"{f.Check.Title.English}: {f.Measured.English}")];
@@ -92,6 +97,12 @@ public sealed partial class UpgradePage
         return CheckAsync();
     }
 
+    private void Accept(IReadOnlyList<string> names)
+    {
+        _accepted = names;
+        Plan();
+    }
+
     private void Set(ref string? field, string? text)
     {
         field = text;
@@ -121,6 +132,7 @@ public sealed partial class UpgradePage
         if (target == _target && allowsCgroupV1 == AllowsCgroupV1)
         {
             (_findings, _problem) = (problem is null ? Combine(findings) : null, problem);
+            Accept([.. _accepted.Intersect(Risks.Select(r => r.Name))]);
         }
     }
 
@@ -130,7 +142,7 @@ public sealed partial class UpgradePage
             .. ofVersions
                 .GroupBy(f => f.Check.Key)
                 .Select(same =>
-                    same.Where(f => f.Verdict != Verdict.Ok).OrderBy(f => f.Verdict).LastOrDefault()
+                    same.Where(f => f.Verdict != Verdict.Ok).OrderBy(f => f.Verdict).LastOrDefault()?.WithRisksOf([.. same])
                     ?? same.FirstOrDefault(f => !f.IsChecked)
                     ?? same.First()
                 )
@@ -144,6 +156,9 @@ public sealed partial class UpgradePage
         var unavailable = WholeNumber.ReadOptional("maxUnavailable", _unavailable, errors);
         var minutes = WholeNumber.Read("drainMinutes", _minutes, errors);
         _errors.Set(errors);
-        _change = _target is null || _errors.Any ? null : new UpgradeCluster(Id, _target.Hops, width, minutes, unavailable, AllowsCgroupV1);
+        _change =
+            _target is null || _errors.Any
+                ? null
+                : new UpgradeCluster(Id, _target.Hops, width, minutes, unavailable, AllowsCgroupV1) { Accepted = _accepted };
     }
 }
