@@ -30,7 +30,7 @@ public static class InitConfiguration
             localAPIEndpoint:
               advertiseAddress: "{master.Address}"
               bindPort: {spec.ApiServerPort}
-            {KubeadmApi.NodeRegistration(spec, master, joins: false)}{EtcdPatch.Field(spec)}
+            {KubeadmApi.NodeRegistration(spec, master, joins: false)}{KubeadmPatches.Field(spec)}
             ---
             apiVersion: {api}
             kind: ClusterConfiguration

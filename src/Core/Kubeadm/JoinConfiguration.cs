@@ -21,7 +21,7 @@ public static class JoinConfiguration
                     controlPlane:
                       localAPIEndpoint:
                         advertiseAddress: "{member.Address}"
-                        bindPort: {spec.ApiServerPort}{EtcdPatch.Field(spec)}
+                        bindPort: {spec.ApiServerPort}{KubeadmPatches.Field(spec)}
                     """
                 : "";
         return $"""

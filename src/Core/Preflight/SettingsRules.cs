@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -6,10 +7,10 @@ namespace ClusterPanel.Core.Preflight;
 internal static class SettingsRules
 {
     /// <summary>The invalid fields.</summary>
-    public static IReadOnlyList<FieldError> Check(ClusterSpec spec)
+    public static IReadOnlyList<FieldError> Check(ClusterSpec spec, ClusterSpec? stored = null)
     {
         List<FieldError> errors = [];
-        _ = spec;
+        errors.AddRange(PatchRules.Check(spec, stored));
         return errors;
     }
 }

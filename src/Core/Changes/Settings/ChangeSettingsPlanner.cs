@@ -19,7 +19,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         // Each master writes its manifests with its own kubeadm, and from the version in the ConfigMap.
         RunningCluster.ThrowIfUpgrading(cluster, stored, [], await services.Running.ReadStateAsync(cluster, cancellationToken));
         var wanted = Wanted(stored, change.Settings);
-        InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted));
+        InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
         var plan = ChangeSettingsPlan.Build(cluster.Id, new SettingsChange(stored, wanted), etcd);

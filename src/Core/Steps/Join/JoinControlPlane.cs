@@ -200,10 +200,10 @@ internal sealed class JoinControlPlane : IStep
     private static string JoinText(ClusterSpec spec, ClusterMember target) =>
         ShellScript.Text(
             "join-master",
-            ("WRITE_PATCH", EtcdPatch.Write(spec)),
+            ("WRITE_PATCH", KubeadmPatches.Write(spec, target)),
             ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
             ("KUBEADM", ShellScript.Text("kubeadm-join")),
-            ("PATCH_ARGUMENT", EtcdPatch.Argument(spec)),
+            ("PATCH_ARGUMENT", KubeadmPatches.ArgumentOfNewMaster(spec)),
             ("CONFIGURATION", JoinConfiguration.Text(spec, target))
         );
 }

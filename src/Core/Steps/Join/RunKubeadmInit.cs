@@ -46,9 +46,9 @@ internal sealed class RunKubeadmInit : IStep
                 ShellScript.Text(
                     "kubeadm-init",
                     ("CONFIGURATION", InitConfiguration.Text(input.Spec, target, input.Package.Manifest)),
-                    ("WRITE_PATCH", EtcdPatch.Write(input.Spec)),
+                    ("WRITE_PATCH", KubeadmPatches.Write(input.Spec, target)),
                     ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
-                    ("PATCH_ARGUMENT", EtcdPatch.Argument(input.Spec)),
+                    ("PATCH_ARGUMENT", KubeadmPatches.ArgumentOfNewMaster(input.Spec)),
                     ("MARK", Mark)
                 ),
                 minutes: 15

@@ -32,7 +32,7 @@ internal sealed class ConfigureControlPlane : IStep<ControlPlaneChange>
                 .. MasterConfiguration.Arguments(spec, target),
                 ("VERSION", spec.Version),
                 ("COMPONENTS", string.Join(' ', arguments.Components)),
-                ("PATCHES", EtcdPatch.UpgradeArgument(spec)),
+                ("PATCHES", KubeadmPatches.Argument(spec)),
                 ("REJECTED", RejectedConfiguration.ExitCode),
             ]
         );
@@ -50,7 +50,7 @@ internal sealed class ConfigureControlPlane : IStep<ControlPlaneChange>
                 : Array.Empty<PlannedCommand>(),
             Configure.Plan(
                 SettingsStepMessages.Configure(arguments.Components),
-                EtcdPatch.Write(spec) + configure,
+                KubeadmPatches.Write(spec, target) + configure,
                 minutes: 40,
                 input: SettingsStepMessages.ConfigurationWithSettings
             ),

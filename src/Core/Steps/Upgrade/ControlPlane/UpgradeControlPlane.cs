@@ -54,7 +54,7 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
             ),
             Upgrade.Plan(
                 arguments.IsFirst ? UpgradeStepMessages.UpgradeFirst(version) : UpgradeStepMessages.UpgradeOther,
-                EtcdPatch.Write(input.Spec)
+                KubeadmPatches.Write(input.Spec, target)
                     + KubeadmText.NodeScript(
                         "upgrade-control-plane",
                         target,
@@ -63,7 +63,7 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
                         ("ADDRESS", target.Address),
                         ("NEXT_LEADER", arguments.NextLeader),
                         ("KUBEADM", HostDirectories.Unpacked(input.Package) + "/bin/kubeadm"),
-                        ("ARGUMENTS", KubeadmText.Upgrade(input.Spec, arguments.IsFirst) + EtcdPatch.UpgradeArgument(input.Spec)),
+                        ("ARGUMENTS", KubeadmText.Upgrade(input.Spec, arguments.IsFirst) + KubeadmPatches.Argument(input.Spec)),
                         ("WENT_BACK", WentBack)
                     ),
                 minutes: 60

@@ -1,0 +1,78 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Core.Kubeadm;
+
+/// <summary>
+/// Brings a cluster's patches to hosts. kubeadm applies those for static pods. kubectl applies all others, because most versions of kubeadm
+/// lack their targets, and some upload one node's patch of kubelet for all (https://github.com/kubernetes/kubeadm/issues/3008).
+/// </summary>
+/// <remarks>
+/// kubeadm has patches since Kubernetes 1.19. Up to 1.21, an argument names the folder. Since 1.22, it is in the configuration, and 1.23
+/// accepts that argument no longer (https://github.com/kubernetes/kubernetes/pull/104065).
+/// </remarks>
+public static class KubeadmPatches
+{
+    /// <summary>The target for kubelet's configuration.</summary>
+    public const string Kubelet = "kubeletconfiguration";
+
+    private const string Folder = HostDirectories.Root + "/kubeadm/patches";
+
+    /// <summary>The targets that only masters have.</summary>
+    public static IReadOnlyList<string> StaticPods { get; } = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
+
+    /// <summary>All that a patch can change.</summary>
+    public static IReadOnlyList<string> Targets { get; } = [Kubelet, .. StaticPods, .. KubeadmAddOn.All.SelectMany(a => a.Targets)];
+
+    /// <summary>Lines of a script after which the folder has exactly the patches for a master's static pods.</summary>
+    internal static string Write(ClusterSpec spec, ClusterMember master, string folder = Folder)
+    {
+        // kubeadm applies them in the order of their names.
+        var files = Of(spec, master)
+            .Where(p => StaticPods.Contains(p.Target))
+            .Select(
+                (p, i) => FormattableString.Invariant($"printf %s {ShellText.Quote(p.Text)} > {folder}/{p.Target}{i:D4}+{Type(p)}.yaml\n")
+            );
+        var first = PatchesEtcd(spec) ? ShellScript.Text("patch-etcd", ("FOLDER", folder)) : $"mkdir -p {folder}";
+        return $"rm -rf {folder}\n" + (HasFolder(spec) ? $"{first}\n{string.Concat(files)}" : "");
+    }
+
+    /// <summary>The argument that names the folder for kubeadm's phases and upgrades, or an empty text.</summary>
+    internal static string Argument(ClusterSpec spec, string folder = Folder) =>
+        HasFolder(spec) ? $" --{(spec.Version.IsAtLeast(1, 22) ? "" : "experimental-")}patches {folder}" : "";
+
+    /// <summary>The same for an init or join whose configuration has no <see cref="Field"/>.</summary>
+    internal static string ArgumentOfNewMaster(ClusterSpec spec) => spec.Version.IsAtLeast(1, 22) ? "" : Argument(spec);
+
+    /// <summary>The field of InitConfiguration and JoinConfiguration that names the folder, or an empty text.</summary>
+    internal static string Field(ClusterSpec spec) =>
+        HasFolder(spec) && spec.Version.IsAtLeast(1, 22) ? $"\npatches:\n  directory: \"{Folder}\"" : "";
+
+    /// <summary>Lines of a script that define <c>patch_file TARGET FILE</c>, for kubelet and the add-ons.</summary>
+    internal static string Function(ClusterSpec spec, ClusterMember node)
+    {
+        var calls = Of(spec, node)
+            .Where(p => !StaticPods.Contains(p.Target))
+            .Select(p => $"[ \"$1\" != {p.Target} ] || apply_patch \"$2\" {Type(p)} {ShellText.Quote(p.Text)} || return");
+        return ShellScript.Text("patch-functions", ("CALLS", string.Join("\n  ", calls.DefaultIfEmpty(":")))) + "\n";
+    }
+
+    /// <summary>What changes one target on a node, in order.</summary>
+    internal static IEnumerable<(PatchType Type, string Text)> For(string target, ClusterSpec spec, ClusterMember node) =>
+        Of(spec, node).Where(p => p.Target == target).Select(p => (p.Type, p.Text));
+
+    private static IEnumerable<KubeadmPatch> Of(ClusterSpec spec, ClusterMember node) => (spec.Patches ?? []).Where(p => p.AppliesTo(node));
+
+    // kubectl has no schema of kubelet's configuration. None of its lists is merged, so both types do the same there.
+    private static string Type(KubeadmPatch patch) =>
+        patch is { Target: Kubelet, Type: PatchType.Strategic } ? "merge" : patch.Type.ToString().ToLowerInvariant();
+
+    private static bool HasFolder(ClusterSpec spec) =>
+        PatchesEtcd(spec) || (spec.Version.IsAtLeast(1, 19) && spec.Patches?.Any(p => StaticPods.Contains(p.Target)) == true);
+
+    // With the panel's own patch, etcd's probes ignore alarms from the beginning, and no new master restarts it for EtcdText.RelaxProbes.
+    // The pod also requests no ephemeral storage, because of which a new kubelet could reject it (EtcdText.Watch). Only kubeadm 1.20 and
+    // 1.21 request it (https://github.com/kubernetes/kubernetes/pull/102673).
+    private static bool PatchesEtcd(ClusterSpec spec) => spec.Version.Release.RestartsEtcdOnAlarm && spec.Version.IsAtLeast(1, 19);
+}

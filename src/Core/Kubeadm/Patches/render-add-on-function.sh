@@ -1,0 +1,24 @@
+## "render_add_on KUBEADM NAME CONFIGURATION FOLDER" writes the objects that kubeadm creates for an add-on, without the API server. Each
+## file is named for its target of patches, such as corednsservice.yaml.
+render_add_on() {
+  mkdir -p "$4" && grep -v '^  disabled: true' "$3" > "$4/.configuration" || return
+  if "$1" init phase addon "$2" --help | grep -e --print-manifest > /dev/null; then
+    "$1" init phase addon "$2" --print-manifest --config "$4/.configuration" > "$4/.objects" || return
+  else
+    skipped=preflight,certs,kubeconfig,kubelet-start,control-plane,etcd,wait-control-plane,upload-config,upload-certs,mark-control-plane
+    skipped=$skipped,bootstrap-token$("$1" init --help | sed -n 's/^\(kubelet-finalize\) .*/,\1/p')
+    if [ "$2" = coredns ]; then skipped=$skipped,addon/kube-proxy; else skipped=$skipped,addon/coredns; fi
+    # A dry run leaves files in this directory. It fails after the add-on, when it wants to print the command for joins.
+    # shellcheck disable=SC2016
+    unshare -m sh -ec 'mount --make-rprivate /; mount -n -t tmpfs tmpfs /etc/kubernetes/; exec "$@"' sh \
+      "$1" init --dry-run --skip-phases "$skipped" --config "$4/.configuration" > "$4/.said" 2> "$4/.errors" ||
+      grep -q '^.addons. Applied' "$4/.said" || { cat "$4/.errors" >&2; return 1; }
+    awk '/^\[/ { attached = /Attached object/; print "---" } attached && sub(/^\t/, "")' "$4/.said" > "$4/.objects"
+  fi
+  awk -v prefix="$4/$(echo "$2" | tr -d -)" '
+    function write() { if (kind) printf "%s", text > (prefix kind ".yaml"); kind = text = "" }
+    /^---/ { write(); next }
+    /^kind: / { kind = tolower($2) }
+    !/^  resourceVersion:|^\[/ { text = text $0 "\n" }
+    END { write() }' "$4/.objects"
+}
