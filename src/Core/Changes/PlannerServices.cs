@@ -11,4 +11,7 @@ internal sealed record PlannerServices(
     LeavingMembers Leaving,
     UpgradePath Upgrades,
     ClusterHealthService Health
-);
+)
+{
+    public EncryptionGuard Encryption => new(Health, Secrets);
+}

@@ -7,4 +7,10 @@ public sealed record SettingsChange(ClusterSpec Before, ClusterSpec After)
 {
     /// <summary>Components that are written again even if their settings stay, because no setting describes their edits.</summary>
     public IReadOnlyList<(string Node, string Component)> Rewritten { get; init; } = [];
+
+    /// <summary>The masters that must learn to decrypt Secrets before any master encrypts them.</summary>
+    public IReadOnlyList<ClusterMember> WithoutKey { get; init; } = [];
+
+    /// <summary>True if the API servers can store Secrets in another way afterwards.</summary>
+    public bool RewritesSecrets { get; init; }
 }

@@ -202,7 +202,8 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
     ) => RunAsync(members, summary, script, (_, result) => result, cancellationToken);
 
     // Parses each host's output separately, so that an invalid one does not affect the others.
-    private Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> RunAsync<T>(
+    /// <summary>Runs a reading script on hosts in parallel.</summary>
+    internal Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> RunAsync<T>(
         IEnumerable<ClusterMember> members,
         Message summary,
         Func<ClusterMember, string> script,

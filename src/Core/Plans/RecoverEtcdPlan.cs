@@ -17,6 +17,7 @@ public static class RecoverEtcdPlan
     {
         var survivor = input.Spec.ControlPlane.Single();
         var plan = new PlanBuilder(input);
+        plan.WriteMissingFiles([survivor]);
         plan.Run(new RestoreEtcd()).On(survivor).OneByOne();
         plan.Then().UpdateLoadBalancers(PlanMessages.UnlistLostMasters).Named("leave-load-balancer-lists").When(lost.Count > 0);
         plan.Then().Run(new DeleteNode()).On(lost);

@@ -13,6 +13,7 @@ public static class RepairNodesPlan
         var plan = new PlanBuilder(input);
         // This step comes first because it refuses hosts that never joined. They have no record of their original state.
         plan.Run(new StartNodeServices()).On(nodes);
+        plan.WriteMissingFiles(nodes);
         plan.Run(new ConfigureKernel()).On(nodes);
         plan.Run(new ConfigureApiServerName()).On(nodes);
         plan.Run(new InstallLoadBalancer()).On(nodes.Workers());

@@ -67,6 +67,7 @@ public static class UpgradeClusterPlan
 
         plan.Then().SendPackageTo(all);
         plan.Run(new ImportImages()).On(all);
+        plan.WriteMissingFiles(masters);
         plan.Run(new CheckSettings(), SettingsCheck.Upgrade).On(all);
 
         // From here on, the deployment does not pause until all masters have the new version.

@@ -66,12 +66,15 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         }
 
         // Additional nodes get the configuration of their cluster, which was checked when it was created.
-        var mounted = package is null
-            ? []
-            : OwnConfiguration
-                .Read(request.Settings.KubeadmConfiguration, package.Manifest.Version, request.Members.Count == 0 ? errors : [])
-                ?.NeededPaths
-                ?? [];
+        IReadOnlyList<string> mounted = package?.Manifest.Version is { } version
+            ?
+            [
+                .. ComponentPaths.NeededWithVolumes(
+                    FilesCheck.SettingsOf(request, version, request.Members.Count == 0 ? errors : []),
+                    version
+                ),
+            ]
+            : [];
 
         // Reports invalid fields before it connects to a host.
         InvalidInputException.ThrowIfAny(errors);

@@ -11,6 +11,8 @@ internal static class SettingsRules
     {
         List<FieldError> errors = [];
         errors.AddRange(PatchRules.Check(spec, stored));
-        return errors;
+        errors.AddRange([.. MasterFileRules.Check(spec), .. AuditSettings.Check(spec.AuditLog)]);
+        // These read files and patches, which must be within their limits.
+        return errors.Count > 0 ? errors : [.. EncryptionSettings.Check(spec), .. AuditSettings.CheckNewValues(stored?.AuditLog, spec)];
     }
 }

@@ -20,6 +20,8 @@ public static class AllSteps
             new InstallContainerRuntime(),
             new InstallKubernetes(),
             new ImportImages(),
+            new WriteMasterFiles(),
+            new RewriteSecrets(),
             new CheckSettings(),
             new RunKubeadmInit(),
             new InstallPodNetwork(),

@@ -24,7 +24,7 @@ internal sealed class ClusterChangeBench
     {
         var clusters = new FakeClusterStore();
         clusters.Clusters.Add(Cluster);
-        Store = new FakeDeploymentStore(Time);
+        Store = new FakeDeploymentStore(Time, clusters);
         var hosts = new FakeHostStore(Enumerable.Range(1, 8).Select(Samples.Host));
         _service = new ClusterChangeService(
             Access,

@@ -21,8 +21,10 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var wanted = Wanted(stored, change.Settings);
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
+        var settings = await services.Encryption.CompleteAsync(cluster.Id, new SettingsChange(stored, wanted), cancellationToken);
+        await NewPaths.CheckAsync(settings, services.Health, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
-        var plan = ChangeSettingsPlan.Build(cluster.Id, new SettingsChange(stored, wanted), etcd);
+        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd);
         return plan with { Difference = SettingsDifference.Of(stored, plan.Spec) is { Length: > 0 } difference ? difference : null };
     }
 

@@ -9,7 +9,7 @@ internal static class ChangedComponents
         ApiServer = "kube-apiserver";
 
     // In the order in which they depend on each other, with their fields in the ClusterConfiguration.
-    private static readonly (string Name, string Field)[] All =
+    public static readonly (string Name, string Field)[] All =
     [
         (Etcd, "etcd"),
         (ApiServer, "apiServer"),
@@ -21,13 +21,7 @@ internal static class ChangedComponents
     public static IReadOnlyList<string> On(ClusterMember master, SettingsChange change)
     {
         var (before, after) = (Describe(change.Before, master), Describe(change.After, master));
-        var files = (change.After.Files ?? []).Where(f =>
-            change.Before.Files?.Any(o => o.Path == f.Path && o.Content.Id != f.Content.Id) == true
-        );
-        // Only the API server's files name other files.
-        var readers = files
-            .SelectMany(f => after.Keys.Where(c => after[c].Contains(f.Path, StringComparison.Ordinal)).DefaultIfEmpty(ApiServer))
-            .ToList();
+        var readers = SettingFiles.Changed(change).SelectMany(path => ComponentPaths.Readers(change.After, path)).ToList();
         return
         [
             .. All.Select(c => c.Name)

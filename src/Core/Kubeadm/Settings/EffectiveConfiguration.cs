@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using static ClusterPanel.Core.Kubeadm.ConfigurationNode;
 
 namespace ClusterPanel.Core.Kubeadm;
 
@@ -6,5 +7,68 @@ namespace ClusterPanel.Core.Kubeadm;
 internal static class EffectiveConfiguration
 {
     /// <summary>The documents, in the form of <see cref="OwnConfiguration.Text"/>. Null if there are none.</summary>
-    public static string? Of(ClusterSpec spec) => spec.KubeadmConfiguration;
+    public static string? Of(ClusterSpec spec)
+    {
+        if (spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null })
+        {
+            return spec.KubeadmConfiguration;
+        }
+
+        var documents = ConfigurationText.Read(spec.KubeadmConfiguration ?? "").ConvertAll(ConfigurationText.Quoted);
+        if (documents.Find(d => d.Find("kind")?.Value == ConfigurationFields.Cluster) is not { } cluster)
+        {
+            cluster = Map(("apiVersion", Text("kubeadm.k8s.io/v1beta4")), ("kind", Text(ConfigurationFields.Cluster)));
+            documents.Add(cluster);
+        }
+
+        var own = cluster.Find("apiServer.extraArgs")?.Pairs.Select(f => f.Name).ToList() ?? [];
+        foreach (var (name, value) in AuditSettings.Flags(spec.AuditLog).Concat(EncryptionSettings.Flags(spec)).ExceptBy(own, f => f.Name))
+        {
+            cluster.Add(Map(("apiServer", Map(("extraArgs", List(Map(("name", Text(name)), ("value", Text(value)))))))));
+        }
+
+        foreach (var (component, field) in ChangedComponents.All)
+        {
+            // A pod with two mounts at one path is invalid.
+            var taken = ComponentPaths.Of(spec, component).Mounts.Select(m => m.Inside.TrimEnd('/'));
+            foreach (var volume in Volumes(spec, component).ExceptBy(taken, v => v.Find("mountPath")!.Value))
+            {
+                cluster.Add(Map((field, Map(("extraVolumes", List(volume))))));
+            }
+        }
+
+        return ConfigurationText.Write(documents);
+    }
+
+    private static IEnumerable<ConfigurationNode> Volumes(ClusterSpec spec, string component)
+    {
+        if (component == ChangedComponents.ApiServer && (spec.AuditLog is not null || EncryptionSettings.Flags(spec).Any()))
+        {
+            yield return Volume("settings", SettingFiles.Folder, "Directory", readOnly: true);
+        }
+
+        if (component == ChangedComponents.ApiServer && spec.AuditLog is not null)
+        {
+            yield return Volume("audit-log", AuditSettings.LogFolder, "DirectoryOrCreate", readOnly: false);
+        }
+
+        // Not its folder, which can have the keys of others.
+        foreach (var path in ComponentPaths.ToMount(spec, component))
+        {
+            yield return Volume(SettingFiles.NameOf(path), path, "File", readOnly: true);
+        }
+    }
+
+    // As kubeadm stores it, which omits what is false.
+    private static ConfigurationNode Volume(string name, string path, string type, bool readOnly)
+    {
+        var volume = Map(
+            ("name", Text("clusterpanel-" + name)),
+            ("hostPath", Text(path)),
+            ("mountPath", Text(path)),
+            ("pathType", Text(type))
+        );
+        volume.Add(readOnly ? Map(("readOnly", Literal("true"))) : Map());
+        return volume;
+    }
 }

@@ -28,7 +28,9 @@ public static class ChangeSettingsPlan
         }
 
         var plan = new PlanBuilder(new PlanInput(clusterId, change.After, null));
+        plan.IntroduceKey(change);
         plan.ConfigureMasters(masters, change);
+        plan.Then().Run(new RewriteSecrets()).On(masters[0]).OneByOne().When(change.RewritesSecrets);
 
         plan.Then().Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before))).On(masters[0]).OneByOne();
 
@@ -54,6 +56,7 @@ public static class ChangeSettingsPlan
         var (before, after) = (EffectiveConfiguration.Of(change.Before), EffectiveConfiguration.Of(change.After));
         var listsWithAll = round + "lists-with-all";
         plan = plan.For(new PlanInput(plan.Input.ClusterId, change.After, null));
+        plan.Then().StageFiles(masters, change).Named(round + "master-files");
         foreach (var (master, components) in turns.Where(t => t.Components.Count > 0))
         {
             var unlist = plan.Then().Unlist(master).When(components.Any(RenewableCertificate.IsNoticed));

@@ -1,11 +1,14 @@
 using ClusterPanel.Core.Checks;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>
-/// Checks that the deployment can write the files and folders that it changes, and that a master has those that it mounts.
+/// Checks that the deployment can write the files and folders that it changes, and that a master has those that it reads.
 /// </summary>
 internal sealed record FilesCheck() : PreflightCheck("files")
 {
@@ -21,10 +24,14 @@ internal sealed record FilesCheck() : PreflightCheck("files")
             (subject.MissingPaths, PreflightMessages.MountedPathsMissing),
         ];
         var found = obstacles.Where(o => o.Paths.Count > 0).ToList();
-        return found.Count == 0
+        var version = subject.Package.Manifest.Version;
+        // The components of an existing cluster already run with their flags.
+        var isChecked = subject.Role == NodeRole.ControlPlane && subject.Request.Members.Count == 0;
+        var unseen = isChecked ? ComponentPaths.Unseen(SettingsOf(subject.Request, version, []), version).ToList() : [];
+        return found.Count + unseen.Count == 0
             ? Found(PreflightMessages.Writable)
-            : Found(string.Join(", ", found.SelectMany(o => o.Paths)))
-                .Fails(Message.Join(" ", found.Select(o => o.Fix(o.Paths))))
+            : Found(found.Count == 0 ? FileMessages.NotMounted : string.Join(", ", found.SelectMany(o => o.Paths)))
+                .Fails(Message.Join(" ", found.Select(o => o.Fix(o.Paths)).Concat(unseen)))
                 .Offers(Fixes(subject.Host, subject.Facts));
     }
 
@@ -33,4 +40,12 @@ internal sealed record FilesCheck() : PreflightCheck("files")
         var quoted = string.Join(' ', facts.ImmutablePaths.Select(ShellText.Quote));
         return quoted.Length == 0 ? [] : [new HostFix($"chattr -i {quoted}", $"chattr +i {quoted}")];
     }
+
+    /// <summary>What all masters of a request get, in the form for <see cref="ComponentPaths"/>.</summary>
+    public static ClusterSettings SettingsOf(ClusterRequest request, KubernetesVersion version, List<FieldError> errors) =>
+        request.Settings with
+        {
+            KubeadmConfiguration = OwnConfiguration.Read(request.Settings.KubeadmConfiguration, version, errors)?.Text,
+            Patches = request.Settings.Patches?.Where(p => p.Nodes is null).ToList(),
+        };
 }

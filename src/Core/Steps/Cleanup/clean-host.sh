@@ -45,6 +45,7 @@ while read -r mode owner t; do
   chmod "$mode" "$t" || :
   chown "$owner" "$t" || :
 done < "$before/modes" 2>/dev/null || :
+. remove-master-files.sh
 . restore-files.sh
 if [ -e "$before/made" ]; then
   sort -ru "$before/made" | while read -r d; do rmdir "$d" 2>/dev/null || :; done

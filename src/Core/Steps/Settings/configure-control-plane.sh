@@ -21,6 +21,12 @@ awk '
   { print }' "$manifests/etcd.yaml" new/etcd.yaml > etcd.yaml
 cat etcd.yaml > new/etcd.yaml
 
+# The panel has compared the keys, but only kubeadm knows what a patch removes.
+encrypts() { grep -qs '^[^#]*--encryption-provider-config' "$1/kube-apiserver.yaml"; }
+if encrypts "$manifests" && ! encrypts new; then
+  echo "[ERROR kube-apiserver]: it would lose --encryption-provider-config, which stored data may need" >&2
+  exit @REJECTED@
+fi
 files=$(files_in "$staged" | while read -r file; do cmp -s "$staged$file" "$file" || echo "$file"; done)
 mkdir -p "$previous"
 chmod 700 "$previous"

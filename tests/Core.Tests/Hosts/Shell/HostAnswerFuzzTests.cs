@@ -54,6 +54,13 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void EncryptingManifest_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check([Changes.EncryptionGuardTests.Manifest("/srv/keys/a.yaml")], answer => new
+        {
+            Path = EncryptionSettings.PathIn(Core.Changes.EncryptionGuard.ParseManifest("h1", answer)),
+        });
+
+    [Fact]
     public void Network_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(
             [

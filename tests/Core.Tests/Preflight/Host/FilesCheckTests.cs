@@ -49,6 +49,17 @@ public sealed class FilesCheckTests
     }
 
     [Fact]
+    public void Judge_FlagNamesAFileThatIsNotMounted_FailsAndNamesIt()
+    {
+        var request = new ClusterRequest { Settings = Kubeadm.FileSamples.With("apiServer: {extraArgs: {oidc-ca-file: /srv/a}}") };
+
+        var result = new FilesCheck().Judge(new(Samples.Host(1), Samples.Facts(1), NodeRole.ControlPlane, Samples.Package(), request, []));
+
+        Assert.Equal(Verdict.Failed, result.Verdict);
+        Assert.Contains("/srv/a", result.Fix?.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Judge_ImmutableFiles_CanBeFixedAndUndone()
     {
         var result = Judge(Samples.Facts(1) with { ImmutablePaths = ["/etc/hosts", "/data/my file"] });

@@ -1,0 +1,113 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Core.Kubeadm;
+
+/// <summary>The files that the flags of the control plane name, and whether their components see them.</summary>
+/// <remarks>The settings' kubeadm configuration must have the form of <see cref="OwnConfiguration.Text"/>.</remarks>
+internal static partial class ComponentPaths
+{
+    private static readonly string[] Certificates =
+    [
+        "/etc/kubernetes/pki",
+        "/etc/ssl/certs",
+        "/etc/ca-certificates",
+        "/etc/pki/ca-trust",
+        "/etc/pki/tls/certs",
+        "/usr/share/ca-certificates",
+        "/usr/local/share/ca-certificates",
+    ];
+
+    private static IEnumerable<string> Components => ChangedComponents.All.Select(c => c.Name);
+
+    /// <summary>What kubeadm and the owner give a component: on one master, or with the patches of all.</summary>
+    public static PodPaths Of(ClusterSettings settings, string component, ClusterMember? master = null)
+    {
+        var field = component == ChangedComponents.Etcd ? "etcd.local" : ChangedComponents.All.Single(c => c.Name == component).Field;
+        var own = ConfigurationText
+            .Read(settings.KubeadmConfiguration ?? "")
+            .Find(d => d.Find("kind")?.Value == ConfigurationFields.Cluster)
+            ?.Find(field);
+        var volumes = (own?.Find("extraVolumes")?.Items ?? []).Select(v =>
+            (v.Find("hostPath")?.Value ?? "", v.Find("mountPath")?.Value ?? "")
+        );
+        var pod = new PodPaths([.. own?.Find("extraArgs")?.Pairs ?? []], [.. OfKubeadm(component).Select(p => (p, p)), .. volumes]);
+        return (settings.Patches ?? [])
+            .Where(p => p.Target == component && (master is null || p.AppliesTo(master)))
+            .Aggregate(pod, (patched, patch) => patched.With(FileDocument.Read(patch.Text)));
+    }
+
+    /// <summary>The components that read a file of the master. If no flag names it, another file does, usually the API server's.</summary>
+    public static IEnumerable<string> Readers(ClusterSettings settings, string path)
+    {
+        var pods = Components.Select(c => (Name: c, Pod: Of(settings, c))).ToList();
+        var naming = pods.FindAll(c => Named(c.Pod).Any(f => (c.Pod.OnHost(f.Path) ?? f.Path) == path));
+        var mounting = pods.FindAll(c => c.Pod.Sees(path) && !OfKubeadm(c.Name).Any(m => PodPaths.IsIn(path, m)));
+        return (naming.Count > 0 ? naming : mounting).Select(c => c.Name).DefaultIfEmpty(ChangedComponents.ApiServer);
+    }
+
+    /// <summary>The files of the settings that the panel mounts for a component. kubeadm has no such volumes for etcd.</summary>
+    public static IEnumerable<string> ToMount(ClusterSettings settings, string component)
+    {
+        var pod = Of(settings, component);
+        return from file in component == ChangedComponents.Etcd ? [] : settings.Files ?? []
+            where pod.OnHost(file.Path) is null
+            where Named(pod).Any(f => f.Path == file.Path) || (!pod.Sees(file.Path) && Readers(settings, file.Path).Contains(component))
+            select file.Path;
+    }
+
+    /// <summary>A sentence for each file that a flag names, and that is not mounted into its component.</summary>
+    public static IEnumerable<Message> Unseen(ClusterSettings settings, KubernetesVersion version) =>
+        from component in Components
+        let pod = Of(settings, component)
+        let seesPki = !version.IsAtLeast(1, 31) && pod.Sees(Certificates[0])
+        from flag in Inputs(pod)
+        where pod.OnHost(flag.Path) is null && !ToMount(settings, component).Contains(flag.Path)
+        where !(seesPki && PodPaths.IsIn(flag.Path, "/etc/pki"))
+        select component == ChangedComponents.Etcd
+            ? FileMessages.PathUnseenByEtcd(flag.Name, flag.Path)
+            : FileMessages.PathUnseen(component, flag.Name, flag.Path);
+
+    /// <summary>The master's files that flags name, and that neither kubeadm nor the settings bring.</summary>
+    public static IEnumerable<string> Needed(ClusterSettings settings, ClusterMember? master = null) =>
+        Components
+            .Select(c => Of(settings, c, master))
+            .SelectMany(pod => Inputs(pod).Select(f => pod.OnHost(f.Path)))
+            .OfType<string>()
+            .Where(p => !IsBrought(settings, p))
+            .Distinct();
+
+    /// <summary>The same, and the volumes that must exist.</summary>
+    public static IEnumerable<string> NeededWithVolumes(
+        ClusterSettings settings,
+        KubernetesVersion version,
+        ClusterMember? master = null
+    ) =>
+        (OwnConfiguration.Read(settings.KubeadmConfiguration, version, [])?.NeededPaths ?? [])
+            .Where(p => !IsBrought(settings, p))
+            .Union(Needed(settings, master));
+
+    private static bool IsBrought(ClusterSettings settings, string path) =>
+        MasterFileRules.IsKubeadms(path) || settings.Files?.Any(f => PodPaths.IsIn(f.Path, path)) == true;
+
+    // From cmd/kubeadm/app/phases/controlplane/volumes.go. Preflight runs before hosts have a kubeadm to ask.
+    private static string[] OfKubeadm(string component) =>
+        component switch
+        {
+            ChangedComponents.Etcd => ["/etc/kubernetes/pki/etcd", "/var/lib/etcd"],
+            ChangedComponents.ApiServer => Certificates,
+            "kube-scheduler" => ["/etc/kubernetes/scheduler.conf"],
+            _ => [.. Certificates, "/etc/kubernetes/controller-manager.conf"],
+        };
+
+    // A value can have several: --tls-sni-cert-key=CERTIFICATE,KEY:NAMES. Only the pod knows its variables.
+    private static IEnumerable<(string Name, string Path)> Named(PodPaths pod) =>
+        pod.Flags.SelectMany(f => f.Value.Split(',', ':').Where(p => p is ['/', not '/', ..] && !p.Contains('$')).Select(p => (f.Name, p)));
+
+    private static IEnumerable<(string Name, string Path)> Inputs(PodPaths pod) => Named(pod).Where(f => InputFlag().IsMatch(f.Name));
+
+    // Other flags name what the component creates itself, or no file at all, as --etcd-prefix does.
+    [GeneratedRegex(@"(?:(?<!^log.)file|filepath-\w+|config|key|certificate|authority)\z", RegexOptions.CultureInvariant)]
+    private static partial Regex InputFlag();
+}

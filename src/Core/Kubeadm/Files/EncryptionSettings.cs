@@ -1,0 +1,64 @@
+using System.Text;
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Kubeadm;
+
+/// <summary>The files and the flag for <see cref="ClusterSettings.EncryptsSecrets"/>.</summary>
+internal static class EncryptionSettings
+{
+    public const string Flag = "encryption-provider-config";
+
+    /// <summary>With this file, an API server reads encrypted Secrets, and writes plain ones.</summary>
+    public const string Decrypting = SettingFiles.Folder + "/decrypt-secrets.yaml";
+
+    /// <summary>With this one, it encrypts them. It still reads plain ones, which earlier snapshots have.</summary>
+    public const string Encrypting = SettingFiles.Folder + "/encrypt-secrets.yaml";
+
+    public static IEnumerable<(string Name, string Value)> Flags(ClusterSpec spec) =>
+        spec.EncryptsSecrets ? [(Flag, Encrypting)]
+        : spec.EncryptionKey is null ? []
+        : [(Flag, Decrypting)];
+
+    // secretbox is authenticated, unlike aescbc, and needs no new key after 200,000 writes, unlike aesgcm.
+    public static string Text(string key, bool encrypts)
+    {
+        const string Identity = "identity: {}";
+        var secretbox = $$"""secretbox: {keys: [{name: clusterpanel, secret: "{{key}}"}]}""";
+        return $"""
+            apiVersion: apiserver.config.k8s.io/v1
+            kind: EncryptionConfiguration
+            resources:
+              - resources: [secrets]
+                providers:
+                  - {(encrypts ? secretbox : Identity)}
+                  - {(encrypts ? Identity : secretbox)}
+
+            """;
+    }
+
+    /// <summary>The master's path of the file that an API server uses, or null.</summary>
+    public static string? PathIn(PodPaths server) => server.Flag(Flag) is { Length: > 0 } path ? server.OnHost(path) ?? path : null;
+
+    /// <summary>The same for the API server that a spec gives a master.</summary>
+    public static string? PathOn(ClusterMember master, ClusterSpec spec) =>
+        PathIn(
+            ComponentPaths.Of(spec with { KubeadmConfiguration = EffectiveConfiguration.Of(spec) }, ChangedComponents.ApiServer, master)
+        );
+
+    public static IEnumerable<FieldError> Check(ClusterSpec spec)
+    {
+        var paths = spec.ControlPlane.Select(m => PathOn(m, spec)).Distinct().ToList();
+        if (spec.EncryptsSecrets && paths.Exists(p => p != Encrypting))
+        {
+            yield return new("encryptsSecrets", FileMessages.FlagOverridden(Flag));
+        }
+
+        foreach (var file in (spec.Files ?? []).Where(f => paths.Contains(f.Path)))
+        {
+            if (file.Content.Content is { } content && EncryptionKeys.Read(Encoding.UTF8.GetString(content)) is null)
+            {
+                yield return new(MasterFileRules.Field, FileMessages.EncryptionFileInvalid(file.Path));
+            }
+        }
+    }
+}

@@ -1,0 +1,19 @@
+namespace ClusterPanel.Core.Kubeadm;
+
+/// <summary>Reads a file as YAML or JSON.</summary>
+internal static class FileDocument
+{
+    /// <summary>Its first document, or null if it is invalid. There is no reason, because that could quote a key.</summary>
+    public static ConfigurationNode? Read(string text)
+    {
+        try
+        {
+            return ConfigurationText.Read(text.TrimStart('\uFEFF')).FirstOrDefault();
+        }
+        catch (Exception)
+        {
+            // The library throws exceptions of several types.
+            return null;
+        }
+    }
+}
