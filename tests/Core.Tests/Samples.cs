@@ -204,6 +204,9 @@ internal static class Samples
                     .Build()!
             )
             .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureControlPlane()).On(spec.Members[0]).Build()!)
+            .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureKubelet()).On(spec.Members[0]).Build()!)
+            .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureKubeadmAddOn()).On(spec.Members[0]).Build()!)
+            .Append(new PlanBuilder(Input(version, masters)).Run(new RemoveKubeadmAddOn()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new StoreSettings()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new WriteMasterFiles()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new RewriteSecrets()).On(spec.Members[0]).Build()!)

@@ -43,7 +43,7 @@ internal static class EarlierCommands
             "upgrade-check-cluster" => [Read("restored", "echo no"), Read("pod-network")],
             "configure-upgrade" => Socket,
             "upgrade-control-plane" => [Read("removed-masters")],
-            "upgrade-node" => [Read("kubelet-rejection")],
+            "upgrade-node" => [Read("kubelet-rejection"), Change("configure-master"), Change("go-back", "exit 1"), Change("forget-copies")],
             "verify-upgrade" => [Read("add-ons"), Change("refresh")],
             _ => [],
         };

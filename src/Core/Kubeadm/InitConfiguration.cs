@@ -19,6 +19,18 @@ public static class InitConfiguration
     public static string Text(ClusterSpec spec, ClusterMember master, PackageManifest package) =>
         OwnConfiguration.AddTo(Generate(spec, master, package), spec, master.Role);
 
+    /// <summary>The document for kube-proxy, without the cluster's own settings.</summary>
+    internal static string KubeProxy(ClusterSpec spec) =>
+        $"""
+            apiVersion: kubeproxy.config.k8s.io/v1alpha1
+            kind: KubeProxyConfiguration
+            mode: "{spec.KubeProxyMode.Setting()}"
+            ipvs:
+              excludeCIDRs:
+                - "{spec.VirtualIp}/32"
+
+            """;
+
     private static string Generate(ClusterSpec spec, ClusterMember master, PackageManifest package)
     {
         var api = KubeadmApi.For(spec.Version);
@@ -59,13 +71,7 @@ public static class InitConfiguration
             kind: KubeletConfiguration
             cgroupDriver: "{(spec.CgroupDriver == CgroupDriver.Systemd ? "systemd" : "cgroupfs")}"
             {(KubeadmApi.AllowsCgroupV1(spec) ? "failCgroupV1: false\n" : "")}---
-            apiVersion: kubeproxy.config.k8s.io/v1alpha1
-            kind: KubeProxyConfiguration
-            mode: "{spec.KubeProxyMode.Setting()}"
-            ipvs:
-              excludeCIDRs:
-                - "{spec.VirtualIp}/32"
-
+            {KubeProxy(spec)}
             """;
     }
 

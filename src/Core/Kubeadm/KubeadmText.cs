@@ -36,7 +36,9 @@ public static class KubeadmText
         };
         // The flag includes release candidates.
         var unstable = spec.Version.PreRelease.Length > 0 ? " --allow-experimental-upgrades" : "";
-        return (isFirst ? $"apply {spec.Version} --yes{unstable}" : "node") + " --certificate-renewal=false" + ignored;
+        // Earlier versions skip an add-on without its ConfigMap.
+        var skipped = spec.Version.IsAtLeast(1, 32) ? KubeadmAddOn.SkipArgument(spec) : "";
+        return (isFirst ? $"apply {spec.Version} --yes{unstable}" : "node") + " --certificate-renewal=false" + skipped + ignored;
     }
 
     /// <summary>

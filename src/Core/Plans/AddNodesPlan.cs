@@ -31,6 +31,7 @@ public static class AddNodesPlan
         if (masters.Count > 0)
         {
             plan.JoinMasters(masters);
+            plan.PatchKubelets(masters).Suffixed("-masters");
             plan.Label(masters).Named("labels-of-masters");
             plan.Run(new ConfigureKubectl()).On(masters);
             plan.Run(new IssueKubeletCertificates()).On(masters).Named("kubelet-certificates-of-masters");
@@ -41,6 +42,7 @@ public static class AddNodesPlan
 
         plan.Then().Run(new InstallLoadBalancer()).On(workers);
         plan.Run(new JoinWorker()).On(workers);
+        plan.PatchKubelets(workers);
         plan.Label(workers);
         plan.Run(new IssueKubeletCertificates()).On(workers);
         plan.Run(new VerifyNode()).On(workers);

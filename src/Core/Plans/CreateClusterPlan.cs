@@ -19,11 +19,13 @@ public static class CreateClusterPlan
         plan.Then().Prepare(all);
         plan.Run(new CheckSettings()).On(masters[0]).OneByOne();
         plan.Run(new RunKubeadmInit()).On(masters[0]).OneByOne();
+        plan.PatchKubeadmAddOns(masters[0]);
         plan.Run(new InstallPodNetwork()).On(masters[0]).OneByOne().When(!input.Spec.HasOwnNetwork);
 
         plan.Then().JoinMasters(masters[1..]);
         plan.Run(new InstallLoadBalancer()).On(workers);
         plan.Run(new JoinWorker()).On(workers);
+        plan.PatchKubelets(all);
         plan.Label(all);
         plan.Run(new ConfigureKubectl()).On(masters);
         plan.Run(new IssueKubeletCertificates()).On(all);

@@ -75,10 +75,16 @@ public static class UpgradeClusterPlan
         plan.Then(mayPause: true).Run(new CheckStaticPodsForUpgrade()).On(masters);
         plan.Then().Run(new SnapshotBeforeUpgrade()).On(masters).OneByOne();
         plan.Run(new ConfigureUpgrade()).On(masters[0]).OneByOne();
+        plan.HideKubeadmAddOns(masters[0]);
         plan.Then().UpgradeMasters(masters, drain);
         plan.Then().ListAllMasters().On(workers);
         var knowsValidity = KubeadmApi.KnowsValidity(input.Spec.Version);
         plan.Then().Run(new ConfigureUpgrade()).On(masters[0]).OneByOne().Named("configure-upgrade-validity").When(knowsValidity);
+        // The same configuration is the first with fields for add-ons that a cluster does not have.
+        plan.Run(new StoreSettings())
+            .On(masters[0])
+            .Suffixed("-add-ons")
+            .When(knowsValidity && !KubeadmAddOn.All.All(a => a.IsIn(input.Spec)));
 
         var cordon = plan.Then().Run(new EnterMaintenance(), new MaintenanceLimits(wave.MaxUnavailable)).On(workers).StartsWave(wave);
         cordon.Cordons().Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
@@ -109,6 +115,12 @@ public static class UpgradeClusterPlan
             plan.Then().Run(new MoveDnsPods()).InTurnOf(master).When(plan.Input.Spec.Members.Count > 1);
             plan.Then().Unlist(master);
             plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);
+            // kubeadm replaces its add-ons with the first master, and from 1.28 on with the last.
+            if (master == masters[plan.Input.Spec.Version.IsAtLeast(1, 28) ? ^1 : 0])
+            {
+                plan.PatchKubeadmAddOns(master, isUpgrade: true);
+            }
+
             plan.KeepEtcdRunning().InTurnOf(master);
             plan.Run(new KeepCertificateValidity()).InTurnOf(master);
             plan.Run(new UpgradeNode(), drain).InTurnOf(master);

@@ -57,12 +57,16 @@ internal static partial class Questions
 
         ConfigurationNode? Document(string kind) => documents.Find(d => d.Find("kind")?.Value == kind);
 
-        Question OfGates(string program, string kind)
-        {
-            var gates = string.Join(',', Document(kind)?.Find("featureGates")?.Pairs.Select(g => $"{g.Name}={IsOn(g.Value)}") ?? []);
-            return new(program, $"{kind}.featureGates", gates.Length == 0 ? [] : [Flag("feature-gates", gates)]);
-        }
+        Question OfGates(string program, string kind) => OfGatesIn(Document(kind), program, kind);
     }
+
+    /// <summary>For the feature gates that patches give a node's kubelet.</summary>
+    public static IReadOnlyList<Question> OfPatches(ClusterSpec spec, ClusterMember node) =>
+        WithFlags([
+            .. KubeadmPatches
+                .For(KubeadmPatches.Kubelet, spec, node)
+                .Select(p => OfGatesIn(PatchRules.Values(ConfigurationText.Read(p.Text)[0]), Question.Kubelet, "patches")),
+        ]);
 
     /// <summary>For the flags that kubelet gets on a new node.</summary>
     public static IReadOnlyList<Question> OfNewNode(ClusterSpec spec, ClusterMember node)
@@ -88,6 +92,13 @@ internal static partial class Questions
                 : new Question(Question.Kubelet, source, [$"--{flag}="]) { OnlyError = UnknownFlag() },
             MaximumFlags
         );
+
+    private static Question OfGatesIn(ConfigurationNode? document, string program, string source)
+    {
+        var set = document?.Find("featureGates")?.Fields?.Where(g => !g.Value.IsNull) ?? [];
+        var gates = string.Join(',', set.Select(g => $"{g.Key}={IsOn(g.Value.Value ?? "")}"));
+        return new(program, $"{source}.featureGates", gates.Length == 0 ? [] : [Flag("feature-gates", gates)]);
+    }
 
     // Only the pod has the variables that a value names.
     private static List<string> Flags(ConfigurationNode? arguments) =>

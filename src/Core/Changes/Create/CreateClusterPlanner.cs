@@ -36,7 +36,8 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
             [
                 .. KubernetesReleases.Notice(spec.Version) is { } notice ? [notice] : Array.Empty<Message>(),
                 .. CgroupCheck.Mixed(spec.Members, inventory) is { } mixed ? [mixed] : Array.Empty<Message>(),
-                .. KubeProxyCheck.Warnings(spec),
+                .. spec.WithoutKubeProxy ? [] : KubeProxyCheck.Warnings(spec),
+                .. KubeadmAddOnStages.Warnings(new ClusterSettings(), spec),
                 .. MasterCount.Advice(spec.ControlPlane.Count()) is { } advice ? [advice] : Array.Empty<Message>(),
                 .. own?.Notice(spec, input.Package.Manifest) is { } determined ? [determined] : Array.Empty<Message>(),
                 .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<Message>(),

@@ -31,9 +31,7 @@ public static class KubeadmPatches
         // kubeadm applies them in the order of their names.
         var files = Of(spec, master)
             .Where(p => StaticPods.Contains(p.Target))
-            .Select(
-                (p, i) => FormattableString.Invariant($"printf %s {ShellText.Quote(p.Text)} > {folder}/{p.Target}{i:D4}+{Type(p)}.yaml\n")
-            );
+            .Select((p, i) => FormattableString.Invariant($"printf %s {Quote(p)} > {folder}/{p.Target}{i:D4}+{Type(p)}.yaml\n"));
         var first = PatchesEtcd(spec) ? ShellScript.Text("patch-etcd", ("FOLDER", folder)) : $"mkdir -p {folder}";
         return $"rm -rf {folder}\n" + (HasFolder(spec) ? $"{first}\n{string.Concat(files)}" : "");
     }
@@ -54,7 +52,7 @@ public static class KubeadmPatches
     {
         var calls = Of(spec, node)
             .Where(p => !StaticPods.Contains(p.Target))
-            .Select(p => $"[ \"$1\" != {p.Target} ] || apply_patch \"$2\" {Type(p)} {ShellText.Quote(p.Text)} || return");
+            .Select(p => $"[ \"$1\" != {p.Target} ] || apply_patch \"$2\" {Type(p)} {Quote(p)} || return");
         return ShellScript.Text("patch-functions", ("CALLS", string.Join("\n  ", calls.DefaultIfEmpty(":")))) + "\n";
     }
 
@@ -62,7 +60,15 @@ public static class KubeadmPatches
     internal static IEnumerable<(PatchType Type, string Text)> For(string target, ClusterSpec spec, ClusterMember node) =>
         Of(spec, node).Where(p => p.Target == target).Select(p => (p.Type, p.Text));
 
+    /// <summary>True if a target on a node gets other patches.</summary>
+    internal static bool Differ(string target, SettingsChange change, ClusterMember node) =>
+        !For(target, change.Before, node).SequenceEqual(For(target, change.After, node));
+
     private static IEnumerable<KubeadmPatch> Of(ClusterSpec spec, ClusterMember node) => (spec.Patches ?? []).Where(p => p.AppliesTo(node));
+
+    // A line of the text must not end the here-document in which a background command reaches its host.
+    private static string Quote(KubeadmPatch patch) =>
+        ShellText.Quote(patch.Text).Replace("\nCLUSTERPANEL", "\n''CLUSTERPANEL", StringComparison.Ordinal);
 
     // kubectl has no schema of kubelet's configuration. None of its lists is merged, so both types do the same there.
     private static string Type(KubeadmPatch patch) =>

@@ -37,4 +37,6 @@ internal static class PatchMessages
     public static Message MasterUnknown(string name) => Texts.Get([name]);
 
     public static Message AddOnNeeded(string name) => Texts.Get([name]);
+
+    public static Message NoKubeProxy => Texts.Get();
 }

@@ -2,7 +2,7 @@
 ## file is named for its target of patches, such as corednsservice.yaml.
 render_add_on() {
   mkdir -p "$4" && grep -v '^  disabled: true' "$3" > "$4/.configuration" || return
-  if "$1" init phase addon "$2" --help | grep -e --print-manifest > /dev/null; then
+  if "$1" init phase addon "$2" --help | grep print-manifest > /dev/null; then
     "$1" init phase addon "$2" --print-manifest --config "$4/.configuration" > "$4/.objects" || return
   else
     skipped=preflight,certs,kubeconfig,kubelet-start,control-plane,etcd,wait-control-plane,upload-config,upload-certs,mark-control-plane

@@ -9,7 +9,8 @@ internal static class EffectiveConfiguration
     /// <summary>The documents, in the form of <see cref="OwnConfiguration.Text"/>. Null if there are none.</summary>
     public static string? Of(ClusterSpec spec)
     {
-        if (spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null })
+        var disabled = KubeadmAddOn.All.Where(a => !a.IsIn(spec) && KubeadmApi.IsV1Beta4(spec.Version)).ToList();
+        if (disabled.Count == 0 && spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null })
         {
             return spec.KubeadmConfiguration;
         }
@@ -21,6 +22,7 @@ internal static class EffectiveConfiguration
             documents.Add(cluster);
         }
 
+        cluster.Add(Map(disabled.Select(a => (a.Field, Map(("disabled", Literal("true")))))));
         var own = cluster.Find("apiServer.extraArgs")?.Pairs.Select(f => f.Name).ToList() ?? [];
         foreach (var (name, value) in AuditSettings.Flags(spec.AuditLog).Concat(EncryptionSettings.Flags(spec)).ExceptBy(own, f => f.Name))
         {

@@ -22,6 +22,11 @@ internal sealed record SettingsMap(string Kind, string Key)
         : version.IsAtLeast(1, 24) ? "kubelet-config"
         : FormattableString.Invariant($"kubelet-config-1.{version.Minor}");
 
+    /// <summary>True if the owner's settings in its document change.</summary>
+    public bool Differs(SettingsChange change) =>
+        ConfigurationMerge.Canonical(OwnConfiguration.Document(change.Before.KubeadmConfiguration, Kind, change.Before.Version))
+        != ConfigurationMerge.Canonical(OwnConfiguration.Document(change.After.KubeadmConfiguration, Kind, change.After.Version));
+
     /// <summary>Its document after a change. If the live one is no YAML, exceptions have several types.</summary>
     /// <param name="live">The document in the cluster. It is returned as it is if it has all settings.</param>
     /// <param name="before">The <see cref="EffectiveConfiguration"/> before the change.</param>

@@ -32,12 +32,22 @@ public static class ChangeSettingsPlan
         plan.ConfigureMasters(masters, change);
         plan.Then().Run(new RewriteSecrets()).On(masters[0]).OneByOne().When(change.RewritesSecrets);
 
+        plan.ConfigureKubelets(change);
+        plan.ConfigureKubeadmAddOns(masters[0], change);
+
         plan.Then().Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before))).On(masters[0]).OneByOne();
 
         var pauses =
             (masters.Count < 3 && restarted.Contains(ChangedComponents.Etcd))
             || (masters.Count == 1 && restarted.Contains(ChangedComponents.ApiServer));
-        return plan.Build(ChangeSettingsMessages.Title(change.After)) with { Warning = pauses ? ChangeSettingsMessages.ApiPauses : null };
+        var warnings = KubeadmAddOnStages
+            .Warnings(change.Before, change.After)
+            .Concat(pauses ? [ChangeSettingsMessages.ApiPauses] : [])
+            .ToList();
+        return plan.Build(ChangeSettingsMessages.Title(change.After)) with
+        {
+            Warning = warnings.Count > 0 ? Message.Join(" ", warnings) : null,
+        };
     }
 
     /// <summary>Changes one master at a time. If clients would notice it, the workers' load balancers skip that master.</summary>

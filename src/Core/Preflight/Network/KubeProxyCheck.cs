@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Preflight;
@@ -15,6 +16,7 @@ internal sealed record KubeProxyCheck() : PreflightCheck("kube-proxy")
         var (facts, mode) = (subject.Facts, subject.Request.Settings.KubeProxyMode);
         return mode switch
         {
+            _ when subject.Request.Settings.WithoutKubeProxy => Found(PatchMessages.NoKubeProxy),
             KubeProxyMode.Nftables when facts.HasKernelBefore(OldestForNftables) => Found($"Linux {facts.Kernel}")
                 .Fails(PreflightMessages.KubeProxyNeedsKernel(OldestForNftables)),
             // Only nft can tell, and kube-proxy has its own.

@@ -61,7 +61,7 @@ internal sealed class CheckSettings : IStep<SettingsCheck>
     public async Task RunAsync(StepContext context)
     {
         var check = context.Arguments<SettingsCheck>();
-        List<Question> questions = [.. await KubeletQuestionsAsync(context, check)];
+        List<Question> questions = [.. await KubeletQuestionsAsync(context, check), .. Questions.OfPatches(context.Spec, context.Target)];
         var images = new NeededImages([], []);
         if (context.Target.Role == NodeRole.ControlPlane)
         {

@@ -49,6 +49,7 @@ internal sealed class RunKubeadmInit : IStep
                     ("WRITE_PATCH", KubeadmPatches.Write(input.Spec, target)),
                     ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
                     ("PATCH_ARGUMENT", KubeadmPatches.ArgumentOfNewMaster(input.Spec)),
+                    ("SKIP_ADD_ONS", KubeadmAddOn.SkipArgument(input.Spec)),
                     ("MARK", Mark)
                 ),
                 minutes: 15

@@ -6,5 +6,5 @@ KUBEADM
 trap 'kill "$watcher" 2>/dev/null || :' EXIT
 . watched-function.sh
 watched kubeadm init --config /var/lib/clusterpanel/kubeadm/init.yaml@PATCH_ARGUMENT@ \
-  --skip-token-print --skip-certificate-key-print
+  --skip-token-print --skip-certificate-key-print@SKIP_ADD_ONS@
 : > @MARK@

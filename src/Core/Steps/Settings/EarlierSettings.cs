@@ -1,5 +1,5 @@
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>The arguments of <see cref="StoreSettings"/>.</summary>
+/// <summary>The arguments of <see cref="StoreSettings"/> and <see cref="ConfigureKubelet"/>.</summary>
 /// <param name="Configuration">The settings that leave the ConfigMaps unless the cluster still has them, or null.</param>
 public sealed record EarlierSettings(string? Configuration);

@@ -10,7 +10,8 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Upgrades a node while it is drained: the container runtime if this version needs a newer one, then kubeadm, kubelet and kubectl. All API
-/// servers must have the new version. If the drain fails, the node keeps its version and is uncordoned.
+/// servers must have the new version. If the drain fails, the node keeps its version and is uncordoned. If the new kubelet does not come
+/// up, the node gets its previous programs and configuration back.
 /// </summary>
 internal sealed class UpgradeNode : IStep<DrainOptions>
 {
@@ -19,6 +20,8 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
 
     private static readonly ReadCommand ReadKubeletVersion = new("version");
     private static readonly BackgroundCommand Configure = new("configure");
+    private static readonly ChangeCommand ConfigureMaster = new("configure-master");
+    private static readonly ChangeCommand ForgetCopies = new("forget-copies");
     private static readonly ChangeCommand RestartKubelet = new("restart-kubelet");
     private static readonly CheckCommand KubeletAccepts = new("kubelet-rejection", expected: "");
 
@@ -34,13 +37,7 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
         [
             .. IsDrained(input.Spec) ? PlanDrain(input, target, arguments) : new[] { ApiReady.Plan(input.Spec).OnAnyMaster() },
             ReadKubeletVersion.Plan(UpgradeStepMessages.CheckNodeVersion, KubeadmText.NodeScript("kubelet-version", target)).OnAnyMaster(),
-            target.Role == NodeRole.ControlPlane
-                ? EtcdCommands.PlanMembers
-                : Configure.Plan(
-                    UpgradeStepMessages.UpgradeKubeletConfiguration,
-                    $"{HostDirectories.Unpacked(input.Package)}/bin/kubeadm upgrade {KubeadmText.Upgrade(input.Spec, isFirst: false)}",
-                    minutes: 10
-                ),
+            .. PlanConfigure(input, target),
             .. new InstallContainerRuntime().Commands(input, target),
             .. new InstallKubernetes().Commands(input, target),
             RestartKubelet.Plan(
@@ -54,6 +51,8 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
                 minutes: 3
             ),
             KubeletAccepts.Plan(NodeStepMessages.CheckKubeletRejection, ShellScript.Text("kubelet-rejection")),
+            ConfigureKubelet.PlanGoBack(target, input.Spec.Version.ToString()),
+            ForgetCopies.Plan(KubeletStepMessages.ForgetCopies, ShellScript.Text("forget-kubelet", ("CHANGE", input.Spec.Version))),
         ];
 
     public async Task RunAsync(StepContext context)
@@ -76,10 +75,37 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
             await EtcdCommands.HealthyAsync(context);
         }
 
+        await context.ChangeAsync(ForgetCopies);
         await UncordonAsync(context, master);
     }
 
-    public async Task AfterStopAsync(StepContext context) => await UncordonAsync(context, await context.HealthyControlPlaneAsync());
+    public async Task AfterStopAsync(StepContext context)
+    {
+        var master = await context.HealthyControlPlaneAsync();
+        if (await WhyOldAsync(context, master) is not null)
+        {
+            await GoBackAsync(context);
+        }
+
+        await UncordonAsync(context, master);
+    }
+
+    // On a master, kubeadm has written the configuration with the control plane, but kubelet can have gone back since.
+    private static PlannedCommand[] PlanConfigure(PlanInput input, ClusterMember target)
+    {
+        var isMaster = target.Role == NodeRole.ControlPlane;
+        var script =
+            KubeadmPatches.Function(input.Spec, target)
+            + ShellScript.Text(
+                "upgrade-kubelet-configuration",
+                ("CHANGE", input.Spec.Version),
+                ("KUBEADM", HostDirectories.Unpacked(input.Package) + "/bin/kubeadm"),
+                ("ARGUMENTS", isMaster ? "node phase kubelet-config" : KubeadmText.Upgrade(input.Spec, isFirst: false))
+            );
+        return isMaster
+            ? [EtcdCommands.PlanMembers, ConfigureMaster.Plan(UpgradeStepMessages.UpgradeKubeletConfiguration, script, minutes: 10)]
+            : [Configure.Plan(UpgradeStepMessages.UpgradeKubeletConfiguration, script, minutes: 10)];
+    }
 
     // The pods of a single node have no other place.
     private static bool IsDrained(ClusterSpec spec) => spec.Members.Count > 1;
@@ -134,11 +160,40 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
         }
 
         await new InstallContainerRuntime().RunAsync(context);
-        if (!isMaster)
+        try
         {
-            await context.RunInBackgroundAsync(Configure);
+            await (isMaster ? context.ChangeAsync(ConfigureMaster) : context.RunInBackgroundAsync(Configure));
+            await ReplaceKubeletAsync(context, master);
         }
+        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent)
+        {
+            if (await GoBackAsync(context))
+            {
+                await UncordonAsync(context, master);
+            }
 
+            throw;
+        }
+    }
+
+    private static async Task<bool> GoBackAsync(StepContext context)
+    {
+        try
+        {
+            await context.ChangeAsync(ConfigureKubelet.GoBack);
+            await context.SayAsync(KubeletStepMessages.WentBack);
+            return true;
+        }
+        catch (CommandFailedException e)
+        {
+            // The user needs the first cause.
+            await context.SayAsync(KubeletStepMessages.NotBack(e.Reason));
+            return false;
+        }
+    }
+
+    private static async Task ReplaceKubeletAsync(StepContext context, ClusterMember master)
+    {
         await new InstallKubernetes().RunAsync(context);
         await context.ChangeAsync(RestartKubelet);
         await context.UntilAsync(

@@ -50,7 +50,7 @@ internal sealed class VerifyUpgrade : IStep
             new Wait(UpgradeStepMessages.ExecToWork, TimeSpan.FromMinutes(2), UpgradeStepMessages.PodsStartSlowly),
             async () => await context.WhyNotAsync(ExecWorks) is { } error ? UpgradeStepMessages.ExecFails(context.Target, error) : null
         );
-        if (await context.WhyNotAsync(AddOnsAreNew) is { } image)
+        if (!context.Spec.WithoutKubeProxy && await context.WhyNotAsync(AddOnsAreNew) is { } image)
         {
             throw context.Failure(UpgradeStepMessages.CheckAddOns, UpgradeStepMessages.AddOnsOld(image, version));
         }

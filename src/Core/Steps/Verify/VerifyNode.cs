@@ -113,13 +113,14 @@ internal sealed class VerifyNode : IStep
             await WaitForLogsAsync(context);
         }
 
-        if (hasNetwork)
-        {
-            await WaitForDnsAsync(context);
-        }
-        else
+        if (!hasNetwork)
         {
             await context.SayAsync(NodeStepMessages.PodNetworkMissing(context.Target));
+        }
+        else if (context.Spec is { WithoutCoreDns: false, WithoutKubeProxy: false })
+        {
+            // What replaces one of them can come later, or have another address.
+            await WaitForDnsAsync(context);
         }
 
         await SaveRecordAsync(context);

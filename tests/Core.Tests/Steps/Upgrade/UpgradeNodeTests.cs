@@ -19,12 +19,25 @@ public sealed class UpgradeNodeTests
         .On("h4", "binaries", "kubelet is old\n", "right\n");
 
     [Fact]
-    public void RunAsync_KubeletRejectsItsConfiguration_FailsAndStaysCordoned()
+    public void RunAsync_KubeletRejectsItsConfiguration_GoesBackAndFails()
     {
         var e = _worker.On("h1", "version", Old).On("h4", "kubelet-rejection", "", "[ERROR kubelet]: unknown flag\n").RunFails();
 
         Assert.EndsWith("[ERROR kubelet]: unknown flag", e.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("h1 uncordon", _worker.Changes);
+        Assert.Equal(["h4 restart-kubelet", "h4 go-back", "h1 uncordon"], _worker.Changes.TakeLast(3));
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RunAsync_KubeletCannotGoBack_StaysCordonedWithTheFirstError(bool isEarlierPlan)
+    {
+        var bench = isEarlierPlan ? _worker.Without("go-back") : _worker.On("h4", "go-back", FakeSessions.Result(1, "", "no runtime\n"));
+
+        var e = bench.On("h1", "version", Old).On("h4", "kubelet-rejection", "[ERROR kubelet]: unknown flag\n").RunFails();
+
+        Assert.EndsWith("unknown flag", e.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("h1 uncordon", bench.Changes);
     }
 
     [Fact]
@@ -41,7 +54,7 @@ public sealed class UpgradeNodeTests
         _worker.Run();
 
         Assert.Equal(
-            ["h1 cordon", "h1 drain", "h4 configure", "h4 install-binaries", "h4 restart-kubelet", "h1 uncordon"],
+            ["h1 cordon", "h1 drain", "h4 configure", "h4 install-binaries", "h4 restart-kubelet", "h4 forget-copies", "h1 uncordon"],
             _worker.Changes
         );
     }
@@ -60,7 +73,7 @@ public sealed class UpgradeNodeTests
     {
         _worker.On("h1", "version", Right).Run();
 
-        Assert.Equal(["h1 uncordon"], _worker.Changes);
+        Assert.Equal(["h4 forget-copies", "h1 uncordon"], _worker.Changes);
     }
 
     [Theory]
@@ -86,15 +99,15 @@ public sealed class UpgradeNodeTests
     }
 
     [Fact]
-    public void RunAsync_KubeletDoesNotStart_StaysCordoned()
+    public void RunAsync_KubeletDoesNotStart_GoesBack()
     {
         var e = _worker.On("h1", "version", Old).Takes("h1", "version", 2).RunFails();
 
         Assert.Contains("kubelet is v1.20.1, and Ready is True", e.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("h1 uncordon", _worker.Changes);
+        Assert.Equal(["h4 restart-kubelet", "h4 go-back", "h1 uncordon"], _worker.Changes.TakeLast(3));
     }
 
-    // Through another master, because its own API server can restart with its kubelet. kubeadm has written its configuration before.
+    // Through another master, because its own API server can restart with its kubelet.
     [Fact]
     public void RunAsync_OldMaster_IsUpgradedThroughAnother()
     {
@@ -110,7 +123,18 @@ public sealed class UpgradeNodeTests
 
         bench.Run();
 
-        Assert.Equal(["h2 cordon", "h2 drain", "h1 install-binaries", "h1 restart-kubelet", "h2 uncordon"], bench.Changes);
+        Assert.Equal(
+            [
+                "h2 cordon",
+                "h2 drain",
+                "h1 configure-master",
+                "h1 install-binaries",
+                "h1 restart-kubelet",
+                "h1 forget-copies",
+                "h2 uncordon",
+            ],
+            bench.Changes
+        );
     }
 
     [Fact]

@@ -55,6 +55,7 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
             Upgrade.Plan(
                 arguments.IsFirst ? UpgradeStepMessages.UpgradeFirst(version) : UpgradeStepMessages.UpgradeOther,
                 KubeadmPatches.Write(input.Spec, target)
+                    + KubeadmPatches.Function(input.Spec, target)
                     + KubeadmText.NodeScript(
                         "upgrade-control-plane",
                         target,
@@ -64,11 +65,16 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
                         ("NEXT_LEADER", arguments.NextLeader),
                         ("KUBEADM", HostDirectories.Unpacked(input.Package) + "/bin/kubeadm"),
                         ("ARGUMENTS", KubeadmText.Upgrade(input.Spec, arguments.IsFirst) + KubeadmPatches.Argument(input.Spec)),
+                        ("CHANGE", version),
                         ("WENT_BACK", WentBack)
                     ),
                 minutes: 60
             ),
-            Restore.Plan(UpgradeStepMessages.RestoreControlPlane, ShellScript.Text("restore-control-plane", ("PORT", port)), minutes: 8),
+            Restore.Plan(
+                UpgradeStepMessages.RestoreControlPlane,
+                ShellScript.Text("restore-control-plane", ("PORT", port), ("CHANGE", version)),
+                minutes: 8
+            ),
             ControlPlanePods.Plan(target),
         ];
     }

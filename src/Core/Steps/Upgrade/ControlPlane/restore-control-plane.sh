@@ -1,7 +1,9 @@
 . etcd-function.sh
 . etcd-works-function.sh
 . kept-manifests-functions.sh
+. kept-kubelet-functions.sh
 if [ -e "$begun" ]; then
+  if restore_kubelet; then forget_kubelet; fi
   put_back missing
   put_back broken
   if [ "$returned" ]; then await_returned; else echo "every static pod works with its manifest"; fi

@@ -1,0 +1,41 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>The stages that configure kubelets.</summary>
+internal static class KubeletStages
+{
+    private const string Kubelet = "kubelet";
+
+    /// <summary>For nodes that kubeadm has just configured.</summary>
+    public static StageBuilder PatchKubelets(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new ConfigureKubelet()).On(nodes.Where(n => KubeadmPatches.For(KubeadmPatches.Kubelet, plan.Input.Spec, n).Any()));
+
+    /// <summary>One worker tries the settings. The masters follow one by one, and then a tenth of the other workers at a time.</summary>
+    public static void ConfigureKubelets(this PlanBuilder plan, SettingsChange change)
+    {
+        var all = SettingsMap.Kubelet.Differs(change);
+        var nodes = change.After.Members.Where(n => all || Differs(n, change)).ToList();
+        var (workers, before) = (nodes.Workers(), new EarlierSettings(change.Before.KubeadmConfiguration));
+        var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
+        plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");
+        plan.Then().Run(new ConfigureKubelet(), before).On(nodes.Masters()).OneByOne().Suffixed("-masters");
+        plan.Then().Run(new ConfigureKubelet(), before).On(workers.Skip(1)).StartsWave(new WorkerWave(atOnce, atOnce));
+        if (nodes.Count > 0)
+        {
+            plan.Restarts(ChangeSettingsMessages.Restart(Kubelet, nodes));
+        }
+    }
+
+    private static bool Differs(ClusterMember node, SettingsChange change)
+    {
+        var (before, after) = change;
+        return change.Rewritten.Contains((node.NodeName, Kubelet))
+            || KubeadmPatches.Differ(KubeadmPatches.Kubelet, change, node)
+            || !ConfigureKubelet
+                .Flags(before.KubeadmConfiguration, before, node)
+                .SequenceEqual(ConfigureKubelet.Flags(after.KubeadmConfiguration, after, node));
+    }
+}

@@ -1,0 +1,2 @@
+. kubeadm-add-on-functions.sh
+go_back

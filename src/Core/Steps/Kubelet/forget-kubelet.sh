@@ -1,0 +1,2 @@
+. kept-kubelet-functions.sh
+forget_kubelet

@@ -1,0 +1,2 @@
+. start-kubelet-functions.sh
+kubelet_goes_back
