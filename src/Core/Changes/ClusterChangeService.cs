@@ -7,6 +7,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Preflight;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -53,7 +54,16 @@ public sealed class ClusterChangeService
     public async Task<PlanPreview> PreviewAsync(ClusterChange change, CancellationToken cancellationToken)
     {
         await _access.RequireAsync(Role.Operator, cancellationToken);
-        return (await PlanAsync(change, cancellationToken)).Preview;
+        var (cluster, preview) = await PlanAsync(change, cancellationToken);
+        // This warning is no part of the plan, because its hash would change with the cluster's pods.
+        return
+            DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
+            && await _services.Health.CheckDrainAsync(cluster.Spec, nodes, cancellationToken) is { } warning
+            ? preview with
+            {
+                Warnings = [.. preview.Warnings, warning],
+            }
+            : preview;
     }
 
     /// <summary>Stores a deployment. A panel process starts to run it within two seconds.</summary>

@@ -40,10 +40,19 @@ internal static class EarlierCommands
             "renew-certificates" or "keep-certificate-validity" => [NeedsForwarding("served")],
             "snapshot-etcd" => [Read("alarms"), Change("disarm")],
             "etcd-probes" => [Read("api-ready", "exit 1")],
-            "upgrade-check-cluster" => [Read("restored", "echo no"), Read("pod-network")],
+            "upgrade-check-cluster" => [Read("restored", "echo no"), Read("pod-network"), Read("corefile")],
             "configure-upgrade" => Socket,
             "upgrade-control-plane" => [Read("removed-masters")],
-            "upgrade-node" => [Read("kubelet-rejection"), Change("configure-master"), Change("go-back", "exit 1"), Change("forget-copies")],
+            "upgrade-node" =>
+            [
+                Read("drained-pods"),
+                Read("kubelet-rejection"),
+                Change("configure-master"),
+                Change("go-back", "exit 1"),
+                Change("forget-copies"),
+            ],
+            // Their command "drain" finds the pods itself.
+            "drain-node" => [Read("drained-pods")],
             "verify-upgrade" => [Read("add-ons"), Change("refresh")],
             _ => [],
         };

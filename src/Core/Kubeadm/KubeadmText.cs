@@ -22,15 +22,15 @@ public static class KubeadmText
     /// <remarks>
     /// "apply" first creates a Job. From 1.30 to 1.35, kubeadm gives up if it takes more than 15 s, as on a busy cluster
     /// (https://github.com/kubernetes/kubeadm/issues/3282). Earlier versions fail if they cannot delete it. The panel checks the nodes
-    /// itself, and kubeadm still logs the failure as a warning.
+    /// itself, and kubeadm still logs the failure as a warning. It leaves plugins of CoreDNS that it does not know as they are.
     /// </remarks>
     public static string Upgrade(ClusterSpec spec, bool isFirst)
     {
         // Only kubeadm 1.32 and 1.33 refuse old kernels, and no upgrade can skip them. An upgrade check warns instead.
         var ignored = (isFirst, KubeadmApi.AllowsCgroupV1(spec) || spec.Version.Release.OldestKernel is not null) switch
         {
-            (true, true) => " --ignore-preflight-errors=CreateJob,SystemVerification",
-            (true, false) => " --ignore-preflight-errors=CreateJob",
+            (true, true) => " --ignore-preflight-errors=CreateJob,CoreDNSUnsupportedPlugins,SystemVerification",
+            (true, false) => " --ignore-preflight-errors=CreateJob,CoreDNSUnsupportedPlugins",
             (false, true) => " --ignore-preflight-errors=SystemVerification",
             _ => "",
         };

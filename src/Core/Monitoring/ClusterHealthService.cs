@@ -1,7 +1,9 @@
+using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.PodNetworks;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -78,6 +80,33 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             cancellationToken
         );
         return results[0].Answer ?? [];
+    }
+
+    /// <summary>What would stop or delay the drains of these nodes, as the first responding master finds it. Null if nothing.</summary>
+    internal async Task<Message?> CheckDrainAsync(ClusterSpec spec, IReadOnlyList<ClusterMember> nodes, CancellationToken cancellationToken)
+    {
+        var command = DrainCheck.Plan(nodes, spec.Version.Minor, isUpgrade: false);
+        Message? warning = null;
+        foreach (var master in spec.ControlPlane)
+        {
+            var (_, found, error) = (await sessions.ReadAllAsync(hosts, [master], ReadAsync, cancellationToken))[0];
+            if (found is not null)
+            {
+                return found.Fix is null ? null : UpgradesMessages.Finding(found with { Risks = [] });
+            }
+
+            warning ??= DrainMessages.NotChecked(error!.Reason);
+        }
+
+        return warning;
+
+        async Task<Finding> ReadAsync(ClusterMember master, IHostSession session)
+        {
+            var result = await session.RunAsync(new HostCommand(command.Sentence, command.Script, command.Timeout), cancellationToken);
+            return result.Succeeded
+                ? HostAnswer.Read(master.HostName, UpgradesMessages.PodList, result.Output, DrainCheck.Of).Clean(result.Redactor)
+                : throw new CommandFailedException(master.HostName, command.Sentence, result.ExitCode, result.FailureLines);
+        }
     }
 
     /// <summary>The members of etcd with their status.</summary>

@@ -21,15 +21,15 @@ internal static class ClusterChecks
     private static readonly ReadCommand CheckRestored = new("restored");
     private static readonly ReadCommand ReadNetwork = new("pod-network");
     private static readonly ReadCommand ReadConfiguration = new("configuration");
-    private static readonly ReadCommand ReadPods = new("pods");
+    private static readonly ReadCommand ReadCorefile = new("corefile");
     private static readonly ReadCommand FindObjects = new("objects");
 
     /// <summary>The commands that read the cluster on a master.</summary>
-    /// <param name="version">The new version.</param>
+    /// <param name="spec">The cluster in its new version.</param>
     /// <param name="before">The minor version before the upgrade.</param>
-    public static IReadOnlyList<PlannedCommand> Commands(KubernetesVersion version, int before)
+    public static IReadOnlyList<PlannedCommand> Commands(ClusterSpec spec, int before)
     {
-        var (apis, resources) = RemovedObjects.Between(before, version.Minor);
+        var (apis, resources) = RemovedObjects.Between(before, spec.Version.Minor);
         return
         [
             NodeVersions.Plan,
@@ -40,7 +40,9 @@ internal static class ClusterChecks
                 UpgradesMessages.ReadConfiguration,
                 ShellScript.Text("cluster-configuration", ("KUBECTL", KubeadmText.Kubectl))
             ),
-            ReadPods.Plan(UpgradesMessages.ReadImmovablePods, ShellScript.Text("immovable-pods", ("KUBECTL", KubeadmText.Kubectl))),
+            // The only node is not drained.
+            DrainCheck.Plan(spec.Members.Count == 1 ? [] : spec.Members, before, isUpgrade: true),
+            ReadCorefile.Plan(UpgradesMessages.ReadCorefile, ShellScript.Text("corefile-plugins", ("KUBECTL", KubeadmText.Kubectl))),
             .. resources.Count == 0
                 ? []
                 : new[]
@@ -82,7 +84,7 @@ internal static class ClusterChecks
         var configuration = await ReadTextAsync(ReadConfiguration, UpgradesMessages.ClusterConfiguration, output =>
             ConfigurationChecks.Of(spec.Version, output)
         );
-        var pods = await ReadTextAsync(ReadPods, UpgradesMessages.PodList, output => PodChecks.OfPods(spec, output));
+        var pods = await ReadTextAsync(DrainCheck.Read, UpgradesMessages.PodList, output => PodChecks.OfPods(spec, output));
         var objects = commands.Any(c => c.Key == FindObjects.Key)
             ? await ReadTextAsync(FindObjects, UpgradesMessages.ObjectList, output => PodChecks.OfObjects(spec.Version, output))
             : UpgradeChecks.Objects.Found(UpgradesMessages.None);
@@ -99,6 +101,7 @@ internal static class ClusterChecks
             .. configuration,
             objects,
             pods,
+            await ReadTextAsync(ReadCorefile, UpgradesMessages.ObjectList, PodChecks.OfCorefile),
             network,
         ];
 

@@ -18,44 +18,25 @@ internal static class PodChecks
     // Created once, and not for each word of a long answer.
     private static readonly Message Word = UpgradesMessages.ObjectWord;
 
-    /// <summary>
-    /// A drain can move all pods. Parses lines <c>alone POD</c>, <c>local POD</c> and <c>budget NAME ALLOWED DESIRED EXPECTED</c>.
-    /// </summary>
-    /// <exception cref="FormatException">A value is impossible.</exception>
-    public static Finding OfPods(ClusterSpec spec, string output)
-    {
-        // The only node is not drained.
-        if (spec.Members.Count == 1)
-        {
-            return UpgradeChecks.Pods.Skipped(UpgradesMessages.NotDrained);
-        }
+    // Those of kubeadm's Corefile.
+    private static readonly string[] UsualPlugins = "errors health ready kubernetes prometheus forward cache loop reload loadbalance".Split(
+        ' '
+    );
 
-        var lines = Lines(output);
-        List<string> alone = [.. Named(lines, "alone")],
-            local = [.. Named(lines, "local")];
-        // One without pods prevents nothing.
-        var budgets = lines.Where(w => w is ["budget", _, "0", _, not "0"]).ToList();
-        // Such a budget never allows an eviction. Others do when their pods are healthy again.
-        List<string> strict = [.. budgets.Where(IsStrict).Select(w => w[1])],
-            busy = [.. budgets.Where(w => !IsStrict(w)).Select(w => w[1])];
-        var count = alone.Count + local.Count + budgets.Count;
-        return count == 0
-            ? UpgradeChecks.Pods.Found(UpgradesMessages.None)
-            : UpgradeChecks
-                .Pods.Found(UpgradesMessages.ImmovablePods(count))
-                .FailsOrWarns(
-                    alone.Count + strict.Count > 0,
-                    UpgradesMessages.MovePods(alone.Count > 0, strict.Count > 0, busy.Count > 0, local.Count > 0)
-                )
-                .Affects(
-                    alone
-                        .Select(UpgradesMessages.PodAlone)
-                        .Concat(strict.Select(UpgradesMessages.BudgetStrict))
-                        .Concat(busy.Select(UpgradesMessages.BudgetBusy))
-                        .Concat(local.Select(UpgradesMessages.PodLocal))
-                        .Take(ShownItems)
-                );
-    }
+    /// <summary>Drains can move all pods, and the API server admits new ones.</summary>
+    /// <exception cref="FormatException">A value is impossible.</exception>
+    public static Finding OfPods(ClusterSpec spec, string output) =>
+        DrainCheck.Of(output) is var found
+        && (spec.Members.Count > 1 || found.Risks.Any(r => r.Name.StartsWith(DrainCheck.NewPod, StringComparison.Ordinal)))
+            ? found
+            : UpgradeChecks.Pods.Skipped(UpgradesMessages.NotDrained);
+
+    /// <summary>Names the plugins that somebody has added to the Corefile. Parses lines <c>plugin NAME</c>.</summary>
+    /// <exception cref="FormatException">A name is impossible.</exception>
+    public static Finding OfCorefile(string output) =>
+        Lines(output).Where(w => w is ["plugin", _]).Select(w => w[1]).Except(UsualPlugins).Take(ShownItems).ToList() is [_, ..] own
+            ? UpgradeChecks.Corefile.Found(UpgradesMessages.OwnPlugins(own)).Warns(UpgradesMessages.CheckPlugins)
+            : UpgradeChecks.Corefile.Found(UpgradesMessages.None);
 
     /// <summary>No client uses an object with an API version that the upgrade removes. Parses lines <c>API KIND NAME</c>.</summary>
     /// <exception cref="FormatException">A name is impossible.</exception>
@@ -91,11 +72,4 @@ internal static class PodChecks
                 .Select(l => l.Split(' ').Select(w => HostAnswer.Text(Word, w, MaximumWordLength)).ToArray()),
             MaximumItems
         );
-
-    private static IEnumerable<string> Named(IReadOnlyList<string[]> lines, string kind) =>
-        lines.Where(w => w.Length == 2 && w[0] == kind).Select(w => w[1]);
-
-    private static bool IsStrict(string[] budget) =>
-        HostAnswer.NumberOrZero(Word, budget[4], int.MaxValue) is > 0 and var expected
-        && HostAnswer.NumberOrZero(Word, budget[3], int.MaxValue) >= expected;
 }

@@ -18,6 +18,7 @@ internal static class UpgradeChecks
     public static readonly Check StaticPods = Declare("edited-static-pods");
     public static readonly Check Objects = Declare("removed-apis");
     public static readonly Check Pods = Declare("drain");
+    public static readonly Check Corefile = Declare("corefile");
     public static readonly Check PodNetwork = Declare("pod-network");
     public static readonly Check Kernel = Declare("kernel");
     public static readonly Check Cgroup = Declare("cgroup");

@@ -131,17 +131,10 @@ internal static class UpgradesMessages
 
     public static Message BudgetBusy(string budget) => Texts.Get([budget]);
 
-    public static Message MovePods(bool hasAlone, bool hasStrict, bool hasBusy, bool hasLocal) =>
-        Message.Join(
-            " ",
-            new[]
-            {
-                hasAlone ? Texts.Variant("NoController") : null,
-                hasStrict ? Texts.Variant("StrictBudget") : null,
-                hasBusy ? Texts.Variant("UnhealthyBudget") : null,
-                hasLocal ? Texts.Variant("EmptyDir") : null,
-            }.OfType<Message>()
-        );
+    public static Message ReadCorefile => Texts.Get();
+    public static Message CheckPlugins => Texts.Get();
+
+    public static Message OwnPlugins(IEnumerable<string> plugins) => Texts.Get([plugins]);
 
     public static Message NetworkImages(int missing) => Texts.Get([missing]);
 

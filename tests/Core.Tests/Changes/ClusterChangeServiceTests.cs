@@ -27,6 +27,21 @@ public sealed class ClusterChangeServiceTests
         Assert.Equal(preview.Hash, _bench.Store.Plans[deployment.Id].Hash());
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task PreviewAsync_PodWouldStopTheDrain_WarnsUnlessItIsForced(bool force)
+    {
+        var change = new RemoveNodes(Samples.ClusterId, [], [Samples.HostId(4)], [], new DrainOptions(Force: force));
+        var before = await _bench.PreviewAsync(change);
+        _bench.Sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok("alone shop/shell\n"));
+
+        var preview = await _bench.PreviewAsync(change);
+
+        Assert.Equal(!force, preview.Warnings.Any(w => w.English.Contains("shop/shell", StringComparison.Ordinal)));
+        Assert.Equal(before.Hash, preview.Hash);
+    }
+
     [Fact]
     public async Task StartAsync_PlanDiffersFromTheOneShown_IsRefused()
     {

@@ -54,7 +54,7 @@ internal static class PlannedTexts
             .Commands(new PlanInput(Samples.ClusterId, Samples.Spec(), package), send.Hosts[0].Member);
         yield return ("step.send-package.h1.from-address", send, send.Hosts[0] with { Commands = commands });
 
-        // A forced drain without the flags that kubectl 1.18 introduced.
+        // A forced drain.
         var drain = Samples.Stages().First(s => s.Step == "drain-node");
         var drained = drain.Hosts.Single(h => h.Member.HostName == "h4");
         yield return (

@@ -60,6 +60,8 @@ internal sealed class StepBench
     /// <summary>The hosts that the plan adds to the cluster.</summary>
     public HashSet<Guid> Joining { get; } = [];
 
+    public List<string> Accepted { get; } = [];
+
     /// <summary>What was done, as <c>host key</c>; background commands when they start, or as <c>host forget key</c>.</summary>
     public List<string> Did { get; } = [];
 
@@ -145,6 +147,7 @@ internal sealed class StepBench
                 Lease = RunnerBench.Lease,
                 Input = _input,
                 Joining = Joining,
+                Accepted = Accepted,
                 Fence = Samples.Fence,
                 Leases = Store,
                 Clusters = Clusters,

@@ -61,25 +61,48 @@ public sealed class CheckShellTests : IDisposable
     public async Task ImmovablePods_EachKind_NamesThoseThatADrainStopsAt()
     {
         const string Pods = """
-            default/shell|Running|||
-            default/done|Succeeded|||
-            default/web|Running|ReplicaSet||
-            default/cache|Running|ReplicaSet||{}
-            default/agent|Running|DaemonSet||{}
-            kube-system/etcd-h1|Running|Node|1a2b|
+            default/shell|1|Running|||h4||||||
+            default/done|2|Succeeded|||h4||||||
+            default/web|3|Running|||h4|web|||ReplicaSet||
+            default/cache|4|Running|||h4|cache|{}||ReplicaSet||
+            default/agent|5|Running|||h4|agent|{}||DaemonSet||
+            default/elsewhere|6|Running|||h9||||||
+            default/old|7|Running|a/b||h4|||||2020-01-01T00:00:00Z|
+            kube-system/etcd-h1|8|Running|||h1|h1|||Node||1a2b
 
             """;
 
-        Assert.Equal("alone default/shell\nlocal default/cache\n", await RunAsync("pods", "get pods", Pods));
+        Assert.Equal("alone default/shell\nlocal default/cache\nheld default/old a/b\n", await RunAsync("pods", "get pods", Pods));
+    }
+
+    [Fact]
+    public async Task Corefile_OwnPlugins_AreNamedWithoutTheirOptions()
+    {
+        const string Corefile = """
+            .:53 {
+                errors # {
+                template IN A example {
+                    answer "{{ .Name }} 60 IN A 10.0.0.1"
+                }
+                cache 30
+            }
+            corp:53 {
+                file /zones/corp
+            }
+            """;
+
+        var found = PodChecks.OfCorefile(await RunAsync("corefile", "coredns", Corefile));
+
+        Assert.Equal((false, UpgradesMessages.OwnPlugins(["template", "file"])), (found.Blocks, found.Measured));
     }
 
     // Runs a command of the checks. Requests with these words get the answer, and others an empty one.
     private async Task<string> RunAsync(string key, string request, string answer, string version = "v1.22.17")
     {
         var file = _box.Folder.Write("answer", answer);
-        _box.Folder.Program("kubectl", $"case \"$*\" in *\"{request}\"*) cat {file} ;; esac\n");
+        _box.Folder.Program("kubectl", $"case \"$*\" in *\"{request}\"*) cat {file} ;; *--raw*) cat > /dev/null ;; esac\n");
         var next = KubernetesVersion.Parse(version);
-        var script = ClusterChecks.Commands(next, next.Minor - 1).Single(c => c.Key == key).Script;
+        var script = ClusterChecks.Commands(Samples.Spec() with { Version = next }, next.Minor - 1).Single(c => c.Key == key).Script;
 
         var result = await _box.RunAsync(script);
 

@@ -36,6 +36,7 @@ public sealed class ClusterChecksTests
                 "removed-settings",
                 "removed-apis",
                 "drain",
+                "corefile",
                 "pod-network",
             ],
             findings.Select(f => f.Check.Key)
@@ -114,10 +115,12 @@ public sealed class ClusterChecksTests
     [Fact]
     public void Commands_MinorWithRemovedApis_SearchForThem()
     {
-        Assert.DoesNotContain(ClusterChecks.Commands(KubernetesVersion.Parse("v1.21.2"), 20), c => c.Key == "objects");
+        Assert.DoesNotContain(ClusterChecks.Commands(Spec with { Version = KubernetesVersion.Parse("v1.21.2") }, 20), c =>
+            c.Key == "objects"
+        );
         Assert.Contains(
             "batch/v1beta1",
-            ClusterChecks.Commands(KubernetesVersion.Parse("v1.25.0"), 24).Single(c => c.Key == "objects").Script,
+            ClusterChecks.Commands(Spec with { Version = KubernetesVersion.Parse("v1.25.0") }, 24).Single(c => c.Key == "objects").Script,
             StringComparison.Ordinal
         );
     }
@@ -277,10 +280,6 @@ public sealed class ClusterChecksTests
     [InlineData("", false, 0)]
     [InlineData("local default/cache\n", false, 1)]
     [InlineData("alone default/shell\n", true, 1)]
-    [InlineData("budget default/web 1 2 3\n", false, 0)]
-    [InlineData("budget default/web 0 2 3\n", false, 1)]
-    [InlineData("budget default/db 0 3 3\n", true, 1)]
-    [InlineData("budget default/unused 0 0 0\n", false, 0)]
     public void Pods_ThatADrainCannotMove_AreRefused(string output, bool blocks, int items)
     {
         var found = PodChecks.OfPods(Spec, output);
@@ -344,7 +343,7 @@ public sealed class ClusterChecksTests
             input,
             Spec.Members,
             Spec.Members[0],
-            ClusterChecks.Commands(input.Spec.Version, Spec.Version.Minor),
+            ClusterChecks.Commands(input.Spec, Spec.Version.Minor),
             null,
             command =>
                 Task.FromResult(

@@ -189,6 +189,9 @@ internal static class BadNodes
                 Upgrade.With("allowCgroupV1", a).Bad($"upgrade, cgroup v1: {a}", "allowCgroupV1")
             ),
             Upgrade.With("window", """{"days":["Sunday"],"from":"01:00"}""").Bad("upgrade: a window that does not close", "window"),
+            .. new[] { "\"pod:a/b\"", "[null]", "[\"\"]", "[\"a\\nb\"]", "[\"etcd-members\"]" }.Select(a =>
+                Upgrade.With("accept", a).Bad($"upgrade, accepted: {a}", "accept")
+            ),
             Upgrade.With("approval", "\"yes\"").Bad("upgrade, approval: a text", "approval"),
             Upgrade.With("force", "true").Bad("upgrade: a field that is not there", "force"),
             Upgrade.Without("planHash").Bad("upgrade: no hash", "planHash"),

@@ -132,7 +132,7 @@ public sealed class UpgradeService(
         CancellationToken cancellationToken
     )
     {
-        var commands = ClusterChecks.Commands(input.Spec.Version, current.Minor);
+        var commands = ClusterChecks.Commands(input.Spec, current.Minor);
         var update = EtcdUpdate.In(input.Package.Manifest);
         var errors = new List<Message>();
         foreach (var master in input.Spec.ControlPlane)

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 
@@ -11,6 +12,8 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal sealed class DeleteNode : IStep
 {
+    private const int HeldByFinalizer = 3;
+
     private static readonly ChangeCommand Delete = new("delete");
     private static readonly ChangeCommand ForgetEndpoint = new("forget-endpoint");
 
@@ -24,9 +27,7 @@ internal sealed class DeleteNode : IStep
         [
             ApiReady.Plan(input.Spec).OnAnyMaster(),
             .. NodeTwin.Plan(input, target),
-            Delete
-                .Plan(NodeStepMessages.DeleteNode(target), $"{KubeadmText.Kubectl} delete node {target.NodeName} --ignore-not-found")
-                .OnAnyMaster(),
+            Delete.Plan(NodeStepMessages.DeleteNode(target), Script(target)).OnAnyMaster(),
             .. IsInClusterStatus(input.Spec, target) ? new[] { PlanForgetEndpoint(target) } : [],
             RegisterNode.PlanFindNode(target) with
             {
@@ -42,7 +43,9 @@ internal sealed class DeleteNode : IStep
             return;
         }
 
-        await context.ChangeAsync(Delete, master);
+        await context.UntilAsync(new Wait(NodeStepMessages.NodeDeletion, TimeSpan.FromMinutes(5), NodeStepMessages.FinalizerStays), () =>
+            DeleteAsync(context, master)
+        );
         if (IsInClusterStatus(context.Spec, context.Target))
         {
             await context.ChangeAsync(ForgetEndpoint, master);
@@ -52,6 +55,22 @@ internal sealed class DeleteNode : IStep
             new Wait(NodeStepMessages.NodeDeletion, TimeSpan.FromMinutes(1), NodeStepMessages.KubeletRegisteredAgain),
             async () => await context.ReadAsync(RegisterNode.FindNode, master) is { } node ? NodeStepMessages.NodeStillExists(node) : null
         );
+    }
+
+    /// <summary>Deletes the Node, and fails with the names of its finalizers if they keep it.</summary>
+    public static string Script(ClusterMember target) => KubeadmText.NodeScript("delete-node", target, ("HELD", HeldByFinalizer));
+
+    private static async Task<Message?> DeleteAsync(StepContext context, ClusterMember master)
+    {
+        try
+        {
+            await context.ChangeAsync(Delete, master);
+            return null;
+        }
+        catch (CommandFailedException e) when (e.ExitCode == HeldByFinalizer)
+        {
+            return string.Join(' ', e.LastLines);
+        }
     }
 
     private static bool IsInClusterStatus(ClusterSpec spec, ClusterMember target) =>

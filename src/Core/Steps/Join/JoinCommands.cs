@@ -48,12 +48,7 @@ internal static partial class JoinCommands
     /// <summary>Commands that undo an incomplete join, which kubeadm cannot resume: first the Node, then the files on the host.</summary>
     public static IEnumerable<PlannedCommand> PlanUndo(ClusterSpec spec, ClusterMember target) =>
         [
-            RemoveNode
-                .Plan(
-                    NodeStepMessages.RemoveNodeOfIncompleteJoin,
-                    $"{KubeadmText.Kubectl} delete node {target.NodeName} --ignore-not-found"
-                )
-                .OnAnyMaster(),
+            RemoveNode.Plan(NodeStepMessages.RemoveNodeOfIncompleteJoin, DeleteNode.Script(target)).OnAnyMaster(),
             Undo.Plan(
                 NodeStepMessages.UndoIncompleteJoin,
                 $"rm -f {HostDirectories.Root}/kubeadm/joined\n{KubeadmText.Reset(spec)}",

@@ -172,11 +172,10 @@ internal static class NodeStepMessages
 
     public static Message PodEviction(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static Message EvictionBlockedOrSlow => Texts.Get();
     public static Message BudgetList => Texts.Get();
-    public static Message BudgetWord => Texts.Get();
+    public static Message FinalizerStays => Texts.Get();
 
-    public static Message BudgetBlocksEviction(string budget, string healthy, string required) => Texts.Get([budget, healthy, required]);
+    public static Message BudgetBlocksEviction(string budget, long healthy, long required) => Texts.Get([budget, healthy, required]);
 
     public static Message DeleteNode(ClusterMember node) => Texts.Get([node.NodeName]);
 

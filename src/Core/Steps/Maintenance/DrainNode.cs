@@ -2,24 +2,20 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
-using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Cordons a node and evicts its pods with kubectl drain on a healthy master. Respects PodDisruptionBudgets unless the user selects
+/// Cordons a node and evicts its pods through a healthy master. Respects PodDisruptionBudgets unless the user selects
 /// otherwise.
 /// </summary>
 internal sealed class DrainNode : IStep<DrainOptions>
 {
-    private const int MaximumBudgets = 100;
-
-    // A namespace, a slash and a name.
-    private const int MaximumWordLength = 63 + 1 + 253;
-
     public static readonly ChangeCommand Cordon = new("cordon");
     public static readonly ChangeCommand Drain = new("drain");
-    private static readonly ReadCommand ListBudgets = new("budgets");
+    public static readonly ReadCommand ListPods = new("drained-pods");
+    public static readonly ReadCommand ListBudgets = new("budgets");
 
     public string Key => "drain-node";
 
@@ -35,36 +31,38 @@ internal sealed class DrainNode : IStep<DrainOptions>
             .. NodeTwin.Plan(input, target),
             RegisterNode.PlanFindNode(target),
             Cordon.Plan(NodeStepMessages.CordonNode(target), $"{KubeadmText.Kubectl} cordon {target.NodeName}").OnAnyMaster(),
-            // Drains in several short commands, because each holds the master's lock. A stopped kubelet terminates no pods, so a forced
-            // drain does not wait for pods whose grace period is over.
+            ListPods.Plan(DrainMessages.ListPods, KubeadmText.NodeScript("drained-pods", target)).OnAnyMaster(),
             Drain
                 .Plan(
                     arguments.Force ? NodeStepMessages.DeletePods(target) : NodeStepMessages.EvictPods(target, arguments.Minutes),
-                    DrainScript(input.Spec.Version, target.NodeName, arguments.Force),
-                    minutes: arguments.Minutes
+                    KubeadmText.NodeScript(
+                        "evict-pods",
+                        target,
+                        DrainText.Policy(input.Spec.Version.Minor),
+                        ("REMOVE", arguments.Force ? "delete" : "evict"),
+                        ("NOWHERE", NodeDrain.DnsHasNoPlace)
+                    ),
+                    minutes: arguments.Minutes,
+                    input: DrainMessages.PodsToEvict
                 )
                 .OnAnyMaster(),
             .. arguments.Force ? [] : new[] { PlanBudgets },
         ];
 
-    // kubectl 1.18 added the flags of a forced drain, and 1.20 renamed --delete-local-data.
-    private static string DrainScript(KubernetesVersion version, string node, bool isForced)
-    {
-        if (isForced && !version.IsAtLeast(1, 18))
-        {
-            return ShellScript.Text("delete-pods", ("KUBECTL", KubeadmText.Kubectl), ("NODE", node));
-        }
-
-        var emptyDir = version.IsAtLeast(1, 20) ? "--delete-emptydir-data" : "--delete-local-data";
-        var force = isForced ? " --force --disable-eviction --skip-wait-for-delete-timeout=1" : "";
-        return $"{KubeadmText.Kubectl} drain {node} --ignore-daemonsets {emptyDir} --timeout=20s{force}";
-    }
-
-    // kubectl names the pods that it cannot evict, but not the PodDisruptionBudgets that block it.
     private static PlannedCommand PlanBudgets { get; } =
         ListBudgets
             .Plan(NodeStepMessages.ReadBlockingBudgets, ShellScript.Text("disruption-budgets", ("KUBECTL", KubeadmText.Kubectl)))
             .OnAnyMaster();
+
+    /// <summary>The nodes that this step drains in a plan, unless it is forced.</summary>
+    public static IReadOnlyList<ClusterMember> EvictedIn(Plan plan) =>
+        [
+            .. plan
+                .Stages.Where(s => s.Effect == StageEffect.Drains)
+                .SelectMany(s => s.Hosts)
+                .Where(h => h.Commands.Contains(PlanBudgets))
+                .Select(h => h.Member),
+        ];
 
     public async Task RunAsync(StepContext context)
     {
@@ -81,49 +79,7 @@ internal sealed class DrainNode : IStep<DrainOptions>
         }
 
         await context.ChangeAsync(Cordon, master);
-        var wait = new Wait(NodeStepMessages.PodEviction(context.Target), context.TimeLimit(Drain), NodeStepMessages.EvictionBlockedOrSlow);
-        await context.UntilAsync(wait, async () =>
-        {
-            try
-            {
-                await context.ChangeAsync(Drain, master);
-                return null;
-            }
-            catch (CommandFailedException e) when (e.ExitCode == 1)
-            {
-                return Message.Join(" ", [await BudgetsAsync(context, master), .. e.LastLines.TakeLast(2)]).English.Trim();
-            }
-        });
+        var wait = new Wait(NodeStepMessages.PodEviction(context.Target), context.TimeLimit(Drain), DrainMessages.PodsHaveNotLeft);
+        await context.UntilAsync(wait, new NodeDrain(context, master).ContinueAsync);
     }
-
-    private static async Task<Message> BudgetsAsync(StepContext context, ClusterMember master)
-    {
-        if (context.Arguments<DrainOptions>().Force)
-        {
-            return "";
-        }
-
-        var result = await context.TryReadAsync(ListBudgets, master);
-        try
-        {
-            return HostAnswer.Read(master.HostName, NodeStepMessages.BudgetList, result.Output, Explain);
-        }
-        catch (HostAnswerException e)
-        {
-            // The list only explains the wait, so the drain continues without it.
-            return e.Reason;
-        }
-    }
-
-    private static Message Explain(string budgets) =>
-        Message.Join(
-            " ",
-            budgets
-                .Split('\n')
-                .Select(l => l.Split(' '))
-                .Where(w => w is [_, "0", _, _])
-                .Take(MaximumBudgets)
-                .Select(b => b.Select(w => HostAnswer.Text(NodeStepMessages.BudgetWord, w, MaximumWordLength)).ToList())
-                .Select(w => NodeStepMessages.BudgetBlocksEviction(w[0], w[2], w[3]))
-        );
 }

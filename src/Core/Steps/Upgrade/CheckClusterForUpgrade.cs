@@ -14,7 +14,7 @@ internal sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
     public ClusterCheck DefaultArguments(PlanInput input) => new(EtcdUpdate.In(input.Package.Manifest) is not null);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ClusterCheck arguments) =>
-        ClusterChecks.Commands(input.Spec.Version, input.Spec.Version.Minor - 1);
+        ClusterChecks.Commands(input.Spec, input.Spec.Version.Minor - 1);
 
     public async Task RunAsync(StepContext context) =>
         await UpgradeFindings.ReportAsync(

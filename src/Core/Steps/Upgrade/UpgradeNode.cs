@@ -110,26 +110,13 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
     // The pods of a single node have no other place.
     private static bool IsDrained(ClusterSpec spec) => spec.Members.Count > 1;
 
-    private static IEnumerable<PlannedCommand> PlanDrain(PlanInput input, ClusterMember target, DrainOptions arguments)
-    {
-        // Until its turn, the kubectl of a master can have the previous version.
-        var version = input.Spec.Version;
-        var previous = new PlanInput(input.ClusterId, input.Spec with { Version = version with { Minor = version.Minor - 1 } }, null);
-        return
+    private static IEnumerable<PlannedCommand> PlanDrain(PlanInput input, ClusterMember target, DrainOptions arguments) =>
         [
             .. new DrainNode()
-                .Commands(previous, target, arguments)
-                .Select(c =>
-                    c.Key == DrainNode.Cordon.Key ? MoveDnsPods.PlanCordon(target)
-                    : c.Key == DrainNode.Drain.Key ? c with { Script = WithoutDns(c.Script, target) }
-                    : c
-                ),
+                .Commands(input, target, arguments)
+                .Select(c => c.Key == DrainNode.Cordon.Key ? MoveDnsPods.PlanCordon(target) : c),
             MoveDnsPods.PlanUncordon(target),
         ];
-    }
-
-    private static string WithoutDns(string drain, ClusterMember target) =>
-        KubeadmText.NodeScript("drain-without-dns", target, ("DRAIN", drain));
 
     private static async Task DrainAsync(StepContext context, ClusterMember master)
     {

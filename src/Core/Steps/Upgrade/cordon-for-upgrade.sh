@@ -8,10 +8,7 @@ fi
 # After kubeadm init, all pods of the cluster's DNS are on one master, and no budget protects them. They leave one after the other.
 # Each waits until all others serve, but not until the one before it has ended, which can take kubelet half a minute to confirm.
 dns() { @KUBECTL@ -n kube-system get pods -l k8s-app=kube-dns "$@"; }
-serving() {
-  dns -o 'jsonpath={range .items[*]}{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' |
-    grep -cx True || :
-}
+. dns-pods-function.sh
 # Only the leading controller manager removes a deleted pod from the Service. After its restart, the election takes 15 seconds.
 has_leader() {
   renewed=$(@KUBECTL@ -n kube-system get lease kube-controller-manager --ignore-not-found -o 'jsonpath={.spec.renewTime}') || return 1
@@ -20,7 +17,11 @@ has_leader() {
 for pod in $(dns --field-selector spec.nodeName=@NODE@ -o name); do
   wanted=$(@KUBECTL@ -n kube-system get deployment coredns --ignore-not-found -o 'jsonpath={.spec.replicas}')
   end=$(($(date +%s) + 60))
-  until [ "$(serving)" -ge "${wanted:-0}" ] && has_leader || [ "$(date +%s)" -ge "$end" ]; do sleep 1; done
+  until list=$(dns_pods) && [ "$(echo "$list" | grep -c '|True|')" -ge "${wanted:-0}" ] && has_leader || [ "$(date +%s)" -ge "$end" ]; do
+    sleep 1
+  done
+  # The last one that serves is left to the drain.
+  if [ -z "$list" ] || serves_alone "$list" "${pod#*/}"; then continue; fi
   @KUBECTL@ -n kube-system delete "$pod" --wait=false --ignore-not-found
 done
 # Until the replacements have a node, they could get this one as soon as it is uncordoned.

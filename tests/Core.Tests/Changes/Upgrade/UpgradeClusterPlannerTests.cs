@@ -172,6 +172,17 @@ public sealed class UpgradeClusterPlannerTests
         Assert.Equal(message, e?.Message);
     }
 
+    [Fact]
+    public async Task StartAsync_AcceptedRisk_IsInThePlanAndTheAuditLog()
+    {
+        var change = Change("v1.21.2") with { Accepted = ["budget:shop/db"] };
+
+        var deployment = await _bench.StartAsync(change, (await _bench.PreviewAsync(change)).Hash);
+
+        Assert.Equal(change.Accepted, _bench.Store.Plans[deployment.Id].Accepted);
+        Assert.EndsWith("accepted: budget:shop/db", Assert.Single(_bench.Store.Entries).After, StringComparison.Ordinal);
+    }
+
     private void Run(string version, string next)
     {
         _bench.Api.Running = _bench.Api.Running! with { Version = KubernetesVersion.Parse(version) };

@@ -239,10 +239,16 @@ public sealed class HostAnswerFuzzTests
     [Fact]
     public void PodsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
         Mutations.Check(
-            ["alone default/shell\nlocal default/cache\nbudget default/web 0 2 2\nbatch/v1beta1 CronJob default/report\n"],
+            [
+                "alone default/shell\nlocal default/cache\nbatch/v1beta1 CronJob default/report\nplugin file\nheld a/b c\n",
+                "evict a/b|a/c|map[d:e]|the pod's disruption budget\nselects a/f|1|1|1|map[matchLabels:map[d:e]]\n",
+                "pod a/b|1|overdue|c d|map[d:e]\ncreate_again a/b|a/c||denied\n",
+            ],
             answer => new
             {
                 Pods = HostAnswer.Read("h1", "The list of pods", answer, output => PodChecks.OfPods(Spec, output)),
+                Drained = HostAnswer.Read("h1", "The list of pods", answer, DrainedPod.Parse),
+                Plugins = HostAnswer.Read("h1", "The list of objects", answer, PodChecks.OfCorefile),
                 Objects = HostAnswer.Read("h1", "The list of objects", answer, output => PodChecks.OfObjects(Spec.Version, output)),
             }
         );

@@ -20,6 +20,19 @@ public sealed class DeleteNodeTests : IDisposable
     }
 
     [Fact]
+    public async Task RunAsync_FinalizerKeepsTheNode_WaitsAndNamesIt()
+    {
+        _box.Folder.Program("kubectl", "case \"$*\" in *' get '*) echo '2026-01-01T00:00:00Z|a.example/stay' ;; *) exit 1 ;; esac\n");
+        var held = await _box.RunAsync(Core.Steps.DeleteNode.Script(Samples.Member(4, NodeRole.Worker)));
+        var bench = new StepBench("delete-node", "h4").On("h1", "api-ready", "").Takes("h1", "delete", 15);
+
+        var e = bench.On("h1", "delete", FakeSessions.Result(held.ExitCode, held.Output, held.Error)).RunFails();
+
+        Assert.Contains("a.example/stay", e.Message, StringComparison.Ordinal);
+        Assert.InRange(bench.Seconds, 300, 320);
+    }
+
+    [Fact]
     public void RunAsync_Worker_IsDeleted()
     {
         var bench = new StepBench("delete-node", "h4").On("h1", "api-ready", "").On("h1", "node", "node/h4\n", "");

@@ -1,16 +1,27 @@
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
-using ClusterPanel.Core.Tests.Shell;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests.Steps;
 
 public sealed class DrainNodeTests
 {
+    private const string Web = "pod default/web-0|1|running||map[app:web]\n";
+    private const string Dns = "pod kube-system/coredns-a-b|2|running||map[k8s-app:kube-dns]\n";
+    private const string Bare = "pod default/shell|3|alone||\n";
+
+    private static readonly CommandResult Refused = FakeSessions.Result(
+        1,
+        "default/web-0: it would violate the pod's disruption budget.\n",
+        ""
+    );
+
     private readonly StepBench _bench = new StepBench("drain-node", "h4")
         .On("h1", "api-ready", "")
         .On("h1", "node", "node/h4\n")
-        .On("h1", "budgets", "default/db 1 3 2\ndefault/web 0 2 2\n");
+        .On("h1", "drained-pods", Web, "")
+        .On("h1", "budgets", "selects default/db|3|3|3|map[matchLabels:map[app:db]]\nselects default/web|2|2|2|map[]\n");
 
     [Fact]
     public void RunAsync_PodsGoAtOnce_CordonsAndDrainsOnAMaster()
@@ -31,6 +42,7 @@ public sealed class DrainNodeTests
         var bench = new StepBench("drain-node", "h3", "10.0.0.99", NodeRole.ControlPlane)
             .On("h1", "api-ready", "")
             .On("h1", "node", "node/h3\n")
+            .On("h1", "drained-pods", "")
             .On("h1", "whose", address);
 
         bench.Run();
@@ -43,11 +55,9 @@ public sealed class DrainNodeTests
     }
 
     [Fact]
-    public void RunAsync_BudgetAllowsItLater_WaitsForIt()
+    public void RunAsync_BudgetAllowsItLater_TriesEveryFiveSeconds()
     {
-        var refused = FakeSessions.Result(1, "", "Cannot evict pod as it would violate the pod's disruption budget.\n");
-
-        _bench.On("h1", "drain", refused, refused, FakeSessions.Ok("")).Run();
+        _bench.On("h1", "drained-pods", [.. Enumerable.Repeat(Web, 25), ""]).On("h1", "drain", Refused, Refused, FakeSessions.Ok("")).Run();
 
         Assert.Equal(3, _bench.Changes.Count(c => c == "h1 drain"));
     }
@@ -55,22 +65,11 @@ public sealed class DrainNodeTests
     [Fact]
     public void RunAsync_BudgetNeverAllowsIt_FailsAtTheLimitAndNamesTheObstacle()
     {
-        var e = _bench
-            .On(
-                "h1",
-                "drain",
-                FakeSessions.Result(
-                    1,
-                    "",
-                    "error when evicting pods/\"web-0\": Cannot evict pod as it would violate the pod's disruption budget.\n"
-                )
-            )
-            .RunFails();
+        var e = _bench.On("h1", "drained-pods", Web).On("h1", "drain", Refused).RunFails();
 
         Assert.Equal(FailureKind.Permanent, e.Kind);
-        Assert.Contains("pods/\"web-0\"", e.Message, StringComparison.Ordinal);
         Assert.Contains(
-            "PodDisruptionBudget default/web blocks the eviction: 2 of its pods are healthy, 2 are required.",
+            DrainMessages.Stays(NodeStepMessages.BudgetBlocksEviction("default/web", 2, 2), "default/web-0").English,
             e.Message,
             StringComparison.Ordinal
         );
@@ -82,13 +81,110 @@ public sealed class DrainNodeTests
     public void RunAsync_BudgetsCannotBeRead_SaysSoAndKeepsDraining()
     {
         var e = _bench
-            .On("h1", "budgets", "default/web 0 2 " + new string('2', 100_000))
-            .On("h1", "drain", FakeSessions.Result(1, "", "Cannot evict pod.\n"))
+            .On("h1", "drained-pods", Web)
+            .On("h1", "budgets", "selects " + new string('2', 100_000))
+            .On("h1", "drain", Refused)
             .RunFails();
 
-        Assert.Contains("The list of PodDisruptionBudgets of h1 cannot be read: ", e.Message, StringComparison.Ordinal);
-        Assert.Contains("Cannot evict pod.", e.Message, StringComparison.Ordinal);
+        Assert.Contains(_bench.Store.LogTexts, t => t.StartsWith(NodeStepMessages.BudgetList.English, StringComparison.Ordinal));
+        Assert.Contains("it would violate", e.Message, StringComparison.Ordinal);
         Assert.InRange(_bench.Seconds, 300, 302);
+    }
+
+    [Fact]
+    public void RunAsync_PodReturnsBecauseItToleratesTheCordon_LeavesTheNewOne()
+    {
+        const string Returned = "pod default/web-1|9|running||\n";
+
+        _bench.On("h1", "drained-pods", Web, "pod default/web-0|1|terminating||\n" + Returned, Returned).Run();
+
+        Assert.Equal("default/web-0 1\n", _bench.Inputs["drain"]);
+        Assert.Equal(3, _bench.Did.Count(d => d == "h1 drained-pods"));
+    }
+
+    [Theory]
+    [InlineData("terminating|", "within its grace period")]
+    [InlineData("overdue|", "kubelet")]
+    [InlineData("overdue|a.example/one two", "a.example/one, two")]
+    [InlineData("running|", "denied by a webhook")]
+    [InlineData("alone|", "no controller")]
+    public void RunAsync_PodStays_NamesItAndItsCause(string state, string cause)
+    {
+        var e = _bench
+            .On("h1", "drained-pods", $"pod default/web-0|1|{state}|\n")
+            .On("h1", "drain", FakeSessions.Result(1, "default/web-0: denied by a webhook\n", ""))
+            .Takes("h1", "drained-pods", 60)
+            .RunFails();
+
+        Assert.Matches($"pod default/web-0 .*{cause}", e.Message);
+        Assert.DoesNotContain("budget", e.Message, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Theory]
+    [InlineData("pod:default/shell", "default/shell 3\ndefault/web-0 1\n")]
+    [InlineData("pod:default/other", "")]
+    public void RunAsync_PodWithoutController_IsEvictedOnlyIfAccepted(string accepted, string evicted)
+    {
+        _bench.Accepted.Add(accepted);
+
+        _bench.On("h1", "drained-pods", Web + Bare, "").Run();
+
+        Assert.Equal(evicted, _bench.Inputs["drain"]);
+    }
+
+    [Fact]
+    public void RunAsync_Forced_WaitsOnlyForTheGracePeriod()
+    {
+        _bench.With(new DrainNode(), new DrainOptions(Force: true)).On("h1", "drained-pods", Bare, "pod default/shell|3|overdue||\n").Run();
+
+        Assert.Equal("default/shell 3\n", _bench.Inputs["drain"]);
+    }
+
+    [Fact]
+    public void RunAsync_FirstTenPodsAreRefusedSlowly_GivesTheNextItsTurn()
+    {
+        var pods = string.Concat(Enumerable.Range(10, 11).Select(i => $"pod default/p{i}|{i}|running||\n"));
+
+        _bench.On("h1", "drained-pods", pods, pods, "").On("h1", "drain", Refused).Takes("h1", "drained-pods", 20).Run();
+
+        Assert.StartsWith("default/p20 20\n", _bench.Inputs["drain"], StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void RunAsync_PodsWithTheLabelOfTheDns_AreGuardedOnlyInKubeSystem()
+    {
+        _bench.On("h1", "drained-pods", Dns + "pod tenant/dns|4|running||map[k8s-app:kube-dns]\n", "").Run();
+
+        Assert.Equal("kube-system/coredns-a-b 2 dns\ntenant/dns 4\n", _bench.Inputs["drain"]);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RunAsync_DnsHasNoOtherPlace_FailsOnlyIfTheNodeLeaves(bool leaves)
+    {
+        var bench = new StepBench("drain-node", "h4", spec =>
+            spec with
+            {
+                Members = [.. spec.Members.Where(m => !leaves || m.HostName != "h4")],
+            }
+        )
+            .On("h1", "api-ready", "")
+            .On("h1", "node", "node/h4\n")
+            .On("h1", "budgets", "")
+            .On("h1", "drained-pods", Dns)
+            .On("h1", "drain", FakeSessions.Result(NodeDrain.DnsHasNoPlace, "", ""))
+            .Takes("h1", "drain", 60);
+
+        Assert.Equal(leaves ? typeof(CommandFailedException) : null, Record.Exception(bench.Run)?.GetType());
+    }
+
+    [Fact]
+    public void RunAsync_EarlierPlan_RepeatsItsDrainUntilItSucceeds()
+    {
+        _bench.Without("drained-pods").On("h1", "drain", Refused, Refused, FakeSessions.Ok("")).Run();
+
+        Assert.Equal(3, _bench.Changes.Count(c => c == "h1 drain"));
     }
 
     [Fact]
@@ -98,50 +194,4 @@ public sealed class DrainNodeTests
 
         Assert.Empty(_bench.Changes);
     }
-
-    [Theory]
-    [InlineData("v1.16.0", false, "--delete-local-data --timeout=20s")]
-    [InlineData("v1.18.0", true, "--delete-local-data --timeout=20s --force --disable-eviction --skip-wait-for-delete-timeout=1")]
-    [InlineData("v1.19.16", false, "--delete-local-data --timeout=20s")]
-    [InlineData("v1.20.0", false, "--delete-emptydir-data --timeout=20s")]
-    [InlineData("v1.20.0", true, "--delete-emptydir-data --timeout=20s --force --disable-eviction --skip-wait-for-delete-timeout=1")]
-    public void Commands_EachVersion_HaveFlagsThatItsKubectlSupports(string version, bool force, string flags) =>
-        Assert.EndsWith($" drain h4 --ignore-daemonsets {flags}", Drain(version, force), StringComparison.Ordinal);
-
-    [Fact]
-    public async Task ForcedDrain_KubectlCannotIgnoreBudgets_DeletesThePodsAndWaitsForTheirGracePeriod()
-    {
-        const string Staying = "kube-system|kube-proxy-x|||DaemonSet\nkube-system|etcd-h4||5f1c|Node\n";
-        const string Over = "default|lost-0|2020-01-01T00:00:00Z||StatefulSet\n";
-        using var box = new Sandbox();
-        box.Folder.Program(
-            "kubectl",
-            $"""
-            case "$*" in
-              *" get pods "*) cat {box.Folder.Path}/pods ;;
-              *) echo "$*" | sed 's/.*=20s //' >> {box.Folder.Path}/calls ;;
-            esac
-
-            """
-        );
-        var script = Samples.Fence.Guard(Drain("v1.17.0", force: true));
-
-        box.Folder.Write("pods", $"{Staying}{Over}default|web-0|||StatefulSet\ndefault|bare|||\ndefault|slow|2999-01-01T00:00:00Z||Job\n");
-        var first = await box.RunAsync(script);
-        box.Folder.Write("pods", Staying + Over);
-        var second = await box.RunAsync(script);
-
-        Assert.Equal(
-            (1, "pod default/web-0 is terminating\npod default/bare is terminating\npod default/slow is terminating\n", ""),
-            (first.ExitCode, first.Output, first.Error)
-        );
-        Assert.Equal((0, "", ""), (second.ExitCode, second.Output, second.Error));
-        Assert.Equal("-n default delete pod web-0 bare --wait=false --ignore-not-found\n", box.Folder.Read("calls"));
-    }
-
-    private static string Drain(string version, bool force) =>
-        new DrainNode()
-            .Commands(Samples.Input(version), Samples.Member(4, NodeRole.Worker), new DrainOptions(Force: force))
-            .Single(c => c.Key == "drain")
-            .Script;
 }

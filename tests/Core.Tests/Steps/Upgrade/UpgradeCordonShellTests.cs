@@ -22,8 +22,8 @@ public sealed class UpgradeCordonShellTests : IDisposable
               else printf 'on h2\non h3\n'; echo placed >> calls; fi ;;
             *"-o name") printf 'pod/a\npod/b\n' ;;
             *" delete "*) echo "$*" | sed 's/.* delete //; s/ --ignore.*//' >> calls; touch starting ;;
-            *) if rm starting 2>/dev/null; then printf '2026-01-01T00:00:00ZTrue\nTrue\nFalse\n'; echo starting >> calls
-               else printf 'True\nTrue\n'; echo serving >> calls; fi ;;
+            *) if rm starting 2>/dev/null; then printf '2026-01-01T00:00:00Z|a|True|\n|b|True|\n|c|False|\n'; echo starting >> calls
+               else printf '|b|True|\n|c|True|\n'; echo serving >> calls; fi ;;
             """
         );
 
@@ -44,7 +44,7 @@ public sealed class UpgradeCordonShellTests : IDisposable
             *"-o name") echo pod/a ;;
             *spec.nodeName}*) printf 'on h2\non h3\n' ;;
             *" delete "*) echo deleted >> calls ;;
-            *) printf 'True\nTrue\n' ;;
+            *) printf '|b|True|\n|c|True|\n' ;;
             """
         );
 
@@ -54,26 +54,41 @@ public sealed class UpgradeCordonShellTests : IDisposable
         Assert.Equal("renewed 12 s ago\nrenewed 0 s ago\ndeleted\n", _box.Folder.Read("calls"));
     }
 
-    [Theory]
-    [InlineData("", true)]
-    [InlineData(@"kube-system\nkube-system\n", true)]
-    [InlineData(@"kube-system\ntenant\n", false)]
-    public async Task Drain_PodsWithTheLabelOfTheDns_AreSkippedOnlyInKubeSystem(string namespaces, bool skips)
+    [Fact]
+    public async Task Cordon_OnlyServingDnsPod_IsNotDeleted()
     {
-        _box.Folder.Program(
-            "kubectl",
-            $"""
-            case "$*" in
-              *" drain "*) echo "$*" ;;
-              *) printf '{namespaces}' ;;
-            esac
+        CordonedNodeAndTwoDnsPods(
+            """
+            *"-o name") echo pod/a ;;
+            *" delete "*) echo deleted >> calls ;;
+            *) printf '|a|True|\n|b|False|\n' ;;
+            """
+        );
+        _box.Folder.Program("date", "echo >> minutes\necho $(($(wc -l < minutes) * 60))\n");
 
+        var result = await _box.RunPlannedAsync("upgrade-node", "h1", "cordon");
+
+        Assert.Equal((0, "", ""), (result.ExitCode, result.Error, _box.Folder.Read("calls")));
+    }
+
+    [Theory]
+    [InlineData("|other|True|", 0, "evicted\n")]
+    [InlineData("|other|False|", 1, "")]
+    [InlineData("2026-01-01T00:00:00Z|other|True|", 1, "pod-template-hash-\n")]
+    [InlineData("|other||Unschedulable", NodeDrain.DnsHasNoPlace, "pod-template-hash=5d7\n")]
+    public async Task Drain_DnsPod_LeavesOnlyWhileAnotherServes(string other, int exitCode, string calls)
+    {
+        CordonedNodeAndTwoDnsPods(
+            $"""
+            *"/eviction -f -") cat > /dev/null; echo evicted >> calls ;;
+            *" label "*) echo "$*" | sed 's/.* //' >> calls ;;
+            *) printf '|coredns-5d7-a|True|\n{other}\n' ;;
             """
         );
 
-        var result = await _box.RunPlannedAsync("upgrade-node", "h1", "drain");
+        var result = await _box.RunPlannedAsync("upgrade-node", "h1", "drain", "kube-system/coredns-5d7-a 1 dns\n");
 
-        Assert.EndsWith(skips ? "--pod-selector k8s-app!=kube-dns\n" : "--timeout=20s\n", result.Output, StringComparison.Ordinal);
+        Assert.Equal((exitCode, "", calls), (result.ExitCode, result.Error, _box.Folder.Read("calls")));
     }
 
     // Somebody else's cordon stays.

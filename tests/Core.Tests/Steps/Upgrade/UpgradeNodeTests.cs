@@ -13,7 +13,7 @@ public sealed class UpgradeNodeTests
         .On("h1", "api-ready", "")
         .On("h1", "version", Old, Right)
         .On("h1", "node", "node/h4\n")
-        .On("h1", "budgets", "")
+        .On("h1", "drained-pods", "")
         .On("h4", "kubelet-rejection", "")
         .On("h4", "runtime", "right\n")
         .On("h4", "binaries", "kubelet is old\n", "right\n");
@@ -116,7 +116,7 @@ public sealed class UpgradeNodeTests
             .On("h1", "api-ready", "")
             .On("h2", "version", Old, Right)
             .On("h2", "node", "node/h1\n")
-            .On("h2", "budgets", "")
+            .On("h2", "drained-pods", "")
             .On("h1", "members", Etcdctl.Members("h1", "h2", "h3"))
             .On("h1", "runtime", "right\n")
             .On("h1", "binaries", "kubelet is old\n", "right\n");
@@ -162,16 +162,4 @@ public sealed class UpgradeNodeTests
         Assert.DoesNotContain("drain", keys);
         Assert.Contains("restart-kubelet", keys);
     }
-
-    // Until its own turn, the kubectl of a master has the previous version, which does not know --delete-emptydir-data.
-    [Fact]
-    public void Commands_Drain_HasTheFlagsOfThePreviousKubectl() =>
-        Assert.Contains(
-            "--delete-local-data",
-            new UpgradeNode()
-                .Commands(Samples.Input("v1.20.0"), Samples.Member(4, NodeRole.Worker), new DrainOptions())
-                .Single(c => c.Key == "drain")
-                .Script,
-            StringComparison.Ordinal
-        );
 }

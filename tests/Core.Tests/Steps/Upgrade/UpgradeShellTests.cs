@@ -33,7 +33,7 @@ public sealed class UpgradeShellTests : IDisposable
 
         Assert.Equal((0, ""), (result.ExitCode, result.Error));
         Assert.Equal(
-            "upgrade apply v1.20.2 --yes --certificate-renewal=false --ignore-preflight-errors=CreateJob "
+            "upgrade apply v1.20.2 --yes --certificate-renewal=false --ignore-preflight-errors=CreateJob,CoreDNSUnsupportedPlugins "
                 + $"--experimental-patches {_box.Folder.Path}/var/lib/clusterpanel/kubeadm/patches{argument}\n",
             _box.Folder.Read("calls")
         );
@@ -321,6 +321,7 @@ public sealed class UpgradeShellTests : IDisposable
         );
         _box.Folder.Program("sleep", "exec /bin/sleep 0.05\n");
         _box.Folder.Program("curl", "printf 200\n");
+        _box.Folder.Program("kubectl", "exit 0\n");
         _box.Folder.Program("etcdctl", "case \"$2\" in health) echo '127.0.0.1:2379 is healthy: took 9ms' ;; *) exit 1 ;; esac\n");
     }
 

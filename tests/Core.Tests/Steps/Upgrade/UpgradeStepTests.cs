@@ -181,6 +181,7 @@ public sealed class UpgradeStepTests
         var bench = new StepBench("upgrade-check-cluster", "h1")
             .Without("restored")
             .Without("pod-network")
+            .Without("corefile")
             .On("h1", "nodes", Nodes.Replace("h5 v1.20.2 True", "h5 v1.20.2 Unknown", StringComparison.Ordinal))
             .On("h1", "etcd", Etcd)
             .On("h1", "configuration", "apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n\n---\n\n---\n")

@@ -5,6 +5,10 @@ masters=$(@KUBECTL@ -n kube-system get pods -l component=kube-apiserver -o 'json
 for master in $masters; do
   case " $nodes " in
     *" $master "*) ;;
-    *) echo "kube-system still has the pod kube-apiserver-$master"; exit 1 ;;
+    *)
+      finalizers=$(@KUBECTL@ -n kube-system get pod "kube-apiserver-$master" \
+        -o 'jsonpath={.metadata.finalizers[*]}' 2>/dev/null)
+      echo "kube-system still has the pod kube-apiserver-$master${finalizers:+ with the finalizers $finalizers}"
+      exit 1 ;;
   esac
 done

@@ -4,6 +4,7 @@
 . kept-manifests-functions.sh
 . watched-function.sh
 . hurry-function.sh
+. keep-dns-functions.sh
 . patch-kubelet-function.sh
 keep_kubelet
 mkdir -p /var/lib/clusterpanel/kubeadm
@@ -28,6 +29,7 @@ rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd*
 image=$(@KUBEADM@ config images list --kubernetes-version @VERSION@ 2>/dev/null | grep '/etcd:') || image=
 set --
 if [ "$image" ] && [ "$image" = "$(sed -n 's/^ *image: //p' "$manifests/etcd.yaml")" ]; then set -- --etcd-upgrade=false; fi
+save_dns
 hurry >/dev/null 2>&1 9>&- &
 hurrying=$!
 trap 'kill "$hurrying" 2>/dev/null || :' EXIT
@@ -49,6 +51,9 @@ if [ "$code" != 0 ]; then
   put_back broken
   # Without kubelet, no pod starts.
   if [ "$returned" ] && ! grep -q '^.ERROR kubelet' rejected; then await_returned; fi
+  ## In the background, so that an error ends only this function. The next run then finds its files.
+  restore_dns >/dev/null 2>&1 &
+  wait $! || :
   crashed=$(awk -F '\t' '$3 != "" && ++starts[$1] == 3 { print $1 " exits again and again: " $3 }' starts)
   if [ "$returned$crashed" ] || [ -s rejected ]; then
     [ -s rejected ] || echo "$crashed" >&2
@@ -57,5 +62,6 @@ if [ "$code" != 0 ]; then
   fi
   exit "$code"
 fi
+restore_dns
 echo @VERSION@ > /var/lib/clusterpanel/kubeadm/upgraded
 rm -f "$begun"

@@ -116,6 +116,24 @@ public sealed class UpgradePageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Accept_OnlyRiskOfACheck_MakesItAWarning()
+    {
+        var page = await OpenAsync("v1.21.2");
+        var others = Sessions.Respond;
+        Sessions.Respond = (host, command, stop) =>
+            command.Summary.Code == "Upgrades.ReadImmovablePods" ? Answer("alone shop/shell\n") : others(host, command, stop);
+        await UntilAsync(() => page.Find("input[name=target]"));
+        await page.InvokeAsync(() => page.Find("input[name=target]").Change(true));
+        await UntilAsync(() => Assert.Equal(Verdict.Failed, Drain()));
+
+        await page.InvokeAsync(() => page.Find("[aria-label=Risks] input").Change(true));
+
+        await UntilAsync(() => Assert.Equal(Verdict.Warning, Drain()));
+
+        Verdict Drain() => page.FindComponent<UpgradeChecksTable>().Instance.Findings.Single(f => f.Check.Key == "drain").Verdict;
+    }
+
+    [Fact]
     public void Checks_OneFailed_ShowValueLimitReasonAndWayOut()
     {
         IReadOnlyList<Finding> findings =

@@ -1,0 +1,14 @@
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>What a pod is to a drain.</summary>
+internal enum PodState
+{
+    /// <summary>No controller would create it again.</summary>
+    Alone,
+    Running,
+    Ended,
+    Terminating,
+
+    /// <summary>It is deleted, and its grace period is over.</summary>
+    Overdue,
+}

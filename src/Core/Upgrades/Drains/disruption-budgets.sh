@@ -1,0 +1,3 @@
+fields='{.metadata.namespace}/{.metadata.name}|{.status.currentHealthy}|{.status.desiredHealthy}|{.status.expectedPods}|{.spec.selector}'
+@KUBECTL@ get poddisruptionbudgets --all-namespaces \
+  -o "jsonpath={range .items[*]}selects $fields{\"\\n\"}{end}"
