@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -10,6 +11,9 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
 {
     /// <summary>The last known certificates, or null.</summary>
     public Monitoring.ClusterCertificates? Certificates { get; init; }
+
+    /// <summary>The last known edits by hand, or null.</summary>
+    public HandEdits? Edits { get; init; }
 
     /// <summary>The view of a cluster that has not been read yet.</summary>
     public static ClusterView Nothing { get; } = new(null, null, null);

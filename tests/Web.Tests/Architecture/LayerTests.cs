@@ -27,6 +27,7 @@ public sealed class LayerTests
             "LoadBalancing",
             "PodNetworks",
             "Engine",
+            "Edits",
             "Upgrades",
             "Programs",
             "Steps",
