@@ -19,9 +19,19 @@ internal static class PodChecks
     private static readonly Message Word = UpgradesMessages.ObjectWord;
 
     // Those of kubeadm's Corefile.
-    private static readonly string[] UsualPlugins = "errors health ready kubernetes prometheus forward cache loop reload loadbalance".Split(
-        ' '
-    );
+    private static readonly string[] UsualPlugins =
+    [
+        "errors",
+        "health",
+        "ready",
+        "kubernetes",
+        "prometheus",
+        "forward",
+        "cache",
+        "loop",
+        "reload",
+        "loadbalance",
+    ];
 
     /// <summary>Drains can move all pods, and the API server admits new ones.</summary>
     /// <exception cref="FormatException">A value is impossible.</exception>
@@ -35,7 +45,7 @@ internal static class PodChecks
     /// <exception cref="FormatException">A name is impossible.</exception>
     public static Finding OfCorefile(string output) =>
         Lines(output).Where(w => w is ["plugin", _]).Select(w => w[1]).Except(UsualPlugins).Take(ShownItems).ToList() is [_, ..] own
-            ? UpgradeChecks.Corefile.Found(UpgradesMessages.OwnPlugins(own)).Warns(UpgradesMessages.CheckPlugins)
+            ? UpgradeChecks.Corefile.Found(string.Join(", ", own)).Warns(UpgradesMessages.CheckPlugins)
             : UpgradeChecks.Corefile.Found(UpgradesMessages.None);
 
     /// <summary>No client uses an object with an API version that the upgrade removes. Parses lines <c>API KIND NAME</c>.</summary>

@@ -134,8 +134,6 @@ internal static class UpgradesMessages
     public static Message ReadCorefile => Texts.Get();
     public static Message CheckPlugins => Texts.Get();
 
-    public static Message OwnPlugins(IEnumerable<string> plugins) => Texts.Get([plugins]);
-
     public static Message NetworkImages(int missing) => Texts.Get([missing]);
 
     public static Message KernelTooOldToJoin(KubernetesVersion version, Version oldest) => Texts.Get([version, oldest]);

@@ -93,7 +93,7 @@ public sealed class CheckShellTests : IDisposable
 
         var found = PodChecks.OfCorefile(await RunAsync("corefile", "coredns", Corefile));
 
-        Assert.Equal((false, UpgradesMessages.OwnPlugins(["template", "file"])), (found.Blocks, found.Measured));
+        Assert.Equal((false, "template, file"), (found.Blocks, found.Measured.English));
     }
 
     // Runs a command of the checks. Requests with these words get the answer, and others an empty one.

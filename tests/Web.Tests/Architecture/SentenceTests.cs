@@ -12,6 +12,8 @@ public sealed partial class SentenceTests
         "No space left on device",
         "Reload daemon failed",
         "Connection reset by peer",
+        "the pod's disruption budget",
+        "more than one PodDisruptionBudget",
         // A name in the list of a host's firewalls.
         "firewalld at boot",
         // The end of an awk program, whose parts must stay on one line.

@@ -40,6 +40,7 @@ internal sealed class DrainNode : IStep<DrainOptions>
                         target,
                         DrainText.Policy(input.Spec.Version.Minor),
                         ("REMOVE", arguments.Force ? "delete" : "evict"),
+                        ("STAYS", input.Spec.Members.Any(m => m.HostId == target.HostId) ? "yes" : "no"),
                         ("NOWHERE", NodeDrain.DnsHasNoPlace)
                     ),
                     minutes: arguments.Minutes,

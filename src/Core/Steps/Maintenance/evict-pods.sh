@@ -8,6 +8,7 @@ remove() {
   return 1
 }
 label() { @KUBECTL@ -n kube-system label --overwrite pod "$@" >/dev/null; }
+stays=@STAYS@
 code=0
 started=
 while read -r pod uid dns; do
@@ -30,7 +31,8 @@ while read -r pod uid dns; do
     # Without this label, the only replica still serves, but its ReplicaSet starts another one.
     label "$name" pod-template-hash-
   elif ! echo "$others" | grep -qv '|Unschedulable$'; then
-    case $name in *-*-*) set=${name%-*}; label "$name" "pod-template-hash=${set##*-}" ;; esac
+    # If the node stays in the cluster, so does the pod, and its ReplicaSet gets it back.
+    case $stays:$name in yes:*-*-*) set=${name%-*}; label "$name" "pod-template-hash=${set##*-}" ;; esac
     why='no other node can run one'
     nowhere=@NOWHERE@
   fi

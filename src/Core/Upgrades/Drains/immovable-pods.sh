@@ -12,8 +12,9 @@ create_again() {
 }
 ask() {
   said=$("$1" "$2" "$3" dry 2>&1) || case $said in
-    # The pod is gone, or only the copy is refused: it counts for quotas twice, and already has what webhooks add.
-    *'(NotFound)'* | *'(Conflict)'* | *'(AlreadyExists)'* | *'being terminated'* | *'exceeded quota'* | *'Duplicate value'*) ;;
+    *'(NotFound)'* | *'(Conflict)'* | *'(AlreadyExists)'* | *'being terminated'*) ;;
+    # Only the copy is refused: it counts for quotas twice, and already has what webhooks and the API server add.
+    *'exceeded quota'* | *'Duplicate value'* | *'exists in both '*) ;;
     *'does not support dry run'* | *'The connection to '* | *'Unable to connect '* | *etcdserver:* | *'(Timeout)'*) echo "unasked $2" ;;
     *) printf '%s %s|%s|%s|%s\n' "$1" "$2" "$4" "$5" "$(one_line "$said")" ;;
   esac
