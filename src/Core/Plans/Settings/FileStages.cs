@@ -18,12 +18,19 @@ internal static class FileStages
     public static void WriteMissingFiles(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new WriteMasterFiles()).On(nodes.Masters()).Named("missing-files").When(SettingFiles.Paths(plan.Input.Spec).Count > 0);
 
-    /// <summary>Before <see cref="ConfigureControlPlane"/>, also without files: it would take those that a failed change has left.</summary>
+    /// <summary>Before <see cref="ConfigureControlPlane"/>, also without files: it would take those of a failed change.</summary>
     public static StageBuilder StageFiles(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, SettingsChange change)
     {
         var changed = SettingFiles.Changed(change).ToList();
         var used = SettingFiles.Paths(change.Before).Concat(ComponentPaths.NeededWithVolumes(change.Before, change.Before.Version));
-        return plan.Run(new WriteMasterFiles(), new FileDelivery(changed, [.. changed.Intersect(used)], Stages: true))
+        // The keys were checked as the settings have them, so a server must not switch to a file with others.
+        var keys = masters
+            .Select(m => EncryptionSettings.PathOn(m, change.After))
+            .Except(masters.Select(m => EncryptionSettings.PathOn(m, change.Before)));
+        return plan.Run(
+                new WriteMasterFiles(),
+                new FileDelivery([.. changed.Union(keys.OfType<string>())], [.. changed.Intersect(used)], Stages: true)
+            )
             .On(masters.Where(m => SettingFiles.Paths(change.After).Count > 0 || ChangedComponents.On(m, change).Count > 0));
     }
 

@@ -27,6 +27,19 @@ public sealed class EncryptionGuardTests
     }
 
     [Fact]
+    public async Task SwitchOn_InEachRound_RequiresTheFileThatWasChecked()
+    {
+        Run([null, null, null]);
+
+        var stages = (await _bench.PlanAsync(SwitchOn)).Stages.Where(s => s.Step == "master-files");
+
+        Assert.Equal(
+            [EncryptionSettings.Decrypting, EncryptionSettings.Encrypting],
+            stages.Select(s => s.Arguments?.GetProperty("changed")[0].GetString())
+        );
+    }
+
+    [Fact]
     public async Task SwitchOn_PlannedTwice_HasOneHashAndRandomKeysOutsideOfThePlan()
     {
         Run([null, null, null]);

@@ -7,6 +7,17 @@ public sealed class RedactorTests
     private readonly Redactor _redactor = new();
 
     [Fact]
+    public void AddContent_LineAndDocument_MasksTheLineAndOnlyTheDocumentsKey()
+    {
+        var (redactor, key) = (new Redactor(), Convert.ToBase64String(new byte[32]));
+
+        redactor.AddContent("one line\n");
+        redactor.AddContent($"kind: Example\nsecret: {key}\n");
+
+        Assert.Equal("[redacted], kind: Example, [redacted]", redactor.Clean($"one line, kind: Example, {key}"));
+    }
+
+    [Fact]
     public void Clean_KnownValue_IsHiddenEverywhere()
     {
         _redactor.Add("s3cret");
