@@ -118,18 +118,31 @@ public sealed class KubeletAndAddOnsTests
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, await RealPackage.OfAsync(from));
-        var (id, with) = (request.ClusterId, request.Settings);
+        var (id, usual) = (request.ClusterId, request.Settings);
         // The lab's pod network needs kube-proxy.
         request.CniManifest = ClusterSpec.OwnNetwork;
-        request.Settings = with with { WithoutKubeProxy = true, WithoutCoreDns = true };
+        request.Settings = usual with { WithoutKubeProxy = true, WithoutCoreDns = true };
         await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit);
         Assert.Equal("", await ObjectsAsync());
 
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} apply -f /var/lib/clusterpanel/package/*/kube/conf/net/cni.yaml");
-        await scenario.DoAsync(new ChangeSettings(id, with), Limit);
+        await scenario.DoAsync(new ChangeSettings(id, usual), Limit);
         await scenario.UntilHostAsync("h1", $"{Life.Kubectl} -n kube-system wait --for condition=Available deployment/coredns", Limit);
         await scenario.UntilHostAsync("h1", $"{Life.Kubectl} wait --for condition=Ready nodes --all", Limit);
         Assert.DoesNotContain("disabled", await GetAsync(scenario, "configmap kubeadm-config", "{.data}"), StringComparison.Ordinal);
+
+        // The only DNS pod must outlive a successor that does not start.
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} -n kube-system scale deployment/coredns --replicas 1");
+        await scenario.UntilHostAsync(
+            "h1",
+            $"[ $({Life.Kubectl} -n kube-system get pods -l k8s-app=kube-dns -o name | wc -l) = 1 ]",
+            Limit
+        );
+        var pod = await GetAsync(scenario, "pods -l k8s-app=kube-dns", "{..metadata.name}");
+        KubeadmPatch broken = new("corednsdeployment", "spec: {template: {spec: {containers: [{name: coredns, command: [/odd]}]}}}");
+        var change = await scenario.StartAsync(new ChangeSettings(id, usual with { Patches = [broken] }));
+        Assert.Matches("ERROR coredns.*/odd", (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason);
+        Assert.Equal("1", await GetAsync(scenario, $"pod/{pod} deployment/coredns", "{..deletionTimestamp}{..maxUnavailable}"));
 
         await scenario.DoAsync(new ChangeSettings(id, request.Settings), Limit);
         Assert.Equal("", await ObjectsAsync());

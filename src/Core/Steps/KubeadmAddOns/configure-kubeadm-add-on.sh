@@ -23,11 +23,23 @@ pods '' > before/pods
 sync
 mv before "$previous"
 create() { for object in "$previous"/created/*.yaml; do [ ! -e "$object" ] || kube_system create -f "$object" || return; done; }
+# With kubeadm's strategy, the only pod of the cluster's DNS would end before the next one serves.
+spares_pod=
+if [ "$replicas" = 1 ] && grep -q '^      maxUnavailable: 1$' "$workload"; then
+  spares_pod=yes
+  sed 's/^      maxUnavailable: 1$/      maxUnavailable: 0/' "$workload" > sparing.yaml
+  [ ! -e "changed/${workload#*/}" ] || mv sparing.yaml "changed/${workload#*/}"
+fi
+allow_unavailable() {
+  [ -z "$spares_pod" ] ||
+    kube_system patch @WORKLOAD@ @NAME@ -p "spec: {strategy: {type: RollingUpdate, rollingUpdate: {maxUnavailable: $1}}}"
+}
 reason=
-if ! { create && put changed; } 2> refusal || { [ "$waits" ] && ! rolls_out; }; then
+if ! { create && allow_unavailable 0 && put changed; } 2> refusal || { [ "$waits$spares_pod" ] && ! rolls_out && [ "$waits" ]; }; then
   error=${reason:-$(tr '\n' ' ' < refusal)}
   go_back
   echo "[ERROR @NAME@]: $error (it has its previous settings again)" >&2
   exit @REJECTED@
 fi
+allow_unavailable 1
 forget_previous
