@@ -50,9 +50,7 @@ public static class KubeadmPatches
     /// <summary>Lines of a script that define <c>patch_file TARGET FILE</c>, for kubelet and the add-ons.</summary>
     internal static string Function(ClusterSpec spec, ClusterMember node)
     {
-        var calls = Of(spec, node)
-            .Where(p => !StaticPods.Contains(p.Target))
-            .Select(p => $"[ \"$1\" != {p.Target} ] || apply_patch \"$2\" {Type(p)} {Quote(p)} || return");
+        var calls = Of(spec, node).Where(p => !StaticPods.Contains(p.Target)).Select(p => $"next_patch {p.Target} {Type(p)} {Quote(p)}");
         return ShellScript.Text("patch-functions", ("CALLS", string.Join("\n  ", calls.DefaultIfEmpty(":")))) + "\n";
     }
 

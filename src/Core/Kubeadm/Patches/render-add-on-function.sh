@@ -3,7 +3,8 @@
 render_add_on() {
   mkdir -p "$4" && grep -v '^  disabled: true' "$3" > "$4/.configuration" || return
   if "$1" init phase addon "$2" --help | grep print-manifest > /dev/null; then
-    "$1" init phase addon "$2" --print-manifest --config "$4/.configuration" > "$4/.objects" || return
+    "$1" init phase addon "$2" --print-manifest --config "$4/.configuration" > "$4/.objects" 2> "$4/.errors" ||
+      { cat "$4/.errors" >&2; return 1; }
   else
     skipped=preflight,certs,kubeconfig,kubelet-start,control-plane,etcd,wait-control-plane,upload-config,upload-certs,mark-control-plane
     skipped=$skipped,bootstrap-token$("$1" init --help | sed -n 's/^\(kubelet-finalize\) .*/,\1/p')

@@ -39,7 +39,7 @@ internal sealed class ConfigureKubeadmAddOn : IStep<KubeadmAddOnChange>
             ]
         );
         var read =
-            $@"{KubeadmText.Kubectl} -n kube-system get configmap kube-proxy --ignore-not-found -o 'jsonpath={{.data.config\.conf}}'";
+            $@"{KubeadmText.Kubectl} -n kube-system get configmap/kube-proxy --ignore-not-found -o 'jsonpath={{.data.config\.conf}}'";
         // The pods of a DaemonSet restart one after the other.
         var minutes = 15 + spec.Members.Count;
         return

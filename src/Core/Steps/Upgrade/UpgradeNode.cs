@@ -100,7 +100,7 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
                 "upgrade-kubelet-configuration",
                 ("CHANGE", input.Spec.Version),
                 ("KUBEADM", HostDirectories.Unpacked(input.Package) + "/bin/kubeadm"),
-                ("ARGUMENTS", isMaster ? "node phase kubelet-config" : KubeadmText.Upgrade(input.Spec, isFirst: false))
+                ("ARGUMENTS", isMaster ? """node phase kubelet-config""" : KubeadmText.Upgrade(input.Spec, isFirst: false))
             );
         return isMaster
             ? [EtcdCommands.PlanMembers, ConfigureMaster.Plan(UpgradeStepMessages.UpgradeKubeletConfiguration, script, minutes: 10)]

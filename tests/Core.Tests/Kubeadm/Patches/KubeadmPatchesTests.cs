@@ -33,6 +33,25 @@ public sealed class KubeadmPatchesTests
         Assert.Equal(Text, box.Folder.Read("patches/etcd0000+merge.yaml"));
     }
 
+    [Theory]
+    [InlineData("b", 0, "abc")]
+    [InlineData("refused", 1, "a")]
+    public async Task Function_SeveralPatches_AppliesThoseOfTheTargetUntilOneFails(string second, int exitCode, string applied)
+    {
+        using var box = new Sandbox();
+        box.Folder.Write("object", "");
+        box.Folder.Program("kubectl", "case ${10} in *refused*) exit 1 ;; esac; { cat; echo \"${10}\"; } | tr -d '#\\n'");
+        KubeadmPatch first = new("corednsservice", "a");
+        var spec = Samples.Spec() with
+        {
+            Patches = [first, new("kubeproxyrole", "x"), first with { Text = second }, first with { Text = "c" }],
+        };
+
+        var result = await box.RunAsync(KubeadmPatches.Function(spec, spec.Members[0]) + "patch_file corednsservice object");
+
+        Assert.Equal((exitCode, applied), (result.ExitCode, box.Folder.Read("object").Trim()));
+    }
+
     [Fact]
     public void Questions_GateInThePatchOfOneNode_AreAskedThere()
     {
