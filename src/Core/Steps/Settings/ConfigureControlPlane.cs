@@ -32,7 +32,8 @@ internal sealed class ConfigureControlPlane : IStep<ControlPlaneChange>
                 .. MasterConfiguration.Arguments(spec, target),
                 ("VERSION", spec.Version),
                 ("COMPONENTS", string.Join(' ', arguments.Components)),
-                ("PATCHES", KubeadmPatches.Argument(spec)),
+                ("PATCHES", KubeadmPatches.ArgumentOfNewMaster(spec)),
+                ("PATCHES_FIELD", KubeadmPatches.Field(spec)),
                 ("REJECTED", RejectedConfiguration.ExitCode),
             ]
         );

@@ -3,6 +3,7 @@
 staged=/var/lib/clusterpanel/settings/files
 components='@COMPONENTS@'
 for_master @VERSION@ "$(cat)" > kubeadm.yaml
+echo '@PATCHES_FIELD@' >> kubeadm.yaml
 mkdir -p new
 # kubeadm always writes to the directory of the manifests. It gets another one, which no other process sees there.
 # shellcheck disable=SC2016
