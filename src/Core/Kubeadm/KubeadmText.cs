@@ -34,6 +34,8 @@ public static class KubeadmText
             (false, true) => " --ignore-preflight-errors=SystemVerification",
             _ => "",
         };
+        // kubeadm checks whether it can migrate CoreDNS even if there is none.
+        ignored += isFirst && spec.WithoutCoreDns ? ",CoreDNSMigration" : "";
         // The flag includes release candidates.
         var unstable = spec.Version.PreRelease.Length > 0 ? " --allow-experimental-upgrades" : "";
         // Earlier versions skip an add-on without its ConfigMap.

@@ -123,7 +123,7 @@ internal static class PatchRules
     {
         var (name, containers) = KubeadmPatches.StaticPods.Contains(target)
             ? (target, values.Find("spec.containers"))
-            : (KubeadmAddOn.KubeProxy.Name, target == "kubeproxydaemonset" ? values.Find("spec.template.spec.containers") : null);
+            : (KubeadmAddOn.All.Single(a => a.Targets.Contains(target)).Name, values.Find("spec.template.spec.containers"));
         var own = containers?.Items?.Find(c => c.Find("name")?.Value == name) ?? containers?.Find("0");
         return own?.Find("image") is null ? [] : [PatchMessages.ImageFixed(name)];
     }

@@ -31,6 +31,7 @@ public sealed class PatchRulesTests
         "spec: {template: {spec: {containers: [{name: kube-proxy, image: x}]}}}",
         "image"
     )]
+    [InlineData("corednsdeployment", PatchType.Json, "- {op: add, path: /spec/template/spec/containers/0/image, value: x}", "image")]
     [InlineData(Kubelet, PatchType.Merge, "maxpods: 200", "maxPods")]
     [InlineData(Kubelet, PatchType.Json, "- {op: add, path: /maxPods, value: many}", "maxPods")]
     [InlineData(Kubelet, PatchType.Json, "- {op: remove, path: /staticPodPath}", "staticPodPath")]
