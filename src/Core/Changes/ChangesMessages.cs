@@ -151,6 +151,10 @@ internal static class ChangesMessages
     public static Message PoweredOffNotRemoved => Texts.Get();
     public static Message LastMasterReplaced => Texts.Get();
 
+    public static Message TwinLeavesFirst(ClusterMember old) => Texts.Get([old.HostName]);
+
+    public static Message UnhealthyMasterLeavesFirst(ClusterMember old) => Texts.Get([old.HostName]);
+
     public static Message MasterNotReinstalled(ClusterMember? master) => Texts.Get([master?.HostName]);
 
     public static Message NodesNotOfReadyCluster(Cluster cluster) => Texts.Get([cluster.Name]);

@@ -146,6 +146,7 @@ public sealed class ClusterChangeService
         var accepted = AcceptedRisks.Of(change);
         var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
+        plan = await OwnerFiles.NameAsync(plan, _services.Health, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
         var replacedWarning =

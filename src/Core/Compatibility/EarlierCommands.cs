@@ -33,8 +33,7 @@ internal static class EarlierCommands
         {
             "container-runtime" => [Change("restart-runtime")],
             "load-balancer" => [Read("program", "echo right"), Change("start-program")],
-            "join-control-plane" => ClusterInfo,
-            "join-worker" => [.. ClusterInfo, Change("serving-certificate", DiscardInput)],
+            "join-worker" => [Change("serving-certificate", DiscardInput)],
             "register-node" => [Read("labels", "echo node-role.kubernetes.io/"), .. Socket],
             "verify-node" => [Read("machine"), Read("logs", "echo right"), Change("allow-logs"), NeedsForwarding("dns")],
             "renew-certificates" or "keep-certificate-validity" => [NeedsForwarding("served")],
@@ -56,9 +55,6 @@ internal static class EarlierCommands
             "verify-upgrade" => [Read("add-ons"), Change("refresh")],
             _ => [],
         };
-
-    // In these plans, the command that creates the token waits until the controller manager has signed.
-    private static PlannedCommand[] ClusterInfo => [Read("cluster-info"), Change("sign-cluster-info", DiscardInput)];
 
     private static PlannedCommand[] Socket => [Read("socket"), Change("annotate-socket")];
 

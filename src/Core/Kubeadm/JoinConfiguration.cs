@@ -4,8 +4,8 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Kubeadm;
 
 /// <summary>
-/// The configuration of <c>kubeadm join</c>. Token and CA hash are only known when the command runs, so they are shell variables. The text
-/// goes into an unquoted here-document. The plan can therefore show all of it, without a secret.
+/// The configuration of <c>kubeadm join</c>. The token is only known when the command runs, so it is a shell variable. The text goes
+/// into an unquoted here-document. The plan can therefore show all of it, without a secret.
 /// </summary>
 public static class JoinConfiguration
 {
@@ -28,11 +28,9 @@ public static class JoinConfiguration
             apiVersion: {KubeadmApi.For(spec.Version)}
             kind: JoinConfiguration
             discovery:
-              bootstrapToken:
-                apiServerEndpoint: "{spec.ControlPlaneEndpoint}"
-                token: "$token"
-                caCertHashes:
-                  - "sha256:$ca_hash"
+              file:
+                kubeConfigPath: "discovery.conf"
+              tlsBootstrapToken: "$token"
             {KubeadmApi.NodeRegistration(spec, member, joins: true)}{controlPlane}
             """;
     }

@@ -1,7 +1,5 @@
-using System.Buffers.Text;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 
 namespace ClusterPanel.Core.Kubeadm;
 
@@ -33,19 +31,5 @@ public static class JoinMaterial
     {
         using var certificate = X509Certificate2.CreateFromPem(caCertificate);
         return Convert.ToHexStringLower(SHA256.HashData(certificate.PublicKey.ExportSubjectPublicKeyInfo()));
-    }
-
-    /// <summary>
-    /// The signature in the ConfigMap <c>cluster-info</c> for a token: a JWS without its content (RFC 7515, appendix F). It must equal that
-    /// of the controller manager (<c>ComputeDetachedSignature</c> in k8s.io/cluster-bootstrap).
-    /// </summary>
-    /// <param name="token">The join token: its ID, a dot and the key.</param>
-    /// <param name="kubeconfig">The kubeconfig in the ConfigMap.</param>
-    public static string Signature(string token, ReadOnlySpan<byte> kubeconfig)
-    {
-        var parts = token.Split('.', 2);
-        var header = Base64Url.EncodeToString(Encoding.ASCII.GetBytes($$"""{"alg":"HS256","kid":"{{parts[0]}}"}"""));
-        var signed = Encoding.ASCII.GetBytes($"{header}.{Base64Url.EncodeToString(kubeconfig)}");
-        return $"{header}..{Base64Url.EncodeToString(HMACSHA256.HashData(Encoding.ASCII.GetBytes(parts[1]), signed))}";
     }
 }

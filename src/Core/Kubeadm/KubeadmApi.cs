@@ -61,6 +61,12 @@ public static class KubeadmApi
             errors.Add("DirAvailable--var-lib-etcd");
         }
 
+        // The owner can have static pods of their own.
+        if (joins)
+        {
+            errors.Add("DirAvailable--etc-kubernetes-manifests");
+        }
+
         if (joins && !KnowsValidity(spec.Version))
         {
             errors.Add(KubeletKubeconfigExists);

@@ -27,8 +27,9 @@ public sealed record BalancerState(ClusterMember Worker, string Mode, IReadOnlyL
 
     private bool HasStopped => Age > MaximumAge;
 
-    /// <summary>True if the configuration contains exactly the cluster's masters.</summary>
-    /// <param name="spec">The cluster.</param>
-    public bool IsRight(ClusterSpec spec) =>
-        spec.ControlPlane.Select(m => m.Address).Order(StringComparer.Ordinal).SequenceEqual(Listed.Order(StringComparer.Ordinal));
+    /// <summary>True if the configuration contains every master that exists, and no address that is not the cluster's.</summary>
+    /// <param name="spec">The cluster. After an incomplete change, it has masters that may be listed or not.</param>
+    /// <param name="masters">The masters that exist.</param>
+    public bool IsRight(ClusterSpec spec, IEnumerable<ClusterMember> masters) =>
+        masters.All(m => Listed.Contains(m.Address)) && Listed.All(a => spec.ControlPlane.Any(m => m.Address == a));
 }

@@ -34,6 +34,22 @@ public sealed record ClusterHealth(
     /// </summary>
     public Message? ForeignEtcd { get; init; }
 
+    /// <summary>
+    /// The masters that exist, also if they are down. Until a change succeeds, the spec also has those that have not joined yet or have
+    /// already left.
+    /// </summary>
+    /// <param name="spec">The cluster.</param>
+    public IReadOnlyList<ClusterMember> Masters(ClusterSpec spec) =>
+        [
+            .. spec.ControlPlane.Where(m =>
+                Etcd.Count == 0 || ForeignEtcd is not null
+                    ? !HasNotJoined(m)
+                    : Etcd.Any(e => e.Member.Serves(m.Address) && e.Member.Started && !e.Learner)
+            ),
+        ];
+
+    internal bool HasNotJoined(ClusterMember member) => Drift.Any(d => d.Node.HostId == member.HostId && !d.CanBeRepaired);
+
     /// <summary>Masters without an etcd member. Empty if no etcd responds, or if it is unknown which one is the cluster's.</summary>
     /// <param name="spec">The cluster.</param>
     public IEnumerable<ClusterMember> MastersWithoutEtcd(ClusterSpec spec) =>

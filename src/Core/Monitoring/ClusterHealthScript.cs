@@ -126,12 +126,7 @@ internal static class ClusterHealthScript
         {
             Age = lines["probed"].Any() ? TimeSpan.FromSeconds(Math.Max(0, now - lines["probed"].Max(l => Time(l)))) : null,
         };
-        if (!balancer.IsRight(spec))
-        {
-            drift.Add(MonitoringMessages.BalancerMastersDiffer(balancer, spec));
-        }
-
-        return new(new NodeDrift(member, drift), balancer);
+        return new(new NodeDrift(member, drift), balancer) { HasList = true };
     }
 
     private static string[] Units(ClusterSpec spec, ClusterMember member) =>

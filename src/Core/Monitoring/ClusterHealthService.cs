@@ -44,7 +44,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
         var data = Data(etcdResults, last);
         var commitIndexes = new Dictionary<Guid, long>(last?.LastCommitIndex ?? new Dictionary<Guid, long>());
         data.ForEach(d => commitIndexes[d.Master.HostId] = d.CommitIndex ?? commitIndexes.GetValueOrDefault(d.Master.HostId));
-        return health with
+        health = health with
         {
             UnreachableNotCleaned = [.. notCleaned.Where(l => l.Why is not null).Select(l => (l.Member, l.Why!))],
             ForeignEtcd = Foreign(spec, etcdResults, data),
@@ -53,6 +53,8 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             UnreadMasters = [.. etcdResults.Where(a => a.Error is not null).Select(a => (a.Member, a.Error!))],
             LastCommitIndex = commitIndexes,
         };
+        var masters = health.Masters(spec);
+        return health with { Drift = [.. readings.Select(n => n.DriftWithList(spec, masters)).Where(d => d.What.Count > 0)] };
     }
 
     /// <summary>The members of etcd, as the first responding master reports them.</summary>
@@ -195,7 +197,10 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
                     ],
                 }
                 : null
-        );
+        )
+        {
+            HasList = reading.HasList,
+        };
 
     private static EtcdMemberState Clean(ClusterSpec spec, EtcdMemberState state, Redactor redactor) =>
         state with

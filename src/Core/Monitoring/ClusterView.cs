@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -17,6 +18,20 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
 
     /// <summary>The view of a cluster that has not been read yet.</summary>
     public static ClusterView Nothing { get; } = new(null, null, null);
+
+    /// <summary>
+    /// The members without those that are known not to have joined, or to have left. A Node counts too, because it is read more often.
+    /// </summary>
+    public IReadOnlyList<ClusterMember> Existing(ClusterSpec spec) =>
+        Health is not { } health
+            ? spec.Members
+            :
+            [
+                .. spec.Members.Where(m =>
+                    (m.Role == NodeRole.ControlPlane ? health.Masters(spec).Contains(m) : !health.HasNotJoined(m))
+                    || State?.Nodes.Any(n => (n.Name, n.Address, n.Role) == (m.NodeName, m.Address, m.Role)) == true
+                ),
+            ];
 
     /// <summary>Configuration drift on hosts, and members whose Node is missing.</summary>
     public IReadOnlyList<NodeDrift> Drift(ClusterSpec spec)

@@ -37,8 +37,8 @@ internal static class MonitoringMessages
     public static Message BalancerTrustsOtherCa => Texts.Get();
     public static Message BalancerVersionDiffers => Texts.Get();
 
-    public static Message BalancerMastersDiffer(BalancerState balancer, ClusterSpec spec) =>
-        Texts.Get([balancer.Listed, spec.ControlPlane.Select(m => m.Address)]);
+    public static Message BalancerMastersDiffer(BalancerState balancer, IEnumerable<ClusterMember> masters) =>
+        Texts.Get([balancer.Listed, masters.Select(m => m.Address)]);
 
     public static Message NodeMissing => Texts.Get();
 

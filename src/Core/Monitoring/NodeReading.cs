@@ -1,6 +1,21 @@
+using ClusterPanel.Core.Clusters;
+
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>The state of a node, as read over SSH.</summary>
 /// <param name="Drift">Its configuration drift.</param>
 /// <param name="Balancer">The load balancer of a worker, or null for a master.</param>
-internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer);
+internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
+{
+    /// <summary>True if the load balancer was asked for its masters.</summary>
+    public bool HasList { get; init; }
+
+    /// <summary>The drift including the load balancer's list, which depends on the masters that exist.</summary>
+    public NodeDrift DriftWithList(ClusterSpec spec, IReadOnlyList<ClusterMember> masters) =>
+        HasList && !Balancer!.IsRight(spec, masters)
+            ? Drift with
+            {
+                What = [.. Drift.What, MonitoringMessages.BalancerMastersDiffer(Balancer, masters)],
+            }
+            : Drift;
+}

@@ -5,8 +5,7 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Plans;
 
 /// <summary>
-/// Replaces a master. The old one leaves before the new one joins, because etcd accepts a new member only while all are healthy. What
-/// concerns only the new host does not wait for that.
+/// Replaces a master. The new one joins first if it can: etcd accepts a new member only while all are healthy, and a Node's name is unique.
 /// </summary>
 public static class ReplaceMasterPlan
 {
@@ -15,21 +14,12 @@ public static class ReplaceMasterPlan
     /// <param name="input">The cluster with the new master.</param>
     /// <param name="old">The old master.</param>
     /// <param name="drain">How the old master is drained.</param>
-    /// <param name="staysUntilReady">
-    /// True if the old master stays until the new host is prepared. False if it leaves at once, because it is off or has wrong data.
-    /// </param>
-    public static Plan Build(PlanInput without, PlanInput input, ClusterMember old, DrainOptions drain, bool staysUntilReady)
+    /// <param name="order">When the old master leaves.</param>
+    public static Plan Build(PlanInput without, PlanInput input, ClusterMember old, DrainOptions drain, ReplacedMaster order)
     {
         var added = input.Spec.ControlPlane.Single(m => without.Spec.Members.All(o => o.HostId != m.HostId));
         var plan = new PlanBuilder(input);
-        if (staysUntilReady)
-        {
-            plan.Run(new ClaimHost()).On(added);
-            plan.Then().Prepare(added);
-            plan.Then().CheckBeforeJoin(added);
-            plan.Then().For(without).Remove([old], drain);
-        }
-        else
+        if (order == ReplacedMaster.LeavesAtOnce)
         {
             if (without.Spec.IsNotCleaned(old.HostId))
             {
@@ -43,11 +33,31 @@ public static class ReplaceMasterPlan
             // Both masters work at once. A host that replaces itself goes through its stages one after the other.
             plan.Run(new ClaimHost()).On(added);
             plan.Prepare(added);
-            // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
-            plan.Then().CheckBeforeJoin(added);
+        }
+        else
+        {
+            plan.Run(new ClaimHost()).On(added);
+            plan.Then().Prepare(added);
         }
 
-        plan.Then().Join([added], without.Spec.Members);
+        // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
+        plan.Then().CheckBeforeJoin(added);
+        if (order == ReplacedMaster.LeavesAfterPreparation)
+        {
+            plan.Then().For(without).Remove([old], drain);
+        }
+
+        if (order == ReplacedMaster.LeavesAfterJoin)
+        {
+            var both = input.Spec with { Members = [old, .. input.Spec.Members] };
+            plan.Then().For(new PlanInput(input.ClusterId, both, input.Package)).Join([added], without.Spec.Members);
+            plan.Then().Remove([old], drain);
+        }
+        else
+        {
+            plan.Then().Join([added], without.Spec.Members);
+        }
+
         return plan.Build(PlanMessages.ReplaceMaster(old, added, input.Spec));
     }
 }

@@ -28,9 +28,8 @@ public sealed class JoinConfigurationTests
         var worker = Yaml.ByKind(Text(version, NodeRole.Worker))["JoinConfiguration"];
 
         Assert.Equal($"kubeadm.k8s.io/{api}", Yaml.Value(worker, "apiVersion"));
-        Assert.Equal("apiserver.cluster.local:6443", Yaml.Value(worker, "discovery.bootstrapToken.apiServerEndpoint"));
-        Assert.Equal("$token", Yaml.Value(worker, "discovery.bootstrapToken.token"));
-        Assert.Equal(["sha256:$ca_hash"], Yaml.List(worker, "discovery.bootstrapToken.caCertHashes"));
+        Assert.Equal("discovery.conf", Yaml.Value(worker, "discovery.file.kubeConfigPath"));
+        Assert.Equal("$token", Yaml.Value(worker, "discovery.tlsBootstrapToken"));
         Assert.Equal("h4", Yaml.Value(worker, "nodeRegistration.name"));
         Assert.False(Yaml.Has(worker, "controlPlane"));
     }
@@ -73,7 +72,7 @@ public sealed class JoinConfigurationTests
 
         var join = Yaml.ByKind(JoinConfiguration.Text(spec, spec.Workers.First()))["JoinConfiguration"];
 
-        Assert.Equal(expected, Yaml.Has(Yaml.At(join, "nodeRegistration"), "ignorePreflightErrors"));
+        Assert.Equal(expected, Yaml.List(join, "nodeRegistration.ignorePreflightErrors").Contains("SystemVerification"));
     }
 
     private static string Text(string version, NodeRole role)

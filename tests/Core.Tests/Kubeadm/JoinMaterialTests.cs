@@ -37,14 +37,6 @@ public sealed class JoinMaterialTests
     public void CaHash_TextAroundTheCertificate_IsIgnored() =>
         Assert.Equal(JoinMaterial.CaHash(TestCa.Pem), JoinMaterial.CaHash("subject=CN = kubernetes\n" + TestCa.Pem));
 
-    // The sample in the tests of k8s.io/cluster-bootstrap.
-    [Fact]
-    public void Signature_SampleOfKubernetes_IsThatOfTheControllerManager() =>
-        Assert.Equal(
-            "eyJhbGciOiJIUzI1NiIsImtpZCI6Impvc2h1YSJ9..VShe2taLd-YTrmWuRkcL_8QTNDHYxQIEBsAYYiIj1_8",
-            JoinMaterial.Signature("joshua.my voice is my passcode", "Hello from the other side. I must have called a thousand times."u8)
-        );
-
     [Theory]
     [InlineData("")]
     [InlineData("-----BEGIN CERTIFICATE-----\nnonsense\n-----END CERTIFICATE-----\n")]

@@ -171,9 +171,9 @@ public sealed class OwnConfigurationTests
 
         Assert.Contains("zone=a", master, StringComparison.Ordinal);
         Assert.DoesNotContain("zone=a", worker, StringComparison.Ordinal);
-        Assert.Contains("token: \"$token\"", worker, StringComparison.Ordinal);
+        Assert.Contains("tlsBootstrapToken: \"$token\"", worker, StringComparison.Ordinal);
         Assert.Contains("\"\\x24(hostname) \\x60id\\x60 \\x22b\\x5C\\x5Cc\\x22\"", worker, StringComparison.Ordinal);
-        Assert.Equal(2, worker.Count(c => c == '$'));
+        Assert.Equal(1, worker.Count(c => c == '$'));
         Assert.Equal("h4", Yaml.Value(Yaml.Read(worker), "nodeRegistration.name"));
     }
 
@@ -231,7 +231,7 @@ public sealed class OwnConfigurationTests
                 accepted++;
                 var spec = Samples.Spec() with { KubeadmConfiguration = own.Text };
                 Assert.Equal(4, Yaml.ByKind(InitConfiguration.Text(spec, spec.Members[0], Samples.Package().Manifest)).Count);
-                Assert.Equal(2, JoinConfiguration.Text(spec, spec.Workers.First()).Count(c => c is '$' or '`'));
+                Assert.Equal(1, JoinConfiguration.Text(spec, spec.Workers.First()).Count(c => c is '$' or '`'));
             }
         }
 

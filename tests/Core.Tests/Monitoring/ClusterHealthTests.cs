@@ -215,11 +215,6 @@ public sealed class ClusterHealthTests
     [InlineData("unit containerd.service active enabled\n", "", "The unit containerd.service is missing.")]
     [InlineData("now 1700000100\n", "script other\n", "Its load balancer has a different version.")]
     [InlineData("now 1700000100\n", "authority other\nnow 1700000100\n", "Its load balancer trusts a different CA than the cluster's.")]
-    [InlineData(
-        "master 10.0.0.13 out 000 1700000090 0\n",
-        "",
-        "Its load balancer lists [10.0.0.11, 10.0.0.12], but the masters are [10.0.0.11, 10.0.0.12, 10.0.0.13]."
-    )]
     [InlineData("hosts 10.103.97.2 apiserver.cluster.local", "", "The panel's entries in /etc/hosts are missing.")]
     public void ParseNode_SomethingIsMissing_IsReported(string was, string @is, string drift) =>
         Assert.Equal(
@@ -236,6 +231,34 @@ public sealed class ClusterHealthTests
 
         Assert.Equal(3, balancer!.Masters.Count);
         Assert.All(balancer.Masters, m => Assert.Equal(TimeSpan.FromDays(36525), m.For));
+    }
+
+    // Master h3 is down, has left, or has not completed its join.
+    [Theory]
+    [InlineData("h1 h2 h3!", "", 3, "[10.0.0.11, 10.0.0.12], but the masters are [10.0.0.11, 10.0.0.12, 10.0.0.13].")]
+    [InlineData("h1 h2", "master 10.0.0.99", 2, "[10.0.0.11, 10.0.0.12, 10.0.0.99], but the masters are [10.0.0.11, 10.0.0.12].")]
+    [InlineData("h1 h2", "", 2, null)]
+    [InlineData("h1 h2 h3?", "", 2, null)]
+    public async Task ReadAsync_WorkerOmitsAMasterOfTheSpec_IsComparedWithThoseThatExist(
+        string etcd,
+        string third,
+        int masters,
+        string? drift
+    )
+    {
+        var node = RightWorker.Replace("master 10.0.0.13", third, StringComparison.Ordinal);
+        _sessions.Respond = (_, command, _) =>
+            Task.FromResult(
+                FakeSessions.Ok(command.Summary == MonitoringMessages.ReadEtcdMembers ? Etcdctl.Members(etcd.Split(' ')) : node)
+            );
+
+        var health = await ReadAsync();
+
+        Assert.Equal(masters, health.Masters(Samples.Spec()).Count);
+        Assert.Equal(
+            drift is null ? null : $"Its load balancer lists {drift}",
+            health.Drift.SingleOrDefault(d => d.Node == Worker)?.What.Single().English
+        );
     }
 
     [Fact]

@@ -14,11 +14,11 @@ public sealed class ReplaceMasterPlanTests
     private readonly RunnerBench _bench = new();
 
     [Fact]
-    public void Run_PreparationFails_OldMasterStaysUntilARetryHasPreparedTheNewHost()
+    public void Run_JoinFails_OldMasterStaysUntilARetryHasAddedTheNewOne()
     {
         var isBroken = true;
-        _bench.StagesOf(Replacement(staysUntilReady: true), (context, stop) =>
-            isBroken && _bench.Events[^1].StartsWith("send-package ", StringComparison.Ordinal)
+        _bench.StagesOf(Replacement(isHealthy: true), (context, stop) =>
+            isBroken && _bench.Events[^1].StartsWith("join-control-plane ", StringComparison.Ordinal)
                 ? throw new CommandFailedException("h5", "Work", 1, ["it does not work"])
                 : RunnerBench.Pause(context, stop)
         );
@@ -30,18 +30,20 @@ public sealed class ReplaceMasterPlanTests
 
         isBroken = false;
         _bench.Events.Clear();
-        _bench.Store.Requests.Add(DeploymentRequest.Retry(_bench.Store.AttemptOf("send-package", 5), "olga", _bench.Time.GetUtcNow()));
+        _bench.Store.Requests.Add(
+            DeploymentRequest.Retry(_bench.Store.AttemptOf("join-control-plane", 5), "olga", _bench.Time.GetUtcNow())
+        );
         _bench.Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
-        Assert.Equal("send-package h5 begins", _bench.Events[0]);
+        Assert.Equal("join-control-plane h5 begins", _bench.Events[0]);
         HappenedInOrder(
-            "import-images h5 ends",
+            "verify-masters h5 ends",
+            "enter-load-balancer-lists h4 ends",
             "snapshot-etcd h2 begins",
             "leave-load-balancer-lists h4 ends",
             "remove-etcd-member h2 begins",
-            "clean-host h2 ends",
-            "join-control-plane h5 begins"
+            "clean-host h2 ends"
         );
     }
 
@@ -49,7 +51,7 @@ public sealed class ReplaceMasterPlanTests
     public void Run_PanelStopsWhileALostMasterLeaves_ContinuesWithBothHostsBeforeTheJoin()
     {
         using var shutdown = new CancellationTokenSource();
-        _bench.StagesOf(Replacement(staysUntilReady: false), async (context, stop) =>
+        _bench.StagesOf(Replacement(isHealthy: false), async (context, stop) =>
         {
             if (_bench.Events[^1] == "delete-node h2 begins")
             {
@@ -81,7 +83,7 @@ public sealed class ReplaceMasterPlanTests
     [Fact]
     public void Run_QuorumForbidsTheRemovalOfALostMaster_NeitherRemovesNorJoins()
     {
-        _bench.StagesOf(Replacement(staysUntilReady: false), (context, stop) =>
+        _bench.StagesOf(Replacement(isHealthy: false), (context, stop) =>
             _bench.Events[^1] == "snapshot-etcd h2 begins"
                 ? throw new CommandFailedException("h2", "Work", 1, ["no quorum"])
                 : RunnerBench.Pause(context, stop)
@@ -96,18 +98,18 @@ public sealed class ReplaceMasterPlanTests
 
     private void HappenedInOrder(params string[] events) => Assert.Equal(events, _bench.Events.Intersect(events));
 
-    private static Plan Replacement(bool staysUntilReady)
+    private static Plan Replacement(bool isHealthy)
     {
         var spec = Samples.Spec(workers: 1);
         var old = spec.Members[1];
-        var remaining = spec with { Members = [.. spec.Members.Except([old])], NotCleaned = staysUntilReady ? [] : [old] };
+        var remaining = spec with { Members = [.. spec.Members.Except([old])], NotCleaned = isHealthy ? [] : [old] };
         var extended = remaining with { Members = [.. remaining.Members, Samples.Member(5, NodeRole.ControlPlane)] };
         return ReplaceMasterPlan.Build(
             new PlanInput(Samples.ClusterId, remaining, null),
             new PlanInput(Samples.ClusterId, extended, Samples.Package()),
             old,
             new DrainOptions(),
-            staysUntilReady
+            isHealthy ? ReplacedMaster.LeavesAfterJoin : ReplacedMaster.LeavesAtOnce
         );
     }
 }

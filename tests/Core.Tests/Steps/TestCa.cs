@@ -15,4 +15,7 @@ internal static class TestCa
         using var certificate = request.CreateSelfSigned(Samples.Now, Samples.Now.AddYears(10));
         return certificate.ExportCertificatePem() + "\n";
     }
+
+    /// <summary>The certificate as a kubeconfig contains it.</summary>
+    public static string Base64 => Convert.ToBase64String(System.Text.Encoding.ASCII.GetBytes(Pem.Trim() + "\n"));
 }

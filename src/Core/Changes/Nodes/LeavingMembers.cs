@@ -83,9 +83,8 @@ internal sealed class LeavingMembers(ClusterHealthService health)
     /// Checks that etcd keeps its quorum without these members. Each removal checks this again, but a deployment that would fail halfway
     /// must not start.
     /// </summary>
-    /// <returns>True if etcd rejects writes because the data of a leaving master differs from that of the others.</returns>
     /// <exception cref="InvalidInputException">etcd would lose its quorum.</exception>
-    public async Task<bool> CheckQuorumAsync(
+    public async Task CheckQuorumAsync(
         ClusterSpec spec,
         IEnumerable<ClusterMember> leaving,
         string field,
@@ -93,12 +92,15 @@ internal sealed class LeavingMembers(ClusterHealthService health)
     )
     {
         var masters = leaving.Where(m => m.Role == NodeRole.ControlPlane).ToList();
-        if (masters.Count == 0)
+        if (masters.Count > 0)
         {
-            return false;
+            CheckQuorum(await health.ReadEtcdAsync(spec, cancellationToken), spec, masters, field);
         }
+    }
 
-        var members = await health.ReadEtcdAsync(spec, cancellationToken);
+    /// <summary>The same for members of etcd that the caller has read.</summary>
+    public static void CheckQuorum(IReadOnlyList<EtcdMember> members, ClusterSpec spec, IReadOnlyList<ClusterMember> masters, string field)
+    {
         if (
             (
                 EtcdQuorum.WhyNotRemove(members, masters, spec.ControlPlane)
@@ -109,7 +111,5 @@ internal sealed class LeavingMembers(ClusterHealthService health)
         {
             throw new InvalidInputException(field, why);
         }
-
-        return EtcdQuorum.WhyReadOnly(members) is not null;
     }
 }

@@ -15,5 +15,5 @@ public sealed record ReplaceMaster(Guid ClusterId, Guid HostId, Guid NewHostId, 
     public string? Address { get; init; }
 
     internal override ChangePlanner NewPlanner(PlannerServices services) =>
-        new ReplaceMasterPlanner(services.Running, services.Joining, services.Leaving);
+        new ReplaceMasterPlanner(services.Running, services.Joining, services.Leaving, services.Health);
 }

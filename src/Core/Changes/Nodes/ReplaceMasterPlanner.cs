@@ -1,19 +1,25 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class ReplaceMasterPlanner(RunningCluster running, JoiningMembers joining, LeavingMembers leaving)
-    : ChangePlanner<ReplaceMaster>(DeploymentKind.ReplaceMaster, "master.replace")
+internal sealed class ReplaceMasterPlanner(
+    RunningCluster running,
+    JoiningMembers joining,
+    LeavingMembers leaving,
+    ClusterHealthService health
+) : ChangePlanner<ReplaceMaster>(DeploymentKind.ReplaceMaster, "master.replace")
 {
     protected override async Task<Plan> PlanAsync(Cluster cluster, ReplaceMaster change, CancellationToken cancellationToken)
     {
         var spec = await running.ReadSpecAsync(cluster, cancellationToken);
         var errors = new List<FieldError>();
         var old = LeavingMembers.Choose(spec, [change.HostId], NodeRole.ControlPlane, "name", errors);
-        if (spec.ControlPlane.Count() == 1)
+        if (spec.ControlPlane.Count() == 1 && change.PoweredOff)
         {
             errors.Add(new("name", ChangesMessages.LastMasterReplaced));
         }
@@ -41,18 +47,24 @@ internal sealed class ReplaceMasterPlanner(RunningCluster running, JoiningMember
                 old[0].Labels is { } labels ? new Dictionary<Guid, string> { [change.NewHostId] = labels } : [],
                 cancellationToken
             );
-            var hasWrongData = leaving.CheckQuorumAsync(spec, old, "name", cancellationToken);
+            var hasTwin = input.Spec.TwinOf(old[0]) is not null;
+            var order = OrderAsync(spec, old[0], change.PoweredOff, hasTwin, cancellationToken);
             // A reinstalled host responds, although the old master no longer exists.
             await Task.WhenAll(
                 isReinstalled
                     ? Task.CompletedTask
                     : leaving.CheckPowerAsync(old, change.PoweredOff ? [change.HostId] : [], cancellationToken),
-                hasWrongData
+                order
             );
             await joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
-            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, !change.PoweredOff && !await hasWrongData) with
+            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, await order) with
             {
-                Warning = await joining.WarningAsync(cluster, input, cancellationToken),
+                Warning = ChangesMessages.Together(
+                    await order != ReplacedMaster.LeavesAfterPreparation ? null
+                        : hasTwin ? ChangesMessages.TwinLeavesFirst(old[0])
+                        : ChangesMessages.UnhealthyMasterLeavesFirst(old[0]),
+                    await joining.WarningAsync(cluster, input, cancellationToken)
+                ),
             };
         }
         catch (InvalidInputException e)
@@ -69,5 +81,38 @@ internal sealed class ReplaceMasterPlanner(RunningCluster running, JoiningMember
                 ),
             ]);
         }
+    }
+
+    private async Task<ReplacedMaster> OrderAsync(
+        ClusterSpec spec,
+        ClusterMember old,
+        bool isOff,
+        bool hasTwin,
+        CancellationToken cancellationToken
+    )
+    {
+        var members = await health.ReadEtcdAsync(spec, cancellationToken);
+        var whyNotAdd = EtcdQuorum.WhyNotAdd(members);
+        if (!isOff && !hasTwin && whyNotAdd is null)
+        {
+            return ReplacedMaster.LeavesAfterJoin;
+        }
+
+        if (spec.ControlPlane.Count() == 1)
+        {
+            throw new InvalidInputException("name", whyNotAdd ?? ChangesMessages.LastMasterReplaced);
+        }
+
+        LeavingMembers.CheckQuorum(members, spec, [old], "name");
+        // After that check, etcd can only be read-only because the old master has wrong data.
+        if (isOff || EtcdQuorum.WhyReadOnly(members) is not null)
+        {
+            return ReplacedMaster.LeavesAtOnce;
+        }
+
+        // A healthy master must not leave for a join that another one prevents.
+        return whyNotAdd is not null && EtcdQuorum.Leaving(members, old, spec.ControlPlane) is { Healthy: true }
+            ? throw new InvalidInputException("name", ChangesMessages.MasterNotAddable(whyNotAdd))
+            : ReplacedMaster.LeavesAfterPreparation;
     }
 }

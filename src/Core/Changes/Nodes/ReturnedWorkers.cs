@@ -24,8 +24,9 @@ public sealed class ReturnedWorkers
         CancellationToken cancellationToken
     )
     {
+        var masters = health.Masters(cluster.Spec);
         _upToDate.ExceptWith(health.Unreachable.Select(s => s.Host.HostId));
-        _upToDate.UnionWith(health.Balancers.Where(b => b.IsRight(cluster.Spec)).Select(b => b.Worker.HostId));
+        _upToDate.UnionWith(health.Balancers.Where(b => b.IsRight(cluster.Spec, masters)).Select(b => b.Worker.HostId));
         List<ClusterMember> returned =
         [
             .. health.Balancers.Where(b => b.Masters.Count > 0 && !_upToDate.Contains(b.Worker.HostId)).Select(b => b.Worker),

@@ -120,6 +120,14 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// <summary>The hosts that the plan adds to the cluster.</summary>
     public IEnumerable<ClusterMember> Joining() => Joins().SelectMany(s => s.Hosts).Select(h => h.Member);
 
+    /// <summary>The masters that leave only after another one has joined.</summary>
+    public IEnumerable<ClusterMember> LeavingAfterJoin() =>
+        Stages
+            .SkipWhile(s => s.Effect != StageEffect.MakesNode)
+            .Where(s => s.Effect == StageEffect.RemovesEtcdMember)
+            .SelectMany(s => s.Hosts)
+            .Select(h => h.Member);
+
     /// <summary>True for a host that is not a member of the cluster after the plan.</summary>
     public bool IsLeaving(ClusterMember member) => Spec.Members.All(m => m.HostId != member.HostId);
 

@@ -28,6 +28,8 @@ internal sealed class DeploymentRun
     /// <summary>IDs of the hosts that the plan adds to the cluster.</summary>
     public required IReadOnlySet<Guid> Joining { get; init; }
 
+    public IReadOnlyList<ClusterMember> LeavingAfterJoin { get; init; } = [];
+
     public required Fence Fence { get; init; }
 
     public required IDeploymentLeases Leases { get; init; }

@@ -106,6 +106,7 @@ public sealed class DeploymentRunner(
                 .SelectMany(p => p.Stages.Select(s => (s.Key, p.Input)))
                 .ToDictionary(s => s.Key, s => s.Input),
             Joining = plan.Joining().Select(m => m.HostId).ToHashSet(),
+            LeavingAfterJoin = [.. plan.LeavingAfterJoin()],
             Fence = new Fence(panel.Id, cluster.Id, lease.Token, lease.Owner),
             Leases = leases,
             Clusters = clusters,

@@ -34,6 +34,9 @@ public sealed class StepContext
     /// <summary>The members of the cluster after the plan, without hosts that a user has skipped.</summary>
     public IEnumerable<ClusterMember> Members => Spec.Members.Where(m => _scope.Run.Requests.SkippedBy(m.HostId) is null);
 
+    /// <summary>The masters that can work for the target. For one that joins, they include the master that it replaces.</summary>
+    public IEnumerable<ClusterMember> Masters => Spec.ControlPlane.Concat(IsJoining(Target) ? _scope.Run.LeavingAfterJoin : []);
+
     /// <summary>The host that the step changes.</summary>
     public ClusterMember Target => _scope.Target;
 

@@ -48,7 +48,7 @@ internal static class ApiReady
     /// <exception cref="CommandFailedException">No master was ready within five minutes.</exception>
     public static async Task<ClusterMember> HealthyControlPlaneAsync(this StepContext context)
     {
-        var masters = context.Spec.ControlPlane.ToList();
+        var masters = context.Masters.ToList();
         ClusterMember? ready = null;
         await context.UntilAsync(ForMaster, async () =>
         {

@@ -12,6 +12,7 @@ done
 unit | cmp -s - /etc/systemd/system/kubelet.service || { echo "kubelet's unit is missing or differs"; exit 0; }
 drop_in | cmp -s - /etc/systemd/system/kubelet.service.d/10-kubeadm.conf || { echo "kubeadm's drop-in is missing or differs"; exit 0; }
 network | cmp -s - /usr/local/lib/clusterpanel/node-network || { echo "the script for the node's network is missing or differs"; exit 0; }
-[ ! -e /etc/systemd/system/kubelet.service.d/containerd.conf ] || { echo "kubelet's unit has the flags of an earlier cluster"; exit 0; }
+. sealos-flags-function.sh
+! has_sealos_flags || { echo "kubelet's unit has the flags of an earlier cluster"; exit 0; }
 systemctl is-enabled -q kubelet || { echo "kubelet is not enabled"; exit 0; }
 echo right

@@ -32,8 +32,8 @@ mkdir -p /usr/local/lib/clusterpanel
 network > /usr/local/lib/clusterpanel/node-network.new
 chmod 755 /usr/local/lib/clusterpanel/node-network.new
 mv -f /usr/local/lib/clusterpanel/node-network.new /usr/local/lib/clusterpanel/node-network
-## Written by Sealos's installer. It stays when a Sealos cluster is cleaned, and later kubelets reject its flags.
-rm -f /etc/systemd/system/kubelet.service.d/containerd.conf
+. sealos-flags-function.sh
+if has_sealos_flags; then rm -f /etc/systemd/system/kubelet.service.d/containerd.conf; fi
 systemctl daemon-reload
 # Unlike enable, reenable replaces a link that has lost its target.
 systemctl reenable -q kubelet

@@ -14,8 +14,6 @@ internal static partial class JoinCommands
     public static readonly BackgroundCommand Join = new("join");
     public static readonly ReadCommand ReadCa = new("ca");
     private static readonly ChangeCommand CreateToken = new("token");
-    private static readonly ReadCommand ReadClusterInfo = new("cluster-info");
-    private static readonly ChangeCommand SignClusterInfo = new("sign-cluster-info");
     private static readonly ChangeCommand RemoveNode = new("remove-node");
     private static readonly BackgroundCommand Undo = new("undo");
 
@@ -29,19 +27,6 @@ internal static partial class JoinCommands
             CreateToken
                 .Plan(NodeStepMessages.CreateJoinToken, "kubeadm --kubeconfig /etc/kubernetes/admin.conf token create --ttl 15m")
                 .OnAnyMaster(),
-            ReadClusterInfo
-                .Plan(
-                    NodeStepMessages.ReadClusterInfo,
-                    $$"""{{KubeadmText.Kubectl}} -n kube-public get configmap cluster-info -o 'jsonpath={.data.kubeconfig}'"""
-                )
-                .OnAnyMaster(),
-            SignClusterInfo
-                .Plan(
-                    NodeStepMessages.SignClusterInfo,
-                    ShellScript.Text("sign-cluster-info", ("KUBECTL", KubeadmText.Kubectl)),
-                    input: NodeStepMessages.TokenIdAndSignature
-                )
-                .OnAnyMaster(),
             PlanCa,
         ];
 
@@ -51,7 +36,7 @@ internal static partial class JoinCommands
             RemoveNode.Plan(NodeStepMessages.RemoveNodeOfIncompleteJoin, DeleteNode.Script(target)).OnAnyMaster(),
             Undo.Plan(
                 NodeStepMessages.UndoIncompleteJoin,
-                $"rm -f {HostDirectories.Root}/kubeadm/joined\n{KubeadmText.Reset(spec)}",
+                $"rm -f {HostDirectories.Root}/kubeadm/joined\n{KubeadmText.Undo(spec)}",
                 minutes: 10
             ),
         ];
@@ -89,17 +74,16 @@ internal static partial class JoinCommands
     [GeneratedRegex(@"\A[a-z0-9]{6}\.[a-z0-9]{16}\z", RegexOptions.CultureInvariant)]
     private static partial Regex Token();
 
-    /// <summary>A new token and the CA's hash, as the join script reads them.</summary>
+    /// <summary>A new token and the CA certificate, as the join script reads them.</summary>
     public static async Task<byte[]> MaterialAsync(StepContext context, ClusterMember master)
     {
         var ca = await ClusterCa.ReadAsync(context, master);
         var token = await context.SecretChangeAsync(CreateToken, Token(), master);
 
-        // A joining node verifies the ConfigMap cluster-info by a signature for its token. The controller manager creates the same one, but
-        // up to 20 s later: when a cluster has just been created, and when etcd had no quorum while its second member joined.
-        var info = await context.FetchAsync(ReadClusterInfo, master);
-        var signature = JoinMaterial.Signature(token, info.RawOutput.Span);
-        await context.ChangeAsync(SignClusterInfo, master, Encoding.ASCII.GetBytes($"{token.Split('.')[0]}\n{signature}\n"));
-        return Encoding.ASCII.GetBytes($"{token}\n{JoinMaterial.CaHash(ca)}\n");
+        // Plans of earlier versions discover the cluster by the CA's hash.
+        var trust = context.Commands.Any(c => c.Script.Contains("$ca_hash", StringComparison.Ordinal))
+            ? JoinMaterial.CaHash(ca)
+            : Convert.ToBase64String(Encoding.ASCII.GetBytes(ca));
+        return Encoding.ASCII.GetBytes($"{token}\n{trust}\n");
     }
 }

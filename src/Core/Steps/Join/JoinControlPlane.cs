@@ -54,7 +54,7 @@ internal sealed class JoinControlPlane : IStep
                 NodeStepMessages.RunJoinOfMaster,
                 JoinText(input.Spec, target),
                 minutes: 15,
-                input: NodeStepMessages.TokenAndCaHash
+                input: NodeStepMessages.TokenAndCa
             ),
             PointToItself.Plan(
                 NodeStepMessages.ResolveToOwnAddress(input.Spec.ApiServerName),
@@ -153,7 +153,7 @@ internal sealed class JoinControlPlane : IStep
     // and cannot remove the member.
     private static async Task RegainQuorumAsync(StepContext context)
     {
-        foreach (var master in context.Spec.ControlPlane.Where(m => m.HostId != context.Target.HostId))
+        foreach (var master in context.Masters.Where(m => m.HostId != context.Target.HostId))
         {
             // An incomplete restore must be completed first, because etcd may not run at all.
             if (await HasIncompleteRestoreAsync(context, master))
@@ -204,6 +204,7 @@ internal sealed class JoinControlPlane : IStep
             ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
             ("KUBEADM", ShellScript.Text("kubeadm-join")),
             ("PATCH_ARGUMENT", KubeadmPatches.ArgumentOfNewMaster(spec)),
+            ("ENDPOINT", spec.ControlPlaneEndpoint),
             ("CONFIGURATION", JoinConfiguration.Text(spec, target))
         );
 }

@@ -30,9 +30,13 @@ internal sealed class JoinWorker : IStep
             ),
             JoinCommands.Join.Plan(
                 NodeStepMessages.RunJoinOfWorker,
-                ShellScript.Text("join-worker", ("CONFIGURATION", JoinConfiguration.Text(input.Spec, target))),
+                ShellScript.Text(
+                    "join-worker",
+                    ("ENDPOINT", input.Spec.ControlPlaneEndpoint),
+                    ("CONFIGURATION", JoinConfiguration.Text(input.Spec, target))
+                ),
                 minutes: 15,
-                input: NodeStepMessages.TokenAndCaHash
+                input: NodeStepMessages.TokenAndCa
             ),
         ];
 

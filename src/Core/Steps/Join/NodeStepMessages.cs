@@ -32,9 +32,6 @@ internal static class NodeStepMessages
     public static Message CheckJoinOfMaster => Texts.Get();
     public static Message CheckJoinOfWorker => Texts.Get();
     public static Message CreateJoinToken => Texts.Get();
-    public static Message ReadClusterInfo => Texts.Get();
-    public static Message SignClusterInfo => Texts.Get();
-    public static Message TokenIdAndSignature => Texts.Get();
     public static Message ReadCaCertificate => Texts.Get();
     public static Message ReadKeysForMaster => Texts.Get();
     public static Message SaveEtcdSnapshot => Texts.Get();
@@ -52,7 +49,7 @@ internal static class NodeStepMessages
     public static Message WriteKubeletFiles => Texts.Get();
     public static Message RunJoinOfMaster => Texts.Get();
     public static Message RunJoinOfWorker => Texts.Get();
-    public static Message TokenAndCaHash => Texts.Get();
+    public static Message TokenAndCa => Texts.Get();
 
     public static Message ResolveToOwnApiServer(string apiServerName) => Texts.Get([apiServerName]);
 

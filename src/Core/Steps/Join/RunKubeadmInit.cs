@@ -37,7 +37,7 @@ internal sealed class RunKubeadmInit : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             State.Plan(NodeStepMessages.CheckInit, ShellScript.Text("kubeadm-init-state", ("NODE", target.NodeName)), minutes: 2),
-            Undo.Plan(NodeStepMessages.UndoInit, $"rm -f {Mark}\n{KubeadmText.Reset(input.Spec)}", minutes: 10),
+            Undo.Plan(NodeStepMessages.UndoInit, $"rm -f {Mark}\n{KubeadmText.Undo(input.Spec)}", minutes: 10),
             .. MasterFiles.AreMadeByThePanel(input.Spec.Version)
                 ? [MasterFiles.PlanWrite(NodeStepMessages.WriteFilesForInit(input.Spec.CertificateYears))]
                 : Array.Empty<PlannedCommand>(),

@@ -1,7 +1,8 @@
 . environment.sh
-# Any file in pki counts, because an interrupted kubeadm can have left an incomplete certificate, which it would use the next time.
-if [ ! -e /etc/kubernetes/admin.conf ] && [ ! -e /etc/kubernetes/kubelet.conf ] && [ -z "$(ls -A /etc/kubernetes/pki 2>/dev/null)" ] \
-  && [ -z "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ] && [ ! -e /var/lib/etcd/member ]; then echo absent; exit 0; fi
+. kubeadm-files-functions.sh
+# Any certificate counts, because an interrupted kubeadm can have left an incomplete one, which it would use the next time.
+if [ ! -e /etc/kubernetes/admin.conf ] && [ ! -e /etc/kubernetes/kubelet.conf ] && [ -z "$(kubeadm_certificates)" ] \
+  && [ -z "$(kubeadm_manifests)" ] && [ ! -e /var/lib/etcd/member ]; then echo absent; exit 0; fi
 # This mark means that init succeeded, even if the API server does not respond at the moment.
 if [ -e /var/lib/clusterpanel/kubeadm/initialised ] && [ -e /etc/kubernetes/admin.conf ] &&
   [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then echo "done"; exit 0; fi

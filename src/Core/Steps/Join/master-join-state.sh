@@ -1,6 +1,7 @@
 . environment.sh
+. kubeadm-files-functions.sh
 if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ] &&
-  [ ! -e /etc/kubernetes/admin.conf ] && [ -z "$(ls -A /etc/kubernetes/manifests 2>/dev/null)" ] &&
+  [ ! -e /etc/kubernetes/admin.conf ] && [ -z "$(kubeadm_manifests)" ] &&
   [ ! -e /var/lib/etcd/member ]; then echo absent; exit 0; fi
 if [ -e /var/lib/clusterpanel/kubeadm/joined ] && [ -e /etc/kubernetes/manifests/etcd.yaml ] &&
   [ -e /etc/kubernetes/kubelet.conf ]; then echo joined; exit 0; fi

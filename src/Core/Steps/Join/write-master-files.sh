@@ -1,6 +1,7 @@
+. kubeadm-files-functions.sh
 umask 077
 # An interrupted kubeadm may have left incomplete certificates.
-rm -rf /etc/kubernetes/pki/*
+kubeadm_certificates | xargs rm -f
 mkdir -p /etc/kubernetes/pki/etcd
 tar -C /etc/kubernetes -xpf - --no-same-owner
 # kubelet starts with these certificates. It need not restart for them later, nor wait until the controller manager signs one.

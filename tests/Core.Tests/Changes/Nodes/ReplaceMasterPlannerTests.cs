@@ -10,14 +10,55 @@ public sealed class ReplaceMasterPlannerTests
     private readonly ClusterChangeBench _bench = new();
 
     [Fact]
-    public async Task PreviewAsync_OnlyMaster_IsRefused()
+    public async Task PreviewAsync_OnlyMasterHasTheNameOfTheNewOne_IsRefused()
     {
         _bench.Cluster.Spec = Samples.Spec(masters: 1, workers: 0);
+        NameLikeTheNewHost("h1");
         var change = new ReplaceMaster(Samples.ClusterId, Samples.HostId(1), Samples.HostId(6), false, new DrainOptions());
 
         var e = await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PreviewAsync(change));
 
         Assert.Equal(ChangesMessages.LastMasterReplaced, Assert.Single(e.Errors).Message);
+    }
+
+    [Theory]
+    [InlineData("h1", "10.0.0.11 10.0.0.16", "10.0.0.16")]
+    [InlineData("h1 h2 h3", "10.0.0.11 10.0.0.12 10.0.0.13 10.0.0.16", "10.0.0.12 10.0.0.13 10.0.0.16")]
+    public async Task PreviewAsync_HealthyMaster_LeavesAfterWorkersListTheNewOne(string masters, string between, string after)
+    {
+        _bench.Cluster.Spec = Samples.Spec(masters: masters.Split(' ').Length, workers: 1);
+        _bench.Etcd = Etcdctl.Members(masters.Split(' '));
+
+        var plan = await _bench.PlanAsync(new ReplaceMaster(Samples.ClusterId, Samples.HostId(1), Samples.HostId(6), false, new()));
+
+        Assert.Equal(["h1"], plan.LeavingAfterJoin().Select(m => m.HostName));
+        var lists = plan
+            .Stages.Where(s => s.Step == "load-balancer")
+            .SelectMany(s => s.Hosts[0].Commands.Single(c => c.Key == "install").Script.Split('\n'))
+            .Where(l => l.StartsWith("MASTERS=\"1", StringComparison.Ordinal));
+        Assert.Equal([$"MASTERS=\"{between}\"", $"MASTERS=\"{after}\""], lists);
+    }
+
+    [Fact]
+    public async Task PreviewAsync_EtcdOfTheMasterIsDown_ItLeavesFirst()
+    {
+        _bench.Etcd = Etcdctl.Members("h1", "h2!", "h3");
+
+        var plan = await PlanAsync(isOff: false);
+
+        Assert.Empty(plan.LeavingAfterJoin());
+        Assert.Equal(ChangesMessages.UnhealthyMasterLeavesFirst(_bench.Cluster.Spec.Members[1]).English, plan.Warning?.English);
+    }
+
+    [Fact]
+    public async Task PreviewAsync_AnotherMasterPreventsTheJoin_IsRefused()
+    {
+        _bench.Cluster.Spec = Samples.Spec(masters: 5, workers: 0);
+        _bench.Etcd = Etcdctl.Members("h1", "h2", "h3", "h4", "h5!");
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => PlanAsync(isOff: false));
+
+        Assert.Equal(ChangesMessages.MasterNotAddable("").Code, Assert.Single(e.Errors).Message.Code);
     }
 
     [Fact]
@@ -43,9 +84,14 @@ public sealed class ReplaceMasterPlannerTests
     }
 
     [Fact]
-    public async Task PreviewAsync_MasterResponds_StaysUntilTheNewHostIsPrepared()
+    public async Task PreviewAsync_MasterHasTheNameOfTheNewOne_StaysUntilTheNewHostIsPrepared()
     {
-        var stages = (await PlanAsync(isOff: false)).Stages;
+        NameLikeTheNewHost("h2");
+
+        var plan = await PlanAsync(isOff: false);
+
+        Assert.Equal(ChangesMessages.TwinLeavesFirst(_bench.Cluster.Spec.Members[1]).English, plan.Warning?.English);
+        var stages = plan.Stages;
 
         var preparation = stages.TakeWhile(s => s.Key != "snapshot-etcd").ToList();
         Assert.Equal("claim-host", preparation[0].Key);
@@ -146,6 +192,12 @@ public sealed class ReplaceMasterPlannerTests
 
         Assert.Equal("with", Assert.Single(e.Errors).Field);
     }
+
+    private void NameLikeTheNewHost(string master) =>
+        _bench.Cluster.Spec = _bench.Cluster.Spec with
+        {
+            Members = [.. _bench.Cluster.Spec.Members.Select(m => m.HostName == master ? m with { NodeName = "h6" } : m)],
+        };
 
     private Task<Plan> PlanAsync(bool isOff) =>
         _bench.PlanAsync(new ReplaceMaster(Samples.ClusterId, Samples.HostId(2), Samples.HostId(6), isOff, new DrainOptions()));

@@ -13,6 +13,22 @@ public sealed class KubernetesBinariesShellTests : IDisposable
 
     public void Dispose() => _box.Dispose();
 
+    [Theory]
+    [InlineData("After=containerd.service", "etc/hostname")]
+    [InlineData("Environment=--container-runtime=remote", "etc/kubernetes/kubelet.conf")]
+    public async Task KubernetesBinaries_OwnersDropInHasTheNameOfSealos_Stays(string content, string otherFile)
+    {
+        _box.Folder.Program("systemctl", "exit 0\n");
+        _box.Folder.Write("var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubelet", "new kubelet");
+        _box.Folder.Write("usr/bin/kubelet", "old kubelet");
+        _box.Folder.Write(otherFile, "");
+        var dropIn = _box.Folder.Write("etc/systemd/system/kubelet.service.d/containerd.conf", content);
+
+        var result = await _box.RunPlannedAsync("kubernetes-binaries", "h1", "install-binaries");
+
+        Assert.Equal((0, true), (result.ExitCode, File.Exists(dropIn)));
+    }
+
     [Fact]
     public async Task KubernetesBinaries_ChangeAndCheck_IsUpToDate()
     {

@@ -20,7 +20,6 @@ public sealed class JoinControlPlaneTests
             .On("h1", "pki", TestPki.Result(JoinMaterial.PkiFiles))
             .On("h1", "ca", TestCa.Pem)
             .On("h1", "token", Token + "\n")
-            .On("h1", "cluster-info", "kind: Config\n")
             .On("h1", "members", Etcdctl.Members("h1"))
             .On("h2", "members", Etcdctl.Members("h1", "h2"))
             .On("h3", "members", FakeSessions.Result(1, "", "there is no etcd here\n"))
@@ -61,14 +60,11 @@ public sealed class JoinControlPlaneTests
 
         bench.Run();
 
-        Assert.Equal(
-            ["h1 snapshot", "h2 point-elsewhere", "h2 copy-pki", "h1 token", "h1 sign-cluster-info", "h2 join", "h2 final-line"],
-            bench.Changes
-        );
+        Assert.Equal(["h1 snapshot", "h2 point-elsewhere", "h2 copy-pki", "h1 token", "h2 join", "h2 final-line"], bench.Changes);
         Assert.Equal("10.0.0.11\n", bench.Inputs["point-elsewhere"]);
         Assert.Contains("pki/apiserver.crt", Written(bench));
         Assert.Contains("kubelet.conf", Written(bench));
-        Assert.Equal($"{Token}\n{JoinMaterial.CaHash(TestCa.Pem)}\n", bench.Inputs["join"]);
+        Assert.Equal($"{Token}\n{TestCa.Base64}\n", bench.Inputs["join"]);
     }
 
     [Fact]
@@ -95,8 +91,7 @@ public sealed class JoinControlPlaneTests
             .On("h3", "pki", TestPki.Result(JoinMaterial.PkiFiles))
             .On("h3", "sans", "10.0.0.11\n")
             .On("h3", "ca", TestCa.Pem)
-            .On("h3", "token", Token)
-            .On("h3", "cluster-info", "kind: Config\n");
+            .On("h3", "token", Token);
         bench.Sessions.OnOpen = host =>
         {
             if (host.Name == "h1")
@@ -126,8 +121,7 @@ public sealed class JoinControlPlaneTests
             .On("h3", "members", Etcdctl.Members("h1", "h3"))
             .On("h3", "pki", TestPki.Result(JoinMaterial.PkiFiles))
             .On("h3", "ca", TestCa.Pem)
-            .On("h3", "token", Token)
-            .On("h3", "cluster-info", "kind: Config\n");
+            .On("h3", "token", Token);
 
         _bench.On("h2", "state", "absent").Run();
 
@@ -202,7 +196,6 @@ public sealed class JoinControlPlaneTests
                 "h2 point-elsewhere",
                 "h2 copy-pki",
                 "h1 token",
-                "h1 sign-cluster-info",
                 "h2 join",
                 "h2 final-line",
             ],
@@ -244,7 +237,6 @@ public sealed class JoinControlPlaneTests
                 "h2 point-elsewhere",
                 "h2 copy-pki",
                 "h1 token",
-                "h1 sign-cluster-info",
                 "h2 join",
                 "h2 final-line",
             ],

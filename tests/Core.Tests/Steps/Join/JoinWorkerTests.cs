@@ -32,9 +32,8 @@ public sealed class JoinWorkerTests
     {
         _bench.On("h4", "state", "absent", "joined").Run();
 
-        Assert.Equal(["h1 token", "h1 sign-cluster-info", "h4 serving-certificate", "h4 join"], _bench.Changes);
-        Assert.Equal($"abcdef\n{JoinMaterial.Signature(Token, "kind: Config\n"u8)}\n", _bench.Inputs["sign-cluster-info"]);
-        Assert.Equal($"{Token}\n{JoinMaterial.CaHash(TestCa.Pem)}\n", _bench.Inputs["join"]);
+        Assert.Equal(["h1 token", "h4 serving-certificate", "h4 join"], _bench.Changes);
+        Assert.Equal($"{Token}\n{TestCa.Base64}\n", _bench.Inputs["join"]);
         Assert.DoesNotContain(_bench.Store.LogTexts, t => t.Contains(Token, StringComparison.Ordinal));
     }
 
@@ -77,9 +76,20 @@ public sealed class JoinWorkerTests
     [Fact]
     public void RunAsync_PlanOfAnEarlierVersion_RunsOnlyItsCommands()
     {
-        _bench.Without("sign-cluster-info").Without("serving-certificate").On("h4", "state", "absent", "joined").Run();
+        _bench.Without("serving-certificate").On("h4", "state", "absent", "joined").Run();
 
         Assert.Equal(["h1 token", "h4 join"], _bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_EarlierPlanDiscoversByToken_GetsTheHashOfTheCa()
+    {
+        _bench
+            .StoredEarlier(c => c with { Script = c.Script.Replace("\"$ca\"", "$ca_hash", StringComparison.Ordinal) })
+            .On("h4", "state", "absent", "joined")
+            .Run();
+
+        Assert.Equal($"{Token}\n{JoinMaterial.CaHash(TestCa.Pem)}\n", _bench.Inputs["join"]);
     }
 
     [Fact]
@@ -96,16 +106,7 @@ public sealed class JoinWorkerTests
         _bench.On("h4", "state", "partial", "joined").Run();
 
         Assert.Equal(
-            [
-                "h1 remove-node",
-                "h4 forget undo",
-                "h4 undo",
-                "h4 forget join",
-                "h1 token",
-                "h1 sign-cluster-info",
-                "h4 serving-certificate",
-                "h4 join",
-            ],
+            ["h1 remove-node", "h4 forget undo", "h4 undo", "h4 forget join", "h1 token", "h4 serving-certificate", "h4 join"],
             _bench.Changes
         );
     }
@@ -129,7 +130,6 @@ public sealed class JoinWorkerTests
         Assert.Equal(
             [
                 "h1 token",
-                "h1 sign-cluster-info",
                 "h4 serving-certificate",
                 "h4 join",
                 "h4 forget join",
@@ -138,7 +138,6 @@ public sealed class JoinWorkerTests
                 "h4 undo",
                 "h4 forget join",
                 "h1 token",
-                "h1 sign-cluster-info",
                 "h4 serving-certificate",
                 "h4 join",
             ],
@@ -185,7 +184,6 @@ public sealed class JoinWorkerTests
             .On("h1", "api-ready", "")
             .On("h1", "ca", TestCa.Pem)
             .On("h1", "token", Token + "\n")
-            .On("h1", "cluster-info", "kind: Config\n")
             .On("h1", "authority", TestPki.Result("ca.crt", "ca.key"));
 
     private static FileArchive Written(StepBench bench) => FileArchive.Read(Encoding.ASCII.GetBytes(bench.Inputs["serving-certificate"]));

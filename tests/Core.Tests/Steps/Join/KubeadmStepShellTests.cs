@@ -20,6 +20,7 @@ public sealed class KubeadmStepShellTests : IDisposable
             $$"""
             echo "kubeadm $*" >> {{_box.Folder.Path}}/calls
             while [ $# -gt 0 ]; do [ "$1" != --config ] || cat "$2" > {{_box.Folder.Path}}/configuration; shift; done
+            [ ! -e discovery.conf ] || cp -p discovery.conf discovered
             [ ! -e {{_box.Folder.Path}}/fails ] || { echo "kubeadm fails" >&2; exit 1; }
             """
         );
@@ -29,19 +30,26 @@ public sealed class KubeadmStepShellTests : IDisposable
 
     private bool Joined => File.Exists(_box.Folder["var/lib/clusterpanel/kubeadm/joined"]);
 
-    private bool ConfigurationIsThere => File.Exists(_box.Folder["join.yaml"]);
+    private bool ConfigurationIsThere => File.Exists(_box.Folder["join.yaml"]) || File.Exists(_box.Folder["discovery.conf"]);
 
     public void Dispose() => _box.Dispose();
 
     [Fact]
-    public async Task JoinWorker_TokenAndHash_AreInTheConfigurationOnlyWhileKubeadmRuns()
+    public async Task JoinWorker_TokenAndCa_AreInTheConfigurationOnlyWhileKubeadmRuns()
     {
         var result = await _box.RunPlannedAsync("join-worker", "h4", "join", $"{Token}\nc0ffee\n");
 
         Assert.Equal((0, ""), (result.ExitCode, result.Error));
         var given = Yaml.ByKind(_box.Folder.Read("configuration"))["JoinConfiguration"];
-        Assert.Equal(Token, Yaml.Value(given, "discovery.bootstrapToken.token"));
-        Assert.Equal(["sha256:c0ffee"], Yaml.List(given, "discovery.bootstrapToken.caCertHashes"));
+        Assert.Equal(Token, Yaml.Value(given, "discovery.tlsBootstrapToken"));
+        var discovery = _box.Folder.Read("discovered");
+        Assert.Contains(
+            "\"https://apiserver.cluster.local:6443\", certificate-authority-data: \"c0ffee\"",
+            discovery,
+            StringComparison.Ordinal
+        );
+        Assert.Contains($"token: \"{Token}\"", discovery, StringComparison.Ordinal);
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_box.Folder["discovered"]));
         Assert.False(ConfigurationIsThere);
         Assert.True(Joined);
     }
@@ -165,6 +173,35 @@ public sealed class KubeadmStepShellTests : IDisposable
         Assert.Contains($"kubeadm reset -f {arguments}", _box.Globalize(_box.Folder.Read("calls")));
         Assert.Equal("absent\n", (await _box.RunPlannedAsync("join-control-plane", "h2", "state")).Output);
         Assert.True(Directory.Exists(_box.Folder["var/lib/etcd"]));
+    }
+
+    [Theory]
+    [InlineData("kubeadm-init", "h1")]
+    [InlineData("join-control-plane", "h2")]
+    [InlineData("join-worker", "h4")]
+    public async Task Undo_OwnerHasFilesBesideThoseOfKubeadm_LeavesExactlyThese(string step, string host)
+    {
+        string[] own =
+        [
+            "etc/kubernetes/manifests/vip.yaml",
+            "etc/kubernetes/pki/encryption.yaml",
+            "etc/kubernetes/pki/etcd/backup.key",
+            "var/lib/kubelet/config.json",
+            "var/lib/kubelet/pki/own.pem",
+        ];
+        string[] others = ["etc/kubernetes/manifests/etcd.yaml", "var/lib/kubelet/pki/kubelet-client-2026-01-02-03-04-05.pem"];
+        Array.ForEach([.. own, .. others], file => _box.Folder.Write(file, ""));
+        _box.Folder.Program("crictl", "exit 0\n");
+        await File.WriteAllBytesAsync(_box.Folder["files.tar"], TestPki.Everything.RawOutput, TestContext.Current.CancellationToken);
+        var copied = await _box.RunAsync($"exec < files.tar\n{Sandbox.Planned("kubeadm-init", "h1", "copy-pki")}");
+
+        var undone = await _box.RunPlannedAsync(step, host, "undo");
+
+        Assert.Equal((0, 0), (copied.ExitCode, undone.ExitCode));
+        var left = await _box.RunAsync("find etc/kubernetes var/lib/kubelet ! -type d");
+        Assert.Equal(own, left.Output.Trim().Split('\n').Order(StringComparer.Ordinal));
+        Assert.DoesNotContain("kubeadm reset", _box.Folder.Read("calls"), StringComparison.Ordinal);
+        Assert.Equal("absent\n", (await _box.RunPlannedAsync(step, host, "state")).Output);
     }
 
     [Fact]

@@ -4,7 +4,7 @@ namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 
 /// <summary>
 /// Counts kubeadm's runs on a host independently of panel and package: a script before the real kubeadm in the panel's PATH logs when a run
-/// starts and how it ends.
+/// starts and how it ends. Before systemctl, it logs the command with which the panel begins to undo a run.
 /// </summary>
 internal sealed record KubeadmWitness(int Started, int Succeeded, int Undone, bool Overlapped)
 {
@@ -17,21 +17,23 @@ internal sealed record KubeadmWitness(int Started, int Succeeded, int Undone, bo
             $$"""
             cat > /usr/local/sbin/kubeadm <<'WITNESS'
             #!/bin/sh
-            case "$1 $2" in
-              init\ --*|join\ --*) kind=begin; ending=end ;;
-              reset\ *) kind=reset; ending=stop ;;
-              *) exec /usr/bin/kubeadm "$@" ;;
+            program=${0##*/}
+            case "$program $1 $2" in
+              "kubeadm init --"*|"kubeadm join --"*) kind=begin; ending=end ;;
+              "kubeadm reset "*|"systemctl stop kubelet.service") kind=reset; ending=stop ;;
+              *) exec "/usr/bin/$program" "$@" ;;
             esac
             # The kernel lets go of the lock however a run ends, a power cut included.
             exec 8>/run/kubeadm-runs
             flock -n 8 || echo "overlap $$" >> {{Notes}}
             echo "$kind $$" >> {{Notes}}
-            /usr/bin/kubeadm "$@" 8>&-
+            "/usr/bin/$program" "$@" 8>&-
             code=$?
             echo "$ending $$ $code" >> {{Notes}}
             exit $code
             WITNESS
             chmod 755 /usr/local/sbin/kubeadm
+            ln -sf kubeadm /usr/local/sbin/systemctl
             : > {{Notes}}
             """
         );

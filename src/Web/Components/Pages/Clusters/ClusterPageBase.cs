@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
@@ -13,6 +14,9 @@ public abstract class ClusterPageBase : ReadingComponent
     [Inject]
     public required ClusterService Clusters { get; init; }
 
+    [Inject]
+    public required ClusterViews Views { get; init; }
+
     [Parameter]
     public Guid Id { get; set; }
 
@@ -22,6 +26,9 @@ public abstract class ClusterPageBase : ReadingComponent
 
     /// <summary>The cluster as it was last seen. Use it only inside of the frame, and from <see cref="OnLoaded"/> on.</summary>
     internal Cluster Cluster { get; private set; } = null!;
+
+    /// <summary>The members that exist, as far as the panel knows.</summary>
+    internal IReadOnlyList<ClusterMember> Nodes => Views.Of(Id).Existing(Cluster.Spec);
 
     protected sealed override async Task OnInitializedAsync()
     {

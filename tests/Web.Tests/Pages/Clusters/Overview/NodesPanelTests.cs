@@ -1,7 +1,9 @@
 using Bunit;
+using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Web.Components.Pages.Clusters;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace ClusterPanel.Web.Tests.Pages;
 
@@ -55,6 +57,26 @@ public sealed class NodesPanelTests : ClusterPageContext
     }
 
     // A host with the same name replaces a master, so both are members.
+    [Fact]
+    public async Task Pages_MasterOfAStoppedChangeHasNotJoined_NeitherListNorCountIt()
+    {
+        var cluster = await AddReadyClusterAsync();
+        var etcd = cluster
+            .Spec.ControlPlane.Take(2)
+            .Select(m => new EtcdMemberState(new(m.NodeName, m.NodeName, $"https://{m.Address}:2380", true), false, false, 1, "3.4.13"));
+        var health = new ClusterHealth([.. etcd], null, [], [], [], [], Time.GetUtcNow());
+        Services.GetRequiredService<ClusterViews>().Set(cluster.Id, view => view with { Health = health });
+
+        var page = Render<ClusterPage>(p => p.Add(c => c.Id, cluster.Id));
+
+        Assert.Equal(
+            ["master1", "master2", "worker1", "worker2"],
+            page.FindAll("table[aria-label=Nodes] strong").Select(n => n.TextContent)
+        );
+        Assert.Equal(["master1", "master2"], VipPicture.Of(cluster.Spec, health).Masters.Select(m => m.Name));
+        Assert.Equal(["2", "2"], Render<ClustersPage>().FindAll("td.right").Select(c => c.TextContent));
+    }
+
     [Fact]
     public async Task Nodes_TwoMembersWithOneName_MatchesTheNodeByItsAddress()
     {

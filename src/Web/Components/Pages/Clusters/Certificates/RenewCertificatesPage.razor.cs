@@ -27,7 +27,7 @@ public sealed partial class RenewCertificatesPage
     protected override void OnLoaded()
     {
         _names.UnionWith(Certificates is { Length: > 0 } names ? names.Intersect(RenewableCertificate.Names) : RenewableCertificate.Names);
-        _hosts.UnionWith(Cluster.Spec.Members.Select(m => m.HostId).Where(h => Hosts is not { Length: > 0 } hosts || hosts.Contains(h)));
+        _hosts.UnionWith(Nodes.Select(m => m.HostId).Where(h => Hosts is not { Length: > 0 } hosts || hosts.Contains(h)));
         Plan();
     }
 
@@ -52,7 +52,7 @@ public sealed partial class RenewCertificatesPage
 
     private void Plan()
     {
-        var members = Cluster.Spec.Members.Where(m => _hosts.Contains(m.HostId)).ToList();
+        var members = Nodes.Where(m => _hosts.Contains(m.HostId)).ToList();
         _change =
             _names.Count > 0 && members.Any(m => m.Role == NodeRole.ControlPlane || _names.Contains(RenewableCertificate.Kubelet))
                 ? new RenewCertificates(Id, [.. RenewableCertificate.Names.Where(_names.Contains)], [.. members.Select(m => m.HostId)])

@@ -38,9 +38,7 @@ public sealed partial class MaintainNodesPage
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    private IReadOnlyList<ClusterMember> Members => Cluster.Spec.Members;
-
-    protected override void OnLoaded() => _hosts.UnionWith(Members.Select(m => m.HostId).Intersect(Hosts ?? []));
+    protected override void OnLoaded() => _hosts.UnionWith(Nodes.Select(m => m.HostId).Intersect(Hosts ?? []));
 
     // The plan and the errors on the page are for the previous values.
     private void Set<T>(ref T field, T value)
@@ -61,9 +59,9 @@ public sealed partial class MaintainNodesPage
 
     private void ToggleAll()
     {
-        var all = _hosts.Count < Members.Count;
+        var all = _hosts.Count < Nodes.Count;
         _hosts.Clear();
-        _hosts.UnionWith(all ? Members.Select(m => m.HostId) : []);
+        _hosts.UnionWith(all ? Nodes.Select(m => m.HostId) : []);
         _change = null;
     }
 

@@ -28,6 +28,8 @@ public sealed partial class ClusterPage
 
     private bool Busy => _deployments.Any(d => !d.IsFinished);
 
+    private IReadOnlyList<ClusterMember> Absent => [.. Cluster.Spec.Members.Except(_view.Existing(Cluster.Spec))];
+
     // The newest deployment if it is in progress or incomplete.
     private Deployment? Incomplete =>
         Deployment.Current(_deployments) is { } newest
@@ -114,7 +116,12 @@ public sealed partial class ClusterPage
 
     private async Task KubeconfigAsync()
     {
-        var parameters = new DialogParameters<KubeconfigDialog> { { d => d.Cluster, Cluster }, { d => d.State, _view.State } };
+        var parameters = new DialogParameters<KubeconfigDialog>
+        {
+            { d => d.Cluster, Cluster },
+            { d => d.State, _view.State },
+            { d => d.Absent, Absent },
+        };
         await Dialogs.ShowAsync<KubeconfigDialog>("Download kubeconfig", parameters);
     }
 

@@ -17,6 +17,10 @@ public sealed partial class NodesPanel
     [Parameter]
     public ClusterState? State { get; set; }
 
+    /// <summary>Members that have not joined, or have left.</summary>
+    [Parameter]
+    public IReadOnlyList<ClusterMember> Absent { get; set; } = [];
+
     /// <summary>Why the cluster cannot be read now, or null.</summary>
     [Parameter]
     public string? Error { get; set; }
@@ -41,8 +45,7 @@ public sealed partial class NodesPanel
     private NodeState? NodeOf(ClusterMember member) =>
         State?.Nodes.FirstOrDefault(n => n.Name == member.NodeName && n.Address != Cluster.Spec.TwinOf(member)?.Address);
 
-    private bool CanReplace(ClusterMember member) =>
-        !Busy && Cluster.Status == ClusterStatus.Ready && member.Role == NodeRole.ControlPlane && Cluster.Spec.ControlPlane.Count() > 1;
+    private bool CanReplace(ClusterMember member) => !Busy && Cluster.Status == ClusterStatus.Ready && member.Role == NodeRole.ControlPlane;
 
     private bool IsNotCleaned(NodeState node) => Cluster.Spec.NotCleaned.Any(m => m.NodeName == node.Name);
 

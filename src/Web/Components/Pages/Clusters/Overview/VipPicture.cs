@@ -42,12 +42,13 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
             ];
         }
 
-        var masters = spec
-            .ControlPlane.Select(m => (m.Address, Name: m.NodeName))
+        var existing = health.Masters(spec);
+        var masters = existing
+            .Select(m => (m.Address, Name: m.NodeName))
             .Concat(
                 health
                     .Balancers.SelectMany(b => b.Masters)
-                    .Where(m => spec.ControlPlane.All(c => c.Address != m.Address))
+                    .Where(m => existing.All(c => c.Address != m.Address))
                     .Select(m => (m.Address, Name: m.Address))
                     .Distinct()
             );

@@ -1,0 +1,52 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Finds the owner's files in Kubernetes' folders on the hosts that a plan cleans.</summary>
+internal static class OwnerFiles
+{
+    private const int MostNamed = 50;
+    private const int LongestPath = 300;
+
+    public static string Script { get; } = ShellScript.Text("owner-files", ("MOST", 1000));
+
+    /// <summary>The plan with a warning that names these files, if there are any.</summary>
+    public static async Task<Plan> NameAsync(Plan plan, ClusterHealthService health, CancellationToken cancellationToken)
+    {
+        var cleaned = plan.Stages.Where(s => s.Effect == StageEffect.CleansHost).SelectMany(s => s.Hosts).Select(h => h.Member);
+        var hosts = await health.RunAsync(cleaned, OwnerFilesMessages.ListOwnerFiles, _ => Script, Parse, cancellationToken);
+        var unread = hosts.Where(h => h.Answer is null).Select(h => h.Member).ToList();
+        return plan with
+        {
+            Warning = ChangesMessages.Together([
+                plan.Warning,
+                .. Sentences("deleted", OwnerFilesMessages.OwnerFilesDeleted),
+                .. Sentences("restored", OwnerFilesMessages.OwnerFilesRestored),
+                unread.Count > 0 ? OwnerFilesMessages.OwnerFilesUnknown(unread) : null,
+            ]),
+        };
+
+        // Hosts with the same files share a sentence.
+        IEnumerable<Message> Sentences(string fate, Func<IEnumerable<ClusterMember>, Message, Message> sentence) =>
+            hosts
+                .Where(h => h.Answer?.Contains(fate) == true)
+                .Select(h => (h.Member, Files: Name([.. h.Answer![fate]])))
+                .GroupBy(h => h.Files.English)
+                .Select(same => sentence(same.Select(h => h.Member), same.First().Files));
+    }
+
+    private static ILookup<string, string> Parse(ClusterMember host, CommandResult result) =>
+        result.Succeeded
+            ? HostAnswer.Read(host.HostName, OwnerFilesMessages.ListOwnerFiles, result.Redactor.Clean(result.Output), HostAnswer.Lines)
+            : throw new CommandFailedException(host.HostName, OwnerFilesMessages.ListOwnerFiles, result.ExitCode, result.LastLines(5));
+
+    // An odd name must not hide the other files.
+    private static Message Name(IReadOnlyList<string> files)
+    {
+        var named = string.Join(", ", files.Take(MostNamed).Select(f => f.Length <= LongestPath && InputText.IsPlain(f) ? f : "?"));
+        return files.Count > MostNamed ? OwnerFilesMessages.MoreOwnerFiles(named, files.Count - MostNamed) : named;
+    }
+}

@@ -1,3 +1,0 @@
-read -r id
-read -r signature
-@KUBECTL@ -n kube-public patch configmap cluster-info --type merge -p "{\"data\":{\"jws-kubeconfig-$id\":\"$signature\"}}"
