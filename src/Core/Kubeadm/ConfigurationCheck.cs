@@ -19,6 +19,9 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
     /// <summary>The fields that the panel determines, with the user's value if it is a single one.</summary>
     public List<(string Path, string? Value)> Determined { get; } = [];
 
+    /// <summary>The add-ons of kubeadm that the document switches off.</summary>
+    public List<KubeadmAddOn> Disabled { get; } = [];
+
     /// <summary>Copies a map without the fields that the panel determines.</summary>
     /// <param name="map">The map.</param>
     /// <param name="path">Its path, which ends with a dot, or nothing for the document itself.</param>
@@ -56,6 +59,12 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
 
         if (_fields.IsList(path))
         {
+            // The ConfigMap of a running cluster also has the volumes and flags for the panel's own files.
+            if (node.Items?.RemoveAll(i => i.Find("name")?.Value?.StartsWith("clusterpanel-", StringComparison.Ordinal) == true) > 0)
+            {
+                Determined.Add((path + "[clusterpanel-*]", null));
+            }
+
             return node.Items is { } items && items.All(i => i.Fields is not null)
                 ? ConfigurationNode.List(items.Select(i => Copy(i, path + "[].")))
                 : Wrong(KubeadmMessages.FieldNotList(Name(path)));
@@ -74,9 +83,15 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
 
         if (field.Type == ConfigurationFieldType.Refused)
         {
-            return node.Value == "false" || node.Items?.Count == 0 || node.Fields?.Count == 0
+            return node.Value == "false" || node.Items?.Count == 0 || node.Fields?.Values.All(v => v.Written == "") == true
                 ? null
                 : Wrong(KubeadmMessages.FieldRefused(Name(path)));
+        }
+
+        if (field.Type == ConfigurationFieldType.AddOns)
+        {
+            Errors.AddRange(path == "skipPhases" ? Skip(node, path) : Disable(node, path));
+            return null;
         }
 
         if (!version.IsAtLeast(1, field.Since))
@@ -86,7 +101,7 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
 
         var copy = field.Type switch
         {
-            ConfigurationFieldType.Text => node.Value is { } text ? ConfigurationNode.Text(text) : null,
+            ConfigurationFieldType.Text => node.Written is { } text ? ConfigurationNode.Text(text) : null,
             ConfigurationFieldType.Flag => Literal(node, FlagPattern()),
             ConfigurationFieldType.Number => Literal(node, NumberPattern()),
             ConfigurationFieldType.Fraction => Literal(node, FractionPattern()),
@@ -94,16 +109,17 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
                 ? ConfigurationNode.Text(time)
                 : null,
             ConfigurationFieldType.Texts => node.Items is { } items && items.All(i => i.Value is not null)
-                ? ConfigurationNode.List(items.Select(i => ConfigurationNode.Text(i.Value!)))
+                ? ConfigurationNode.List(items.Select(i => ConfigurationNode.Text(i.Written!)))
                 : null,
             ConfigurationFieldType.Map => node.Fields is { } map && map.All(f => f.Value.Value is not null)
-                ? ConfigurationNode.Map(map.Select(f => (f.Key, ConfigurationNode.Text(f.Value.Value!))))
+                ? ConfigurationNode.Map(map.Select(f => (f.Key, ConfigurationNode.Text(f.Value.Written!))))
                 : null,
-            ConfigurationFieldType.Gates => node.Fields is { } gates && gates.All(g => Literal(g.Value, FlagPattern()) is not null)
-                ? ConfigurationNode.Map(gates.Select(g => (g.Key, ConfigurationNode.Literal(g.Value.Value!))))
+            ConfigurationFieldType.Gates => node.Fields is { } gates
+            && gates.All(g => g.Value.IsNull || Literal(g.Value, FlagPattern()) is not null)
+                ? ConfigurationNode.Map(gates.Select(g => (g.Key, ConfigurationNode.Literal(g.Value.IsNull ? "false" : g.Value.Value!))))
                 : null,
             ConfigurationFieldType.Arguments => Arguments(node) is { } arguments ? CopyArguments(arguments, path) : null,
-            _ => ConfigurationText.Quoted(node),
+            _ => ConfigurationText.Quoted(WithoutNulls(node)),
         };
         if (field.Type == ConfigurationFieldType.Gates && copy is not null)
         {
@@ -124,16 +140,43 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
             : copy;
     }
 
+    private List<Message> Disable(ConfigurationNode flag, string path)
+    {
+        Disabled.AddRange(KubeadmAddOn.All.Where(a => flag.Value == "true" && path == a.Field + ".disabled"));
+        return flag.Value is "true" or "false" ? [] : [KubeadmMessages.FieldWrong(Name(path), ConfigurationFieldType.Flag)];
+    }
+
+    private List<Message> Skip(ConfigurationNode list, string path)
+    {
+        if (list.Items?.ConvertAll(i => i.Value) is not { } phases)
+        {
+            return [KubeadmMessages.FieldWrong(Name(path), ConfigurationFieldType.Texts)];
+        }
+
+        Disabled.AddRange(KubeadmAddOn.All.Where(a => phases.Contains("addon") || phases.Contains("addon/" + a.Name)));
+        // The panel needs the results of neither upload-certs nor show-join-command.
+        return phases.Except(["addon", "upload-certs", "show-join-command", .. KubeadmAddOn.All.Select(a => "addon/" + a.Name)]).Any()
+            ? [KubeadmMessages.FieldRefused(Name(path))]
+            : [];
+    }
+
+    private static ConfigurationNode WithoutNulls(ConfigurationNode node) =>
+        node.Fields is { } fields
+            ? ConfigurationNode.Map(fields.Where(f => !f.Value.IsNull).Select(f => (f.Key, WithoutNulls(f.Value))))
+            : node;
+
     // Lists exist since v1beta4, and earlier versions have maps. Both are understood everywhere.
     private static List<(string Name, string Value)>? Arguments(ConfigurationNode node) =>
-        node.Fields is { } map && map.All(f => f.Value.Value is not null) ? [.. map.Select(f => (f.Key, f.Value.Value!))]
+        node.Fields is { } map && map.All(f => f.Value.Value is not null) ? [.. map.Select(f => (f.Key, f.Value.Written!))]
         : node.Items is { } items
-        && items.All(i => i.Fields is { Count: 2 } && i.Find("name")?.Value is not null && i.Find("value")?.Value is not null)
-            ? [.. items.Select(i => (i.Find("name")!.Value!, i.Find("value")!.Value!))]
+        && items.All(i => i.Find("name") is not null && i.Fields!.All(f => f.Key is "name" or "value" && f.Value.Value is not null))
+            ? [.. items.Select(i => (i.Find("name")!.Written!, i.Find("value")?.Written ?? ""))]
         : null;
 
     private ConfigurationNode CopyArguments(List<(string Name, string Value)> arguments, string path)
     {
+        // Kubernetes' programs take both spellings.
+        arguments = arguments.ConvertAll(a => (a.Name.Replace('_', '-'), a.Value));
         var copy = ConfigurationNode.List();
         foreach (var (name, value) in arguments)
         {
@@ -145,6 +188,10 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
             else if (_fields.Find(field) is { } known)
             {
                 Determine(field, value, known);
+            }
+            else if (value.StartsWith(SettingFiles.Folder + "/", StringComparison.Ordinal))
+            {
+                Determined.Add((field, value));
             }
             else
             {
@@ -228,19 +275,19 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
     private string Name(string path) => $"{kind}.{path}";
 
     private static ConfigurationNode? Literal(ConfigurationNode node, Regex pattern) =>
-        node.Value is { } value && pattern.IsMatch(value) ? ConfigurationNode.Literal(value) : null;
+        node.Value is { } value && pattern.Match(value) is { Success: true } match ? ConfigurationNode.Literal(match.Value) : null;
 
     [GeneratedRegex(@"^(?:true|false)\z", RegexOptions.CultureInvariant)]
     private static partial Regex FlagPattern();
 
-    [GeneratedRegex(@"^(?:0|-?[1-9]\d{0,17})\z", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"^(?:0|-?[1-9][0-9]{0,18})(?=(?:\.0+)?\z)", RegexOptions.CultureInvariant)]
     private static partial Regex NumberPattern();
 
-    [GeneratedRegex(@"^-?(?:0|[1-9]\d{0,17})(?:\.\d{1,9})?\z", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"^-?(?:0|[1-9][0-9]{0,17})(?:\.[0-9]{1,28})?\z", RegexOptions.CultureInvariant)]
     private static partial Regex FractionPattern();
 
     // Go's time.ParseDuration.
-    [GeneratedRegex(@"^(?:0|(?:\d{1,9}(?:\.\d{1,9})?(?:ns|us|µs|ms|s|m|h))+)\z", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"^[-+]?(?:0|(?:(?:[0-9]{1,18}(?:\.[0-9]*)?|\.[0-9]+)(?:ns|[uµμ]s|ms|s|m|h))+)\z", RegexOptions.CultureInvariant)]
     private static partial Regex DurationPattern();
 
     [GeneratedRegex(@"^[a-z0-9][a-z0-9-]{0,99}\z", RegexOptions.CultureInvariant)]

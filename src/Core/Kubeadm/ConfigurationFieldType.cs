@@ -9,6 +9,9 @@ internal enum ConfigurationFieldType
     /// <summary>A setting with which the panel cannot create a cluster.</summary>
     Refused,
 
+    /// <summary>What can switch off one of kubeadm's add-ons, for which the panel has settings.</summary>
+    AddOns,
+
     Text,
 
     /// <summary><c>true</c> or <c>false</c>.</summary>

@@ -24,7 +24,7 @@ internal sealed class ConfigurationFields
         panel nodeRegistration.kubeletExtraArgs.hostname-override nodeRegistration.kubeletExtraArgs.container-runtime-endpoint
         panel nodeRegistration.kubeletExtraArgs.kubeconfig nodeRegistration.kubeletExtraArgs.bootstrap-kubeconfig
         panel nodeRegistration.kubeletExtraArgs.cgroup-driver nodeRegistration.kubeletExtraArgs.pod-infra-container-image
-        refused patches skipPhases
+        refused patches
         arguments nodeRegistration.kubeletExtraArgs
         texts nodeRegistration.ignorePreflightErrors
         text nodeRegistration.taints[].key nodeRegistration.taints[].value nodeRegistration.taints[].effect
@@ -35,8 +35,8 @@ internal sealed class ConfigurationFields
 
     private static readonly Dictionary<string, ConfigurationFields> Kinds = new(StringComparer.Ordinal)
     {
-        [Init] = new(Node, "panel bootstrapTokens certificateKey localAPIEndpoint"),
-        [Join] = new(Node, "panel caCertPath=/etc/kubernetes/pki/ca.crt controlPlane discovery"),
+        [Init] = new(Node, "panel bootstrapTokens certificateKey localAPIEndpoint", "addOns skipPhases"),
+        [Join] = new(Node, "panel caCertPath=/etc/kubernetes/pki/ca.crt controlPlane discovery", "refused skipPhases"),
         [Cluster] = new(
             """
             panel kubernetesVersion controlPlaneEndpoint imageRepository clusterName certificatesDir=/etc/kubernetes/pki
@@ -44,7 +44,8 @@ internal sealed class ConfigurationFields
             panel dns.type=CoreDNS dns.imageRepository dns.imageTag certificateValidityPeriod caCertificateValidityPeriod
             panel etcd.local.dataDir=/var/lib/etcd etcd.local.imageRepository etcd.local.imageTag etcd.local.peerCertSANs
             panel etcd.local.serverCertSANs
-            refused dns.disabled etcd.external proxy.disabled
+            refused etcd.external
+            addOns dns.disabled proxy.disabled
             texts apiServer.certSANs
             duration apiServer.timeoutForControlPlane
             gates featureGates
@@ -142,6 +143,20 @@ internal sealed class ConfigurationFields
             gates featureGates
             any logging@28 winkernel windowsRunAsService@32
             """
+        ),
+        // Upgrades and resets are deployments with options of their own.
+        ["UpgradeConfiguration"] = new(
+            """
+            panel diff plan timeouts apply.kubernetesVersion apply.allowExperimentalUpgrades apply.allowRCUpgrades apply.certificateRenewal
+            panel apply.dryRun=false apply.etcdUpgrade apply.forceUpgrade apply.ignorePreflightErrors apply.printConfig apply.skipPhases
+            panel apply.imagePullPolicy=IfNotPresent apply.imagePullSerial=true node.certificateRenewal node.dryRun=false node.etcdUpgrade
+            panel node.ignorePreflightErrors node.skipPhases node.imagePullPolicy=IfNotPresent node.imagePullSerial=true
+            refused apply.patches node.patches
+            """
+        ),
+        ["ResetConfiguration"] = new(
+            "panel certificatesDir=/etc/kubernetes/pki cleanupTmpDir criSocket dryRun=false force ignorePreflightErrors skipPhases",
+            "panel timeouts unmountFlags"
         ),
     };
 

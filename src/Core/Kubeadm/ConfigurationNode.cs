@@ -8,6 +8,13 @@ internal sealed class ConfigurationNode
     /// <summary>The value. Null for a map and for a list.</summary>
     public string? Value { get; private init; }
 
+    /// <summary>The value for a field that takes a text: <c>no</c> and <c>010</c> as they were written, and null as nothing.</summary>
+    public string? Written
+    {
+        get => IsNull ? "" : field ?? Value;
+        private init;
+    }
+
     /// <summary>The value as YAML, with its quotation marks.</summary>
     public string Yaml { get; private init; } = "";
 
@@ -34,6 +41,15 @@ internal sealed class ConfigurationNode
 
     /// <summary>A number, or <c>true</c> or <c>false</c>.</summary>
     public static ConfigurationNode Literal(string value) => Of(value, value);
+
+    /// <summary>The same, if it was spelled in another way.</summary>
+    public static ConfigurationNode Literal(string value, string written) =>
+        new()
+        {
+            Value = value,
+            Yaml = value,
+            Written = written,
+        };
 
     /// <summary>A map.</summary>
     public static ConfigurationNode Map(params IEnumerable<(string Key, ConfigurationNode Node)> fields)

@@ -2,7 +2,6 @@ using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Hosts;
-using YamlDotNet.Core;
 using YamlDotNet.Core.Events;
 
 namespace ClusterPanel.Core.Kubeadm;
@@ -14,15 +13,16 @@ internal static partial class ConfigurationText
 
     /// <summary>The documents of a text, without empty ones.</summary>
     /// <exception cref="FormatException">
-    /// The text has an alias or a key that occurs twice. If it is not YAML, YamlDotNet throws exceptions of several types.
+    /// The text has a wrong alias or a key twice. If it is not YAML, YamlDotNet throws exceptions of several types.
     /// </exception>
     public static List<ConfigurationNode> Read(string text)
     {
         var documents = new List<ConfigurationNode>();
-        using var events = HostYaml.Parts(text).GetEnumerator();
+        using var events = HostYaml.Parts(text.TrimStart('\uFEFF')).GetEnumerator();
+        var reader = new ConfigurationReader(events);
         while (events.MoveNext())
         {
-            if (events.Current is DocumentStart && events.MoveNext() && ReadNode(events) is { IsNull: false } document)
+            if (events.Current is DocumentStart && events.MoveNext() && reader.Read() is { IsNull: false } document)
             {
                 documents.Add(document);
             }
@@ -66,43 +66,13 @@ internal static partial class ConfigurationText
         return quoted.Append('"').ToString();
     }
 
-    /// <summary>The node with all its texts in quotation marks. Numbers, <c>true</c> and <c>false</c> stay as they are.</summary>
+    /// <summary>The node with all its texts in quotation marks. Null, numbers, <c>true</c> and <c>false</c> stay as they are.</summary>
     public static ConfigurationNode Quoted(ConfigurationNode node) =>
         node.Fields is { } fields ? ConfigurationNode.Map(fields.Select(f => (f.Key, Quoted(f.Value))))
         : node.Items is { } items ? ConfigurationNode.List(items.Select(Quoted))
-        : node.Value == node.Yaml && LiteralPattern().IsMatch(node.Yaml) ? ConfigurationNode.Literal(node.Yaml)
+        : node.IsNull ? ConfigurationNode.Literal("null")
+        : ConfigurationScalar.IsLiteral(node.Yaml) ? ConfigurationNode.Literal(node.Yaml)
         : ConfigurationNode.Text(node.Value!);
-
-    // Stops at the last event of the node. HostYaml limits the depth.
-    private static ConfigurationNode ReadNode(IEnumerator<ParsingEvent> events)
-    {
-        switch (events.Current)
-        {
-            case Scalar value:
-                return ConfigurationNode.Of(value.Value, value.Style == ScalarStyle.Plain ? value.Value : $"\"{value.Value}\"");
-            case SequenceStart:
-                var list = ConfigurationNode.List();
-                while (events.MoveNext() && events.Current is not SequenceEnd)
-                {
-                    list.Items!.Add(ReadNode(events));
-                }
-
-                return list;
-            case MappingStart:
-                var map = ConfigurationNode.Map();
-                while (events.MoveNext() && events.Current is Scalar key && events.MoveNext())
-                {
-                    if (!map.Fields!.TryAdd(key.Value, ReadNode(events)))
-                    {
-                        throw new MalformedException(KubeadmMessages.FieldTwice(key.Value));
-                    }
-                }
-
-                return events.Current is MappingEnd ? map : throw new MalformedException(KubeadmMessages.KeyNotText);
-            default:
-                throw new MalformedException(KubeadmMessages.AliasUsed);
-        }
-    }
 
     private static void WriteMap(StringBuilder text, ConfigurationNode map, int indent)
     {
@@ -156,7 +126,4 @@ internal static partial class ConfigurationText
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex KeyPattern();
-
-    [GeneratedRegex(@"^(?:true|false|-?(?:0|[1-9]\d{0,18})(?:\.\d{1,9})?)\z", RegexOptions.CultureInvariant)]
-    private static partial Regex LiteralPattern();
 }

@@ -18,7 +18,9 @@ internal static class KubeadmMessages
     public static Message FieldTwice(string name) => Texts.Get([InputText.Shown(name)]);
 
     public static Message KeyNotText => Texts.Get();
-    public static Message AliasUsed => Texts.Get();
+    public static Message AliasesTooLarge => Texts.Get();
+
+    public static Message AnchorMissing(long line) => Texts.Get([line]);
 
     public static Message NotMap(int number) => Texts.Get([number]);
 
@@ -62,8 +64,7 @@ internal static class KubeadmMessages
         {
             _ when field.EndsWith(".skipPhases", StringComparison.Ordinal) => Texts.Variant("Phases", [field]),
             _ when field.EndsWith(".patches", StringComparison.Ordinal) => Texts.Variant("Patches", [field]),
-            _ when field.EndsWith(".external", StringComparison.Ordinal) => Texts.Variant("Etcd", [field]),
-            _ => Texts.Variant("AddOns", [field]),
+            _ => Texts.Variant("Etcd", [field]),
         };
 
     public static Message AllChecksIgnored(string field) => Texts.Get([field]);

@@ -18,6 +18,8 @@ internal sealed class OwnConfiguration
     /// <summary>The maximum length of its text.</summary>
     public const int MaximumLength = 32 * 1024;
 
+    // The stored form has quotation marks, and lists for maps. It must be readable again.
+    private const int LongestStored = 8 * MaximumLength;
     private const int MostErrors = 20;
     private const string Timeout = "controlPlaneComponentHealthCheck",
         EarlierTimeout = "timeoutForControlPlane";
@@ -31,6 +33,7 @@ internal sealed class OwnConfiguration
     // Without apiVersion and kind, and in the form of v1beta4.
     private readonly OrderedDictionary<string, ConfigurationNode> _documents = new(StringComparer.Ordinal);
     private readonly List<(string Kind, string Path, string? Value)> _determined = [];
+    private readonly List<KubeadmAddOn> _disabled = [];
 
     private OwnConfiguration() { }
 
@@ -74,6 +77,13 @@ internal sealed class OwnConfiguration
                 a.Find("name")!.Value == "enable-admission-plugins" && a.Find("value")!.Value!.Split(',').Contains("AlwaysPullImages")
             ) == true;
 
+    /// <summary>Like <see cref="Notice"/>, without comparing the values with those of a cluster.</summary>
+    public Message? Ignored =>
+        _determined.Count == 0 ? null : KubeadmMessages.DeterminedByPanel(_determined.Select(d => $"{d.Kind}.{d.Path}"));
+
+    /// <summary>True if it switches an add-on off. That is a setting of the cluster, and no longer in <see cref="Text"/>.</summary>
+    public bool Disables(KubeadmAddOn addOn) => _disabled.Contains(addOn);
+
     /// <summary>Reads and checks a configuration.</summary>
     /// <param name="text">One or several YAML documents.</param>
     /// <param name="version">The version of Kubernetes that gets it.</param>
@@ -88,11 +98,7 @@ internal sealed class OwnConfiguration
 
         var own = new OwnConfiguration();
         var found = new List<Message>();
-        if (text.Length > MaximumLength)
-        {
-            found.Add(KubeadmMessages.TooLong(MaximumLength));
-        }
-        else if (Documents(text, found) is { } documents)
+        if (text.Length <= LongestStored && Documents(text, found) is { } documents)
         {
             foreach (var (index, document) in documents.Index())
             {
@@ -100,6 +106,11 @@ internal sealed class OwnConfiguration
             }
 
             own.Combine();
+        }
+
+        if (own.Text?.Length > LongestStored || (text.Length > MaximumLength && own.Text?.TrimEnd() != text.TrimEnd()))
+        {
+            found = [KubeadmMessages.TooLong(MaximumLength)];
         }
 
         errors.AddRange(found.Take(MostErrors).Select(e => new FieldError(Field, e)));
@@ -197,7 +208,7 @@ internal sealed class OwnConfiguration
     {
         try
         {
-            return ConfigurationText.Read(text);
+            return [.. ConfigurationText.Read(text).SelectMany(Unwrap)];
         }
         catch (FormatException e)
         {
@@ -215,6 +226,20 @@ internal sealed class OwnConfiguration
 
         return null;
     }
+
+    // What kubectl prints of a running cluster. ClusterStatus only lists its masters.
+    private static List<ConfigurationNode> Unwrap(ConfigurationNode document) =>
+        document.Find("kind")?.Value switch
+        {
+            "ClusterStatus" => [],
+            "ConfigMap"
+                when document
+                    .Find("data")
+                    ?.Fields?.FirstOrDefault(f => f.Key is ConfigurationFields.Cluster or "kubelet" or "config.conf")
+                    .Value?.Value
+                    is { } text => ConfigurationText.Read(text),
+            _ => [document],
+        };
 
     private void Take(ConfigurationNode document, int number, KubernetesVersion version, List<Message> errors)
     {
@@ -247,6 +272,7 @@ internal sealed class OwnConfiguration
         }
 
         errors.AddRange(check.Errors);
+        _disabled.AddRange(check.Disabled);
         _determined.AddRange(check.Determined.Select(d => (kind, d.Path, d.Value)));
     }
 

@@ -16,7 +16,7 @@ public sealed class OwnConfigurationMistakesTests
     [InlineData(
         "apiVersion: apps/v1\nkind: Deployment",
         "The kubeadm configuration cannot contain the kind Deployment. Possible are InitConfiguration, JoinConfiguration, "
-            + "ClusterConfiguration, KubeletConfiguration, KubeProxyConfiguration."
+            + "ClusterConfiguration, KubeletConfiguration, KubeProxyConfiguration, UpgradeConfiguration, ResetConfiguration."
     )]
     [InlineData(
         "apiVersion: kubeadm.k8s.io/v1alpha3\nkind: ClusterConfiguration",
@@ -30,8 +30,8 @@ public sealed class OwnConfigurationMistakesTests
         "The kubeadm configuration cannot be read: scheduler occurs twice in the same map."
     )]
     [InlineData(
-        Cluster + "dns: &a {}\nscheduler: *a",
-        "The kubeadm configuration cannot be read: It has an alias (*name). Write the value instead."
+        Cluster + "dns: &b {}\nscheduler: *a",
+        "The kubeadm configuration cannot be read: The alias (*name) in line 4 has no anchor (&name) before it."
     )]
     [InlineData(Cluster + "apiserver: {}", "ClusterConfiguration.apiserver does not exist. Its name is apiServer.")]
     [InlineData(Cluster + "apiServer: {extraArg: {}}", "ClusterConfiguration.apiServer.extraArg does not exist.")]
@@ -63,14 +63,24 @@ public sealed class OwnConfigurationMistakesTests
         Cluster + "encryptionAlgorithm: ECDSA-P256",
         "ClusterConfiguration.encryptionAlgorithm exists from Kubernetes 1.31 on. This cluster gets v1.20.2."
     )]
-    [InlineData(Init + "skipPhases: [addon]", "InitConfiguration.skipPhases is not possible: the panel needs all phases of kubeadm.")]
+    [InlineData(
+        Init + "skipPhases: [addon, certs]",
+        "InitConfiguration.skipPhases is not possible: the panel needs all phases of kubeadm. Only those of add-ons can be skipped."
+    )]
+    [InlineData(
+        Init + "patches: {directory: /srv}",
+        "InitConfiguration.patches is not possible, because hosts do not have the files with patches. "
+            + "Put their texts into the setting Patches."
+    )]
+    [InlineData(Cluster + "dns: {disabled: 1}", "ClusterConfiguration.dns.disabled must be true or false.")]
+    [InlineData(Kubelet + "maxPods: 1.5", "KubeletConfiguration.maxPods must be a whole number.")]
     [InlineData(
         Join + "nodeRegistration: {ignorePreflightErrors: [Swap, All]}",
         "JoinConfiguration.nodeRegistration.ignorePreflightErrors cannot be \"all\", which kubeadm refuses here. "
             + "Name each check, for example Swap."
     )]
     [InlineData(Kubelet + "maxPods: many", "KubeletConfiguration.maxPods must be a whole number.")]
-    [InlineData(Kubelet + "failSwapOn: on", "KubeletConfiguration.failSwapOn must be true or false.")]
+    [InlineData(Kubelet + "failSwapOn: 'on'", "KubeletConfiguration.failSwapOn must be true or false.")]
     [InlineData(
         Kubelet + "featureGates: {A: 1}",
         "KubeletConfiguration.featureGates must be a map with true or false for each feature gate."
@@ -113,6 +123,7 @@ public sealed class OwnConfigurationMistakesTests
         "ClusterConfiguration.apiServer.extraArgs.cloud-provider no longer exists"
     )]
     [InlineData(Kubelet + "featureGates: {TopologyManager: true}", "1.29.0", "has the feature gate TopologyManager")]
+    [InlineData(Cluster + "apiServer: {extraArgs: {feature-gates: ValidatingAdmissionPolicy=true}}", "1.32.0", "ValidatingAdmissionPolicy")]
     [InlineData(Kubelet + "featureGates: {CPUManager: true}", "1.33.0", "has the feature gate CPUManager")]
     [InlineData(Cluster + "featureGates: {EtcdLearnerMode: true}", "1.33.0", "has the feature gate EtcdLearnerMode")]
     [InlineData(Cluster + "featureGates: {RootlessControlPlane: true}", "1.35.0", "has the feature gate RootlessControlPlane")]

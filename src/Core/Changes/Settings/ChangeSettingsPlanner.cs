@@ -25,7 +25,15 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         await NewPaths.CheckAsync(settings, services.Health, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
         var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd);
-        return plan with { Difference = SettingsDifference.Of(stored, plan.Spec) is { Length: > 0 } difference ? difference : null };
+        if (OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored is { } ignored)
+        {
+            plan = plan with { Warning = plan.Warning is { } warning ? warning + " " + ignored : ignored };
+        }
+
+        return plan with
+        {
+            Difference = SettingsDifference.Of(stored, plan.Spec) is { Length: > 0 } difference ? difference : null,
+        };
     }
 
     private static ClusterSpec Wanted(ClusterSpec stored, ClusterSettings settings)
@@ -39,8 +47,8 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         {
             KubeadmConfiguration = own?.Text,
             Patches = settings.Patches,
-            WithoutKubeProxy = settings.WithoutKubeProxy,
-            WithoutCoreDns = settings.WithoutCoreDns,
+            WithoutKubeProxy = settings.WithoutKubeProxy || own?.Disables(KubeadmAddOn.KubeProxy) == true,
+            WithoutCoreDns = settings.WithoutCoreDns || own?.Disables(KubeadmAddOn.CoreDns) == true,
             Files = settings.Files,
             AuditLog = settings.AuditLog,
             EncryptsSecrets = settings.EncryptsSecrets,
