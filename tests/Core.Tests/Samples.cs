@@ -209,6 +209,7 @@ internal static class Samples
             .Append(new PlanBuilder(Input(version, masters)).Run(new RemoveKubeadmAddOn()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new StoreSettings()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new WriteMasterFiles()).On(spec.Members[0]).Build()!)
+            .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureRegistries()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new RewriteSecrets()).On(spec.Members[0]).Build()!)
             .Concat(MaintenanceStages(new PlanInput(ClusterId, spec, null), [spec.Members[0], spec.Members[masters]]))
             .Concat(

@@ -4,6 +4,8 @@ namespace ClusterPanel.Core.Clusters;
 /// <param name="Host">Its name as in images, such as <c>docker.io</c> or <c>registry.example.com:5000</c>.</param>
 public sealed record Registry(string Host)
 {
+    internal const string DockerHub = "docker.io";
+
     /// <summary>URLs that are asked first, in this order.</summary>
     public IReadOnlyList<string> Mirrors { get; init; } = [];
 

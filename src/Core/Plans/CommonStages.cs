@@ -25,6 +25,7 @@ internal static class CommonStages
         plan.Run(new InstallContainerRuntime()).On(hosts);
         plan.Run(new InstallKubernetes()).On(hosts);
         plan.Run(new ImportImages()).On(hosts);
+        plan.WriteRegistries(hosts);
         plan.WriteFiles(hosts);
     }
 

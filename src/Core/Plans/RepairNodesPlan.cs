@@ -22,6 +22,7 @@ public static class RepairNodesPlan
         // If a deployment was stopped after a join, clients on the master still use another API server.
         plan.Run(new UseOwnApiServer()).On(nodes.Masters());
         plan.Run(new IssueKubeletCertificates()).On(nodes);
+        plan.WriteRegistries(nodes).OneByOne();
         plan.Run(new VerifyNode()).On(nodes);
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));
     }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -12,6 +13,7 @@ internal static class SettingsRules
         List<FieldError> errors = [];
         errors.AddRange(PatchRules.Check(spec, stored));
         errors.AddRange([.. MasterFileRules.Check(spec), .. AuditSettings.Check(spec.AuditLog)]);
+        errors.AddRange(RegistryRules.Check(spec));
         // These read files and patches, which must be within their limits.
         return errors.Count > 0 ? errors : [.. EncryptionSettings.Check(spec), .. AuditSettings.CheckNewValues(stored?.AuditLog, spec)];
     }

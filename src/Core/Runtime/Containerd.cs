@@ -23,6 +23,8 @@ internal sealed class Containerd : IContainerRuntime
 
     public IReadOnlyList<string> Trees { get; } = ["/etc/containerd", "/var/lib/containerd", "/run/containerd", "/opt/containerd"];
 
+    public IRegistryConfiguration Registries => new ContainerdRegistries(this.Mark());
+
     public string ListImages => "ctr -n k8s.io images ls -q";
 
     // All new images in that namespace, because only Kubernetes uses it.

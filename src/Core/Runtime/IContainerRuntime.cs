@@ -24,6 +24,9 @@ internal interface IContainerRuntime
     /// <summary>Files and directories that the runtime creates. The panel deletes them if it has installed the runtime.</summary>
     IReadOnlyList<string> Trees { get; }
 
+    /// <summary>Its mirrors, CAs and logins.</summary>
+    IRegistryConfiguration Registries { get; }
+
     /// <summary>The settings that the plan mentions, for users.</summary>
     Message Settings(PlanInput input);
 

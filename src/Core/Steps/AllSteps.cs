@@ -20,6 +20,7 @@ public static class AllSteps
             new InstallContainerRuntime(),
             new InstallKubernetes(),
             new ImportImages(),
+            new ConfigureRegistries(),
             new WriteMasterFiles(),
             new RewriteSecrets(),
             new CheckSettings(),

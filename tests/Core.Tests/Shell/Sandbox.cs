@@ -81,7 +81,7 @@ internal sealed partial class Sandbox : IDisposable
 
     // A directory of the host at the start of a path. Not in the middle of a path, in a URL or in the list in PATH.
     [GeneratedRegex(
-        @"(?<![\w/.}*])/(?:etc|root|boot|var/lib|var/log/pods|run|proc|sys/class/dmi|usr/bin|usr/local/(?:bin|lib|sbin)|opt/cni)/",
+        @"(?<![\w/.}*])/(?:etc|root|boot|var/lib|var/log/pods|run|proc|sys/class/dmi|usr/bin|usr/local/(?:bin|lib|sbin)|opt/cni|\.docker)/",
         RegexOptions.CultureInvariant
     )]
     private static partial Regex HostDirectory();

@@ -17,6 +17,7 @@ internal static class PlannedTexts
         "container-runtime",
         "kubernetes-binaries",
         "import-images",
+        "registries",
         "check-settings",
         "kubeadm-init",
         "node-services",

@@ -28,6 +28,7 @@ public static class ChangeSettingsPlan
         }
 
         var plan = new PlanBuilder(new PlanInput(clusterId, change.After, null));
+        plan.ChangeRegistries(change);
         plan.IntroduceKey(change);
         plan.ConfigureMasters(masters, change);
         plan.Then().Run(new RewriteSecrets()).On(masters[0]).OneByOne().When(change.RewritesSecrets);

@@ -19,6 +19,8 @@ internal sealed class Docker : IContainerRuntime
     public IReadOnlyList<string> Trees { get; } =
     ["/etc/docker", "/var/lib/docker", "/run/docker", "/run/docker.sock", "/run/docker.pid", "/opt/containerd"];
 
+    public IRegistryConfiguration Registries => new DockerRegistries(this.Mark());
+
     public string ListImages => "docker images --format '{{.Repository}}:{{.Tag}}'";
 
     // Docker has no namespaces for images, so those that the host's owner has built or pulled must stay.

@@ -39,6 +39,7 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
             ReadKubeletVersion.Plan(UpgradeStepMessages.CheckNodeVersion, KubeadmText.NodeScript("kubelet-version", target)).OnAnyMaster(),
             .. PlanConfigure(input, target),
             .. new InstallContainerRuntime().Commands(input, target),
+            .. ConfigureRegistries.IsNeeded(input.Spec) ? new ConfigureRegistries().Commands(input, target) : [],
             .. new InstallKubernetes().Commands(input, target),
             RestartKubelet.Plan(
                 UpgradeStepMessages.RestartKubelet,
@@ -147,6 +148,12 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
         }
 
         await new InstallContainerRuntime().RunAsync(context);
+        if (ConfigureRegistries.IsNeeded(context.Spec))
+        {
+            // A new runtime has the default configuration.
+            await new ConfigureRegistries().RunAsync(context);
+        }
+
         try
         {
             await (isMaster ? context.ChangeAsync(ConfigureMaster) : context.RunInBackgroundAsync(Configure));

@@ -1,0 +1,34 @@
+using System.Text.Json;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>The stages for a cluster's registries.</summary>
+internal static class RegistryStages
+{
+    public static StageBuilder WriteRegistries(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new ConfigureRegistries()).On(nodes).When(ConfigureRegistries.IsNeeded(plan.Input.Spec));
+
+    /// <summary>
+    /// Workers come first. Unchanged registries are compared too, because a stopped change can have left others, but then no node is
+    /// needed.
+    /// </summary>
+    public static void ChangeRegistries(this PlanBuilder plan, SettingsChange change)
+    {
+        var (before, after) = change;
+        var differ = JsonSerializer.Serialize(before.Registries ?? []) != JsonSerializer.Serialize(after.Registries ?? []);
+        List<ClusterMember> nodes = [.. after.Workers, .. after.ControlPlane];
+        plan.Then()
+            .Run(new ConfigureRegistries())
+            .On(nodes)
+            .OneByOne()
+            .Optional(!differ)
+            .When(differ || ConfigureRegistries.IsNeeded(after));
+        if (differ)
+        {
+            plan.Restarts(ContainerRuntimes.Of(after).Registries.Restarts);
+        }
+    }
+}

@@ -1,0 +1,72 @@
+using System.Text;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Runtime;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>Gives a node's runtime the mirrors, CAs and logins of the settings, and removes those that they no longer have.</summary>
+internal sealed class ConfigureRegistries : IStep
+{
+    private static readonly CheckCommand State = new("registries");
+    private static readonly BackgroundCommand Write = new("write-registries");
+
+    public string Key => "registries";
+
+    public Message Title => RegistryMessages.ConfigureTitle;
+
+    public static bool IsNeeded(ClusterSpec spec) => spec.Registries?.Count > 0;
+
+    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
+    {
+        var functions = ("FUNCTIONS", ContainerRuntimes.Of(input.Spec).Registries.Functions(input.Spec.Registries ?? []));
+        return
+        [
+            State.Plan(RegistryMessages.Compare, ShellScript.Text("registries-state", functions), input: RegistryMessages.LoginsInput),
+            Write.Plan(
+                RegistryMessages.Write,
+                ShellScript.Text("write-registries", functions),
+                minutes: 6,
+                input: RegistryMessages.LoginsInput
+            ),
+        ];
+    }
+
+    public async Task RunAsync(StepContext context)
+    {
+        var logins = await LoginsAsync(context);
+        switch ((await context.ReadAsync(State, input: logins))?.Split(' ', 2))
+        {
+            case null:
+                await context.SayAsync(HostStepMessages.AlreadyUpToDate);
+                return;
+            case ["owned", var what]:
+                throw context.Failure(Title, RegistryMessages.OwnedByOthers(what), FailureKind.Configuration);
+            case ["foreign", var what]:
+                throw context.Failure(Title, RegistryMessages.RuntimeForeign(what), FailureKind.Configuration);
+        }
+
+        await context.RunInBackgroundAsync(Write, logins);
+        if (await context.ReadAsync(State, input: logins) is { } state)
+        {
+            throw context.Failure(HostStepMessages.ChangeHadNoEffect, state);
+        }
+    }
+
+    private static async Task<byte[]> LoginsAsync(StepContext context)
+    {
+        var lines = new StringBuilder();
+        // Sorted, so that another order restarts nothing.
+        foreach (
+            var registry in (context.Spec.Registries ?? []).Where(r => r.Password is not null).OrderBy(r => r.Host, StringComparer.Ordinal)
+        )
+        {
+            var password = await context.OpenAsync(registry.Password!);
+            var login = Convert.ToBase64String([.. Encoding.UTF8.GetBytes(registry.User + ":"), .. password]);
+            lines.Append(ContainerRuntimes.Of(context.Spec).Registries.Server(registry)).Append(' ').Append(login).Append('\n');
+        }
+
+        return Encoding.UTF8.GetBytes(lines.ToString());
+    }
+}
