@@ -30,8 +30,9 @@ public sealed record ClusterMember(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Labels { get; init; }
 
+    /// <summary>The name that a host has as a node.</summary>
     // kubeadm converts the hostname to lowercase (GetHostname in kubeadm's node utilities). A capital would create another Node.
-    internal static string NodeNameOf(HostFacts facts) => facts.HostName.ToLowerInvariant();
+    public static string NodeNameOf(HostFacts facts) => facts.HostName.ToLowerInvariant();
 
     /// <summary>The IPv4 addresses of a host with their interfaces, from which users can choose the one that other nodes use.</summary>
     public static IReadOnlyList<(string Interface, string Address)> AddressesOf(HostFacts facts) =>

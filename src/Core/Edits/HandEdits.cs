@@ -1,5 +1,3 @@
-using ClusterPanel.Core.Checks;
-
 namespace ClusterPanel.Core.Edits;
 
 /// <summary>The edits by hand of a cluster.</summary>

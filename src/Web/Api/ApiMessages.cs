@@ -83,4 +83,8 @@ internal static class ApiMessages
     public static Message JsonInvalid(long? lineNumber, long? bytePositionInLine) => Texts.Get([lineNumber, bytePositionInLine]);
 
     public static Message BodyMissing => Texts.Get();
+
+    public static Message NullInList => Texts.Get();
+
+    public static Message ContentTwice => Texts.Get();
 }

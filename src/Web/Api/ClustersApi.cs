@@ -1,13 +1,14 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Web.Api.Changes;
 using ClusterPanel.Web.Api.Contracts;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace ClusterPanel.Web.Api;
 
 /// <summary>
-/// Clusters: creating and finding them. <see cref="ClusterStateApi"/> reads their state, <see cref="Changes.ChangeApi"/> changes them.
+/// Clusters: creating and finding them. <see cref="ClusterStateApi"/> reads their state, <see cref="ChangeApi"/> changes them.
 /// </summary>
 internal static class ClustersApi
 {
@@ -42,6 +43,13 @@ internal static class ClustersApi
     /// <param name="KubeadmConfiguration">
     /// Your own kubeadm configuration: YAML documents whose settings are added to the generated ones. It must not contain secrets.
     /// </param>
+    /// <param name="Registries">Mirrors, CAs and passwords of container registries, for all nodes.</param>
+    /// <param name="AuditLog">The audit log of the API servers.</param>
+    /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
+    /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
+    /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
+    /// <param name="Files">Files that every master gets. They are stored encrypted.</param>
+    /// <param name="Patches">Patches for what kubeadm writes, in order. They also give single nodes other settings of kubelet.</param>
     /// <param name="Addresses">
     /// IPv4 address that other nodes use, by host. Default: the one that the panel connects to, if the host has it.
     /// </param>
@@ -73,13 +81,20 @@ internal static class ClustersApi
         int? PodMtu,
         bool? AllowCgroupV1,
         string? KubeadmConfiguration,
+        IReadOnlyList<RegistrySetting>? Registries,
+        AuditLogSetting? AuditLog,
+        bool? EncryptsSecrets,
+        bool? WithoutKubeProxy,
+        bool? WithoutCoreDns,
+        IReadOnlyList<FileSetting>? Files,
+        IReadOnlyList<PatchSetting>? Patches,
         IReadOnlyDictionary<string, string>? Addresses,
         IReadOnlyDictionary<string, IReadOnlyList<string>>? Labels,
         IReadOnlyList<string>? AcceptedWarnings
-    ) : IClusterDefinition
+    ) : IClusterDefinition, ISettingsBody
     {
         public ClusterSettings ApplyTo(ClusterSettings settings) =>
-            settings with
+            SettingsBody.Apply(this, settings) with
             {
                 PodSubnet = PodSubnet ?? settings.PodSubnet,
                 ServiceSubnet = ServiceSubnet ?? settings.ServiceSubnet,
@@ -94,7 +109,6 @@ internal static class ClustersApi
                 CertificateYears = CertificateYears ?? settings.CertificateYears,
                 EtcdQuotaGiB = EtcdQuotaGiB ?? settings.EtcdQuotaGiB,
                 AllowsCgroupV1 = AllowCgroupV1 ?? settings.AllowsCgroupV1,
-                KubeadmConfiguration = KubeadmConfiguration ?? settings.KubeadmConfiguration,
             };
     }
 
@@ -104,6 +118,7 @@ internal static class ClustersApi
         group.MapPost("", CreateAsync).WithSummary("Create a cluster; with dryRun=true, only return the plan");
         group.MapPost("/preflight", PreflightAsync).WithSummary("Run preflight checks on the hosts of a new cluster");
         group.MapGet("/{id:guid}", FindAsync).WithSummary("Get a cluster");
+        group.MapGet("/{id:guid}/settings", SettingsAsync).WithSummary("Get the settings that can be changed, without secrets");
         group.MapDelete("/{id:guid}", DeleteAsync).WithSummary("Remove a cluster from the panel; its hosts stay unchanged");
     }
 
@@ -116,6 +131,9 @@ internal static class ClustersApi
 
     private static async Task<ClusterAnswer> FindAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
         ContractMapping.ToContract(await RequireAsync(id, clusters, stop));
+
+    private static async Task<ClusterSettingsAnswer> SettingsAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
+        ClusterSettingsAnswer.Of((await RequireAsync(id, clusters, stop)).Spec);
 
     private static async Task<PlanOrDeployment> CreateAsync(
         CreateCluster body,

@@ -86,6 +86,8 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /clusters/{id:guid}/api-server-names"] = Role.Operator,
         ["POST /clusters/{id:guid}/etcd/free-space"] = Role.Operator,
         ["POST /clusters/{id:guid}/add-ons"] = Role.Operator,
+        ["GET /clusters/{id:guid}/settings"] = Role.Viewer,
+        ["POST /clusters/{id:guid}/settings"] = Role.Operator,
         ["POST /clusters/{id:guid}/etcd/quota"] = Role.Operator,
         ["POST /clusters/{id:guid}/etcd/recover"] = Role.Operator,
         ["POST /clusters/{id:guid}/reset"] = Role.Operator,

@@ -12,7 +12,12 @@ public sealed class ClustersApiTests
         {
           "podSubnet": "10.1.0.0/16", "serviceSubnet": "10.2.0.0/16", "dnsDomain": "blue.test", "apiServerName": "api.blue.test",
           "virtualIp": "10.3.0.1", "extraSans": ["k8s.blue.test"], "podInterface": "bond0", "podMtu": 1400, "loadBalancer": "Ipvs",
-          "kubeProxyMode": "Nftables", "certificateYears": 7, "etcdQuotaGiB": 4, "allowCgroupV1": true, "kubeadmConfiguration": "a: b"
+          "kubeProxyMode": "Nftables", "certificateYears": 7, "etcdQuotaGiB": 4, "allowCgroupV1": true, "kubeadmConfiguration": "a: b",
+          "encryptsSecrets": true, "withoutKubeProxy": true, "withoutCoreDns": true,
+          "auditLog": {"policy": "c: d", "maxAgeDays": 1, "maxBackups": 2, "maxSizeMiB": 3},
+          "patches": [{"target": "etcd", "text": "e: f", "type": "Merge", "nodes": ["m1"]}],
+          "files": [{"path": "/etc/g/h", "content": "secret"}],
+          "registries": [{"host": "one.test", "mirrors": ["https://two.test"], "ca": "pem", "user": "ci", "password": "secret"}]
         }
         """;
 
@@ -23,7 +28,12 @@ public sealed class ClustersApiTests
     {
         var settings = JsonSerializer.SerializeToNode(Body(EverySetting).ApplyTo(new ClusterSettings()), Json)!;
 
-        var expected = JsonNode.Parse(EverySetting.Replace("allowCgroupV1", "allowsCgroupV1", StringComparison.Ordinal));
+        var expected = JsonNode.Parse(
+            EverySetting
+                .Replace("allowCgroupV1", "allowsCgroupV1", StringComparison.Ordinal)
+                .Replace("\"secret\"", """{"id": ""}""", StringComparison.Ordinal)
+        );
+        Assert.Equal(typeof(ClusterSettings).GetProperties().Length, settings.AsObject().Count);
         Assert.True(JsonNode.DeepEquals(expected, settings), settings.ToJsonString());
     }
 

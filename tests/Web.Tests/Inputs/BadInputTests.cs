@@ -32,6 +32,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         BadClusters.Rows(),
         BadNodes.Rows(),
         BadMaintenance.Rows(),
+        BadSettings.Rows(),
         BadDeployments.Rows(),
         BadAccounts.Rows(),
         BadRequests.Rows(),

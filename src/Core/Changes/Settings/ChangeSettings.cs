@@ -10,5 +10,8 @@ public sealed record ChangeSettings(Guid ClusterId, ClusterSettings Settings) : 
     /// <summary>IDs of the edits by hand to undo.</summary>
     public IReadOnlyList<string> Revert { get; init; } = [];
 
+    /// <summary>The revision of the settings that the user has read, or null to overwrite any.</summary>
+    public string? Revision { get; init; }
+
     internal override ChangePlanner NewPlanner(PlannerServices services) => new ChangeSettingsPlanner(services);
 }

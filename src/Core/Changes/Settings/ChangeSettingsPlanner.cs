@@ -15,6 +15,11 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeSettings change, CancellationToken cancellationToken)
     {
+        if (change.Revision is { } revision && revision != SettingsDifference.Revision(cluster.Spec))
+        {
+            throw new ConflictException(ChangeSettingsMessages.ChangedMeanwhile);
+        }
+
         var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         // Each master writes its manifests with its own kubeadm, and from the version in the ConfigMap.
         RunningCluster.ThrowIfUpgrading(cluster, stored, [], await services.Running.ReadStateAsync(cluster, cancellationToken));

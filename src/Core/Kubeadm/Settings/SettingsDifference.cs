@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using ClusterPanel.Core.Clusters;
 using YamlDotNet.Core;
 using YamlDotNet.Serialization;
@@ -6,7 +8,7 @@ using YamlDotNet.Serialization.NamingConventions;
 namespace ClusterPanel.Core.Kubeadm;
 
 /// <summary>Shows what a change of settings changes. Secrets appear as their IDs.</summary>
-internal static class SettingsDifference
+public static class SettingsDifference
 {
     private static readonly ISerializer Yaml = new SerializerBuilder()
         .WithNamingConvention(CamelCaseNamingConvention.Instance)
@@ -21,6 +23,10 @@ internal static class SettingsDifference
     /// <summary>The settings that differ, in the form of <see cref="LineDiff"/>. Empty if none does.</summary>
     public static string Of(ClusterSettings before, ClusterSettings after) =>
         string.Concat(Parts(before).Zip(Parts(after)).Where(p => p.First != p.Second).Select(p => LineDiff.Of(p.First, p.Second)));
+
+    /// <summary>A short text that differs if the settings do.</summary>
+    public static string Revision(ClusterSettings settings) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Concat(Parts(settings)))), 0, 12);
 
     private static IEnumerable<string> Parts(ClusterSettings settings) =>
         new object[]

@@ -16,4 +16,6 @@ internal static class ChangeSettingsMessages
     public static Message ApiPauses => Texts.Get();
 
     public static Message NameNeedsCertificates(string name) => Texts.Get([name]);
+
+    public static Message ChangedMeanwhile => Texts.Get();
 }

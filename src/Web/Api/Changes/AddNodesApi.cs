@@ -17,13 +17,15 @@ internal sealed class AddNodesApi : ChangeApi
     /// warningCodes or warnings of preflight to accept. With this list, even an empty one, the panel runs the checks again, and starts
     /// only if none fails and there are no other warnings. Default: it does not run them.
     /// </param>
+    /// <param name="Accept">IDs of the edits by hand whose loss you accept, also in the dry run.</param>
     internal sealed record Add(
         string? PlanHash,
         IReadOnlyList<string>? Masters,
         IReadOnlyList<string>? Workers,
         IReadOnlyDictionary<string, string>? Addresses,
         IReadOnlyDictionary<string, IReadOnlyList<string>>? Labels,
-        IReadOnlyList<string>? AcceptedWarnings
+        IReadOnlyList<string>? AcceptedWarnings,
+        IReadOnlyList<string>? Accept
     ) : INodesDefinition;
 
     public override void Map(RouteGroupBuilder group)
@@ -49,6 +51,7 @@ internal sealed class AddNodesApi : ChangeApi
         {
             Addresses = joining.Addresses,
             Labels = joining.Labels,
+            Accepted = body.Accept ?? [],
         };
         return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, stop);
     }

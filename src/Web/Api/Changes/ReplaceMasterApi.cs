@@ -21,6 +21,7 @@ internal sealed class ReplaceMasterApi : ChangeApi
     /// warningCodes or warnings of preflight to accept. With this list, even an empty one, the panel runs the checks again, and starts
     /// only if none fails and there are no other warnings. Default: it does not run them.
     /// </param>
+    /// <param name="Accept">IDs of the edits by hand whose loss you accept, also in the dry run.</param>
     internal sealed record Replace(
         string? PlanHash,
         string? With,
@@ -28,7 +29,8 @@ internal sealed class ReplaceMasterApi : ChangeApi
         int? DrainMinutes,
         bool Force,
         string? Address,
-        IReadOnlyList<string>? AcceptedWarnings
+        IReadOnlyList<string>? AcceptedWarnings,
+        IReadOnlyList<string>? Accept
     );
 
     public override void Map(RouteGroupBuilder group) =>
@@ -61,6 +63,7 @@ internal sealed class ReplaceMasterApi : ChangeApi
         )
         {
             Address = body.Address,
+            Accepted = body.Accept ?? [],
         };
         var joining = ClusterResolver.Joining(cluster);
         joining.MasterHostIds = [change.NewHostId];

@@ -7,13 +7,15 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Concerns">Conditions that need an operator's attention.</param>
 /// <param name="Drift">Nodes with configuration drift.</param>
 /// <param name="Silent">Members that do not respond to SSH. Their configuration is unknown.</param>
+/// <param name="Edits">Edits by hand, or null if the cluster has not been compared yet.</param>
 internal sealed record StateAnswer(
     IReadOnlyList<NodeState>? Nodes,
     string? Error,
     DateTimeOffset? SeenAt,
     IReadOnlyList<string> Concerns,
     IReadOnlyList<DriftAnswer> Drift,
-    IReadOnlyList<SilentAnswer> Silent
+    IReadOnlyList<SilentAnswer> Silent,
+    EditsAnswer? Edits
 )
 {
     public static StateAnswer Of(
@@ -28,7 +30,8 @@ internal sealed record StateAnswer(
             view.State?.ReadAt,
             [.. view.Concerns(spec, now, limits).Select(m => m.English)],
             [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, [.. d.What.Select(m => m.English)], d.CanBeRepaired))],
-            [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why))]
+            [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why))],
+            view.Edits?.ToContract()
         );
 }
 

@@ -78,6 +78,12 @@ internal static partial class ContractMapping
 
     public static partial Core.Hosts.CredentialKind ToCore(this CredentialKind kind);
 
+    public static partial EditsAnswer ToContract(this Core.Edits.HandEdits edits);
+
+    public static partial PatchType ToContract(this Core.Clusters.PatchType type);
+
+    public static partial Core.Clusters.PatchType ToCore(this PatchType type);
+
     // Otherwise the generator calls ToString, which uses the language of the reader.
     private static string English(Core.Message message) => message.English;
 }

@@ -8,6 +8,8 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="KubeadmDiff">
 /// Generated kubeadm configuration, with + before the lines of your own. Empty if there is none.
 /// </param>
+/// <param name="Difference">How the cluster's settings change, with + and - before lines that differ. Empty if they stay.</param>
+/// <param name="Restarts">What a change of settings restarts, in order.</param>
 /// <param name="Stages">Stages in order.</param>
 internal sealed record PlanAnswer(
     string Hash,
@@ -15,6 +17,8 @@ internal sealed record PlanAnswer(
     string Title,
     IReadOnlyList<string> Warnings,
     string KubeadmDiff,
+    string Difference,
+    IReadOnlyList<string> Restarts,
     IReadOnlyList<PlanAnswer.StageAnswer> Stages
 )
 {
@@ -25,6 +29,8 @@ internal sealed record PlanAnswer(
             preview.Plan.Title.English,
             [.. preview.Warnings.Select(m => m.English), .. preview.ClaimedAddresses.Select(m => m.English)],
             preview.KubeadmDiff,
+            preview.Plan.Difference ?? "",
+            [.. (preview.Plan.Restarts ?? []).Select(m => m.English)],
             [
                 .. preview.Plan.Stages.Select(s => new StageAnswer(
                     s.Key,

@@ -2,7 +2,6 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components.Forms;
-using Microsoft.JSInterop;
 
 namespace ClusterPanel.Web.Components.Pages.Hosts;
 
@@ -23,25 +22,8 @@ internal static class HostListFile
         int maximumSize = MaximumSize
     )
     {
-        if (file.Size > maximumSize)
-        {
-            throw new InvalidInputException("file", $"The file is larger than {Show.Bytes(maximumSize)}. {advice}");
-        }
-
-        using var content = new MemoryStream();
-        try
-        {
-            await using var stream = file.OpenReadStream(maximumSize);
-            await stream.CopyToAsync(content);
-        }
-        catch (Exception e)
-            when (e is IOException or JSException or JSDisconnectedException or TimeoutException or OperationCanceledException)
-        {
-            throw new InvalidInputException("file", "The browser cannot read the file. Choose it again.");
-        }
-
         // The first bytes of .xlsx and .ods, and of .xls.
-        var bytes = content.ToArray();
+        var bytes = await ChosenFile.ReadAsync(file, advice, maximumSize);
         return bytes is [0x50, 0x4b, 0x03, 0x04, ..] or [0xd0, 0xcf, 0x11, 0xe0, ..]
             ? throw new InvalidInputException("file", "This is a workbook. Save it as CSV, or copy its cells and paste them into the list.")
             : PastedText.Decode(bytes);

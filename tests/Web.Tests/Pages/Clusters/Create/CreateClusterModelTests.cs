@@ -43,7 +43,10 @@ public sealed partial class CreateClusterModelTests
         Assert.Equal(BasicsStep.Fields.Order(), Shown("BasicsStep"));
         Assert.Equal(NodesStep.Fields.Order(), Shown("NodesStep"));
         // A choice between yes and no has no error.
-        Assert.Equal(NetworkStep.Fields.Except([KubeadmConfigurationField.Field, "allowsCgroupV1"]).Order(), Shown("NetworkStep"));
+        Assert.Equal(
+            NetworkStep.Fields.Except(["allowsCgroupV1"]).Order(),
+            Shown("NetworkStep").Concat(Shown("../Settings/SettingsFields")).Order()
+        );
     }
 
     private static IEnumerable<string> Shown(string step) =>

@@ -184,6 +184,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
     {
         var page = await OpenAsync();
         ToNetwork(page);
+        page.Find("[aria-label^='Control plane'] .disclosure").Click();
         Field(page, "kubeadm configuration").Change("kind: Deployment");
         await page.InvokeAsync(() => Button(page, "Run preflight").Click());
         Assert.Equal("true", Field(page, "kubeadm configuration").GetAttribute("aria-invalid"));

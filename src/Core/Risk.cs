@@ -1,4 +1,4 @@
-namespace ClusterPanel.Core.Checks;
+namespace ClusterPanel.Core;
 
 /// <summary>Something that stops a change until a user accepts it.</summary>
 /// <param name="Name">What users accept it by, such as <c>budget:default/db</c>. It stays the same while its cause does.</param>

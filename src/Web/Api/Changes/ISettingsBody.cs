@@ -1,0 +1,16 @@
+using ClusterPanel.Web.Api.Contracts;
+
+namespace ClusterPanel.Web.Api.Changes;
+
+/// <summary>The fields that a creation and a change of settings share.</summary>
+internal interface ISettingsBody
+{
+    string? KubeadmConfiguration { get; }
+    IReadOnlyList<RegistrySetting>? Registries { get; }
+    AuditLogSetting? AuditLog { get; }
+    bool? EncryptsSecrets { get; }
+    bool? WithoutKubeProxy { get; }
+    bool? WithoutCoreDns { get; }
+    IReadOnlyList<FileSetting>? Files { get; }
+    IReadOnlyList<PatchSetting>? Patches { get; }
+}
