@@ -55,15 +55,12 @@ public sealed class ClusterChangeService
     {
         await _access.RequireAsync(Role.Operator, cancellationToken);
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
-        // This warning is no part of the plan, because its hash would change with the cluster's pods.
-        return
-            DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
-            && await _services.Health.CheckDrainAsync(cluster.Spec, nodes, cancellationToken) is { } warning
-            ? preview with
-            {
-                Warnings = [.. preview.Warnings, warning],
-            }
-            : preview;
+        // These warnings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
+        var drain = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
+            ? await _services.Health.CheckDrainAsync(cluster.Spec, nodes, cancellationToken)
+            : null;
+        var files = await OwnerFiles.WarningAsync(preview.Plan, _services.Health, cancellationToken);
+        return preview with { Warnings = [.. preview.Warnings, .. new[] { drain, files }.OfType<Message>()] };
     }
 
     /// <summary>Stores a deployment. A panel process starts to run it within two seconds.</summary>
@@ -146,7 +143,6 @@ public sealed class ClusterChangeService
         var accepted = AcceptedRisks.Of(change);
         var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
-        plan = await OwnerFiles.NameAsync(plan, _services.Health, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
         var replacedWarning =

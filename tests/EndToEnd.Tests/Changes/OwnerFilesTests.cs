@@ -56,7 +56,9 @@ public sealed class OwnerFilesTests
         await lab.RunAsync("h1", "touch /etc/kubernetes/pki/later.key");
         await lab.RunAsync("h3", "touch /root/refuse");
         var life = new Life(scenario, hosts.ToDictionary(h => h.Name), [], creation.ClusterId, Limit, shared: true);
-        var replacement = await life.StartAsync(new ReplaceMaster(life.Id, hosts[0].Id, hosts[2].Id, false, new DrainOptions()));
+        var change = new ReplaceMaster(life.Id, hosts[0].Id, hosts[2].Id, false, new DrainOptions());
+        var warning = string.Join(' ', (await panel.Changes.PreviewAsync(change, None)).Warnings.Select(w => w.English));
+        var replacement = await life.StartAsync(change);
         await scenario.EndsAsync(replacement, DeploymentStatus.Failed, Limit);
 
         var cluster = await life.ClusterAsync();
@@ -66,8 +68,9 @@ public sealed class OwnerFilesTests
 
         await lab.RunAsync("h3", "rm /root/refuse");
         await ResumeAsync(replacement, "h1", "h3");
-        await life.IsAsync(["h3"], ["h2"]);
-        var warning = (await panel.Journal.ReadPlanAsync(replacement.Id, None)).Warning!.English;
+        var etcd = await panel.Health.ReadEtcdAsync((await life.ClusterAsync()).Spec, None);
+        Assert.Equal([("h3", true)], etcd.Select(m => (m.Name, m.Healthy)));
+        Assert.Equal("node/h2\nnode/h3\n", await lab.RunAsync("h3", $"{Life.Kubectl} get nodes -o name"));
         Assert.Contains(": /etc/kubernetes/pki/later.key. ", warning, StringComparison.Ordinal);
         Assert.Contains($": {string.Join(", ", Files.Split(' '))}.", warning, StringComparison.Ordinal);
 

@@ -13,21 +13,17 @@ internal static class OwnerFiles
 
     public static string Script { get; } = ShellScript.Text("owner-files", ("MOST", 1000));
 
-    /// <summary>The plan with a warning that names these files, if there are any.</summary>
-    public static async Task<Plan> NameAsync(Plan plan, ClusterHealthService health, CancellationToken cancellationToken)
+    /// <summary>A warning that names these files, or null if there are none.</summary>
+    public static async Task<Message?> WarningAsync(Plan plan, ClusterHealthService health, CancellationToken cancellationToken)
     {
         var cleaned = plan.Stages.Where(s => s.Effect == StageEffect.CleansHost).SelectMany(s => s.Hosts).Select(h => h.Member);
         var hosts = await health.RunAsync(cleaned, OwnerFilesMessages.ListOwnerFiles, _ => Script, Parse, cancellationToken);
         var unread = hosts.Where(h => h.Answer is null).Select(h => h.Member).ToList();
-        return plan with
-        {
-            Warning = ChangesMessages.Together([
-                plan.Warning,
-                .. Sentences("deleted", OwnerFilesMessages.OwnerFilesDeleted),
-                .. Sentences("restored", OwnerFilesMessages.OwnerFilesRestored),
-                unread.Count > 0 ? OwnerFilesMessages.OwnerFilesUnknown(unread) : null,
-            ]),
-        };
+        return ChangesMessages.Together([
+            .. Sentences("deleted", OwnerFilesMessages.OwnerFilesDeleted),
+            .. Sentences("restored", OwnerFilesMessages.OwnerFilesRestored),
+            unread.Count > 0 ? OwnerFilesMessages.OwnerFilesUnknown(unread) : null,
+        ]);
 
         // Hosts with the same files share a sentence.
         IEnumerable<Message> Sentences(string fate, Func<IEnumerable<ClusterMember>, Message, Message> sentence) =>

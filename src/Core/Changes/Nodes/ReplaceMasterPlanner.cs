@@ -47,6 +47,7 @@ internal sealed class ReplaceMasterPlanner(
                 old[0].Labels is { } labels ? new Dictionary<Guid, string> { [change.NewHostId] = labels } : [],
                 cancellationToken
             );
+            input = WithPatchesOf(old[0], input, change.NewHostId);
             var hasTwin = input.Spec.TwinOf(old[0]) is not null;
             var order = OrderAsync(spec, old[0], change.PoweredOff, hasTwin, cancellationToken);
             // A reinstalled host responds, although the old master no longer exists.
@@ -81,6 +82,21 @@ internal sealed class ReplaceMasterPlanner(
                 ),
             ]);
         }
+    }
+
+    // A patch with the old address, such as one for --bind-address, would keep the new master from starting.
+    private static PlanInput WithPatchesOf(ClusterMember old, PlanInput input, Guid newHostId)
+    {
+        var name = input.Spec.Members.Single(m => m.HostId == newHostId).NodeName;
+        var patches = input.Spec.Patches?.Select(p =>
+            p.Nodes is { } nodes && p.AppliesTo(old) && !p.Text.Contains(old.Address, StringComparison.Ordinal)
+                ? p with
+                {
+                    Nodes = [.. nodes.Union([name])],
+                }
+                : p
+        );
+        return new PlanInput(input.ClusterId, input.Spec with { Patches = patches?.ToList() }, input.Package);
     }
 
     private async Task<ReplacedMaster> OrderAsync(

@@ -43,7 +43,7 @@ public sealed class OwnerFilesTests
         bench.Sessions.Respond = (host, _, _) =>
             Task.FromResult(FakeSessions.Ok(host.Name == "h3" ? "restored /c\n" : $"deleted /a b\ndeleted /{new string('x', 400)}\n"));
 
-        var plan = await bench.PlanAsync(new ResetCluster(Samples.ClusterId, [Samples.HostId(5)]));
+        var preview = await bench.PreviewAsync(new ResetCluster(Samples.ClusterId, [Samples.HostId(5)]));
 
         Assert.Equal(
             ChangesMessages.Together(
@@ -51,7 +51,7 @@ public sealed class OwnerFilesTests
                 OwnerFilesMessages.OwnerFilesRestored([hosts[2]], "/c"),
                 OwnerFilesMessages.OwnerFilesUnknown([hosts[3]])
             ),
-            plan.Warning
+            Assert.Single(preview.Warnings)
         );
     }
 }

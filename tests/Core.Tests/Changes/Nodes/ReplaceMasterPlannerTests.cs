@@ -193,6 +193,19 @@ public sealed class ReplaceMasterPlannerTests
         Assert.Equal("with", Assert.Single(e.Errors).Field);
     }
 
+    [Theory]
+    [InlineData("h2", "maxPods: 200", "h2 h6")]
+    [InlineData("h2", "address: 10.0.0.12", "h2")]
+    [InlineData("h3", "maxPods: 200", "h3")]
+    public async Task PreviewAsync_PatchOfOneMaster_ReachesItsSuccessorIfItFits(string node, string text, string expected)
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Patches = [new("kubeletconfiguration", text) { Nodes = [node] }] };
+
+        var plan = await PlanAsync(isOff: false);
+
+        Assert.Equal(expected.Split(' '), Assert.Single(plan.Spec.Patches!).Nodes);
+    }
+
     private void NameLikeTheNewHost(string master) =>
         _bench.Cluster.Spec = _bench.Cluster.Spec with
         {
