@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
@@ -142,6 +143,8 @@ public sealed class ClusterChangeService
         var planner = change.NewPlanner(_services);
         var accepted = AcceptedRisks.Of(change);
         var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
+        // In other changes than those of the settings, it shows the kept edits by hand.
+        plan = plan with { Difference = SettingsDifference.Of(cluster.Spec, plan.Spec) is { Length: > 0 } difference ? difference : null };
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);

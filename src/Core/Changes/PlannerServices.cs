@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Monitoring;
 
@@ -14,4 +15,7 @@ internal sealed record PlannerServices(
 )
 {
     public EncryptionGuard Encryption => new(Health, Secrets);
+
+    public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>
+        FoundEdits.ReadAsync(clusterId, spec, Health, Secrets, cancellationToken);
 }

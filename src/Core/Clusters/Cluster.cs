@@ -55,6 +55,8 @@ public sealed class Cluster
 
         // A change can stop after the removal of a master's etcd member, and a repair then lets the master join again.
         Spec = Spec with { HasKeptMasters = spec.HasKeptMasters };
+        // In an upgrade, new ones are kept edits by hand. It can stop at a moment when only its plan has them.
+        Spec = neededPackageId is null ? Spec : Spec with { Patches = spec.Patches, Files = spec.Files };
         var added = spec.Members.Where(m => Spec.Members.All(o => o.HostId != m.HostId)).ToList();
         if (added.Count > 0)
         {
@@ -63,6 +65,8 @@ public sealed class Cluster
             {
                 Members = [.. spec.Members, .. Spec.Members.Where(m => spec.Members.All(n => n.HostId != m.HostId))],
                 NotCleaned = Spec.NotCleaned,
+                // Until kubeadm's ConfigMaps have the kept edits, they would look as if somebody had removed them.
+                KubeadmConfiguration = Spec.KubeadmConfiguration,
             };
         }
 

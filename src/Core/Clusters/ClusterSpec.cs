@@ -88,6 +88,10 @@ public sealed record ClusterSpec : ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ClusterSecret? EncryptionKey { get; init; }
 
+    /// <summary>IDs of the kept edits by hand that need no other setting, because no change touches them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? KeptEdits { get; init; }
+
     /// <summary>The masters, in the order in which they join.</summary>
     public IEnumerable<ClusterMember> ControlPlane => Members.Where(m => m.Role == NodeRole.ControlPlane);
 

@@ -4,6 +4,10 @@ internal static class CompatibilityMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(CompatibilityMessages));
 
+    public static Message CheckEncryption => Texts.Get();
+
+    public static Message EncryptionLost => Texts.Get();
+
     public static Message CommandSkipped(string key) => Texts.Get([key]);
 
     public static Message NeedsForwarding => Texts.Get();

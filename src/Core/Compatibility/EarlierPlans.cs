@@ -15,7 +15,10 @@ public static class EarlierPlans
 {
     /// <summary>The steps for stored plans of every known format.</summary>
     public static StepCatalog Catalog { get; } =
-        new([.. AllSteps.Catalog.Keys.Select(AllSteps.Catalog.Find), new JoinAndUseOwnApiServer()], Convert);
+        new(
+            [.. AllSteps.Catalog.Keys.Select(AllSteps.Catalog.Find), new JoinAndUseOwnApiServer(), new CheckEncryptionForUpgrade()],
+            Convert
+        );
 
     /// <summary>Parses a stored plan. The first ones had no effects, by which pages decide whether a host can be skipped.</summary>
     public static Plan Read(string json)

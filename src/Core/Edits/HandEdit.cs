@@ -2,7 +2,7 @@ namespace ClusterPanel.Core.Edits;
 
 /// <summary>Something that differs from what kubeadm writes from a cluster's settings. It contains no secret.</summary>
 /// <param name="Id">The name by which users revert it or accept its loss. Another value has another name.</param>
-/// <param name="Target">A target of patches, one of kubeadm's ConfigMaps, <c>manifests</c> or <c>file</c>.</param>
+/// <param name="Target">A target of patches, one of kubeadm's ConfigMaps, <c>manifests</c>, <c>kubelet.service</c> or <c>file</c>.</param>
 /// <param name="Field">The flag, field or file. Empty if the whole object is deleted.</param>
 /// <param name="Text">All of it in one line.</param>
 public sealed record HandEdit(string Id, string Target, string Field, Message Text)
@@ -19,6 +19,6 @@ public sealed record HandEdit(string Id, string Target, string Field, Message Te
     /// <summary>Why it cannot become a setting, or null if it can.</summary>
     public Message? WhyNotKept { get; init; }
 
-    /// <summary>False if stored data may need its encryption keys.</summary>
+    /// <summary>False if stored data may need its encryption keys, or if it is in kubelet's unit.</summary>
     public bool CanRevert { get; init; } = true;
 }

@@ -4,8 +4,4 @@ namespace ClusterPanel.Core.Edits;
 /// <param name="All">The edits.</param>
 /// <param name="Unread">What could not be compared, and why.</param>
 /// <param name="ReadAt">When the reading began.</param>
-public sealed record HandEdits(IReadOnlyList<HandEdit> All, IReadOnlyList<Message> Unread, DateTimeOffset ReadAt)
-{
-    /// <summary>What stops a change that would lose it, until a user accepts that.</summary>
-    public IReadOnlyList<Risk> Risks { get; init; } = [];
-}
+public sealed record HandEdits(IReadOnlyList<HandEdit> All, IReadOnlyList<Message> Unread, DateTimeOffset ReadAt);

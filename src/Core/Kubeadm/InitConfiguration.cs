@@ -17,7 +17,10 @@ public static class InitConfiguration
     /// <param name="master">The first master.</param>
     /// <param name="package">The package, which determines the repository of the images.</param>
     public static string Text(ClusterSpec spec, ClusterMember master, PackageManifest package) =>
-        OwnConfiguration.AddTo(Generate(spec, master, package), spec, master.Role);
+        Text(spec, master, PackageImages.Repository(package));
+
+    internal static string Text(ClusterSpec spec, ClusterMember master, string repository) =>
+        OwnConfiguration.AddTo(Generate(spec, master, repository), spec, master.Role);
 
     /// <summary>The document for kube-proxy, without the cluster's own settings.</summary>
     internal static string KubeProxy(ClusterSpec spec) =>
@@ -31,7 +34,7 @@ public static class InitConfiguration
 
             """;
 
-    private static string Generate(ClusterSpec spec, ClusterMember master, PackageManifest package)
+    private static string Generate(ClusterSpec spec, ClusterMember master, string repository)
     {
         var api = KubeadmApi.For(spec.Version);
         return $"""
@@ -49,7 +52,7 @@ public static class InitConfiguration
             kubernetesVersion: "{spec.Version}"
             clusterName: "kubernetes"
             controlPlaneEndpoint: "{spec.ControlPlaneEndpoint}"
-            imageRepository: "{PackageImages.Repository(package)}"
+            imageRepository: "{repository}"
             networking:
               dnsDomain: "{spec.DnsDomain}"
               podSubnet: "{spec.PodSubnet}"

@@ -372,7 +372,7 @@ internal sealed class OwnConfiguration
         }
     }
 
-    private static string[] ApisOf(string kind) =>
+    public static string[] ApisOf(string kind) =>
         kind switch
         {
             ConfigurationFields.Kubelet => KubeletApis,

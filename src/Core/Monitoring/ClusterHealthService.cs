@@ -253,6 +253,14 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             cancellationToken
         );
 
+    /// <summary>The same for several commands in one session.</summary>
+    internal Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> ReadAllAsync<T>(
+        IEnumerable<ClusterMember> members,
+        Func<ClusterMember, IHostSession, Task<T>> read,
+        CancellationToken cancellationToken
+    )
+        where T : class => sessions.ReadAllAsync(hosts, members, read, cancellationToken);
+
     private static List<EtcdData> Data(
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,
         ClusterHealth? last

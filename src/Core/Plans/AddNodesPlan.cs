@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
 
@@ -13,12 +14,14 @@ public static class AddNodesPlan
     /// <summary>Computes the plan.</summary>
     /// <param name="input">The cluster with its new members.</param>
     /// <param name="members">The current members.</param>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> members)
+    /// <param name="edits">What happens to edits by hand.</param>
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> members, EditHandling? edits = null)
     {
         var added = input.Spec.Members.ExceptBy(members.Select(m => m.HostId), m => m.HostId).ToList();
         var plan = new PlanBuilder(input);
         plan.Run(new ClaimHost()).On(added);
         plan.Then().Prepare(added);
+        plan.StoreEdits(edits, added[0]);
         plan.Then().CheckBeforeJoin(added);
         plan.Then().Join(added, members);
         return plan.Build(PlanMessages.AddNodes(added, input.Spec));

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
 
@@ -13,7 +14,8 @@ public static class RecoverEtcdPlan
     /// <summary>Computes the plan.</summary>
     /// <param name="input">The cluster with one master. Lost masters are in the list of hosts that were not cleaned.</param>
     /// <param name="lost">The lost masters.</param>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> lost)
+    /// <param name="edits">What happens to edits by hand.</param>
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> lost, EditHandling? edits = null)
     {
         var survivor = input.Spec.ControlPlane.Single();
         var plan = new PlanBuilder(input);
@@ -21,6 +23,7 @@ public static class RecoverEtcdPlan
         plan.Run(new RestoreEtcd()).On(survivor).OneByOne();
         plan.Then().UpdateLoadBalancers(PlanMessages.UnlistLostMasters).Named("leave-load-balancer-lists").When(lost.Count > 0);
         plan.Then().Run(new DeleteNode()).On(lost);
+        plan.StoreEdits(edits, survivor);
         return plan.Build(PlanMessages.RecoverEtcd(survivor, input.Spec));
     }
 }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
 
@@ -8,7 +9,7 @@ namespace ClusterPanel.Core.Plans;
 public static class RepairNodesPlan
 {
     /// <summary>Computes the plan.</summary>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes)
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, EditHandling? edits = null)
     {
         var plan = new PlanBuilder(input);
         // This step comes first because it refuses hosts that never joined. They have no record of their original state.
@@ -24,6 +25,7 @@ public static class RepairNodesPlan
         plan.Run(new IssueKubeletCertificates()).On(nodes);
         plan.WriteRegistries(nodes).OneByOne();
         plan.Run(new VerifyNode()).On(nodes);
+        plan.StoreEdits(edits, nodes[0]);
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));
     }
 

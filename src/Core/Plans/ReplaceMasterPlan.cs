@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Steps;
 
@@ -15,7 +16,15 @@ public static class ReplaceMasterPlan
     /// <param name="old">The old master.</param>
     /// <param name="drain">How the old master is drained.</param>
     /// <param name="order">When the old master leaves.</param>
-    public static Plan Build(PlanInput without, PlanInput input, ClusterMember old, DrainOptions drain, ReplacedMaster order)
+    /// <param name="edits">What happens to edits by hand.</param>
+    public static Plan Build(
+        PlanInput without,
+        PlanInput input,
+        ClusterMember old,
+        DrainOptions drain,
+        ReplacedMaster order,
+        EditHandling? edits = null
+    )
     {
         var added = input.Spec.ControlPlane.Single(m => without.Spec.Members.All(o => o.HostId != m.HostId));
         var plan = new PlanBuilder(input);
@@ -40,6 +49,7 @@ public static class ReplaceMasterPlan
             plan.Then().Prepare(added);
         }
 
+        plan.StoreEdits(edits, added);
         // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
         plan.Then().CheckBeforeJoin(added);
         if (order == ReplacedMaster.LeavesAfterPreparation)

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Packages;
@@ -24,6 +25,7 @@ public static class UpgradeClusterPlan
     /// <param name="workers">All workers, in the order in which they start.</param>
     /// <param name="wave">How many workers are upgraded together.</param>
     /// <param name="drain">How nodes are drained.</param>
+    /// <param name="edits">What happens to edits by hand.</param>
     public static Plan Build(
         Guid clusterId,
         ClusterSpec current,
@@ -31,7 +33,8 @@ public static class UpgradeClusterPlan
         IReadOnlyList<ClusterMember> masters,
         IReadOnlyList<ClusterMember> workers,
         WorkerWave wave,
-        DrainOptions drain
+        DrainOptions drain,
+        EditHandling? edits = null
     )
     {
         var stages = new List<Stage>();
@@ -41,7 +44,8 @@ public static class UpgradeClusterPlan
             var spec = current with { Version = package.Manifest.Version, PackageId = package.Id };
             // At the end, etcd's leadership is with the first master. It is therefore the last one of the next version.
             IReadOnlyList<ClusterMember> order = [.. masters.Skip(hop % masters.Count), .. masters.Take(hop % masters.Count)];
-            var part = Stages(new PlanInput(clusterId, spec, package), order, workers, wave, drain);
+            var part = Stages(new PlanInput(clusterId, spec, package), order, workers, wave, drain, edits);
+            edits = edits is null ? null : edits with { Values = [], Undone = [] };
             stages.AddRange(packages.Count == 1 ? part : part.Select(s => Of(hop, spec, s)));
             milestones.Add(new(stages.Count, spec));
         }
@@ -57,12 +61,16 @@ public static class UpgradeClusterPlan
         IReadOnlyList<ClusterMember> masters,
         IReadOnlyList<ClusterMember> workers,
         WorkerWave wave,
-        DrainOptions drain
+        DrainOptions drain,
+        EditHandling? edits
     )
     {
         var all = input.Spec.Members;
         var plan = new PlanBuilder(input);
-        plan.Then(mayPause: true).Run(new CheckClusterForUpgrade()).On(masters[0]).OneByOne();
+        // The checks must see the kept edits.
+        plan.Then(mayPause: true).CheckEdits(edits, masters, isUpgrade: true).Suffixed("-to-store").When(edits?.Values.Count > 0);
+        plan.StoreEdits(edits, masters[0]);
+        plan.Run(new CheckClusterForUpgrade()).On(masters[0]).OneByOne();
         plan.Run(new CheckHostForUpgrade()).On(all);
 
         plan.Then().SendPackageTo(all);
@@ -71,12 +79,14 @@ public static class UpgradeClusterPlan
         plan.Run(new CheckSettings(), SettingsCheck.Upgrade).On(all);
 
         // From here on, the deployment does not pause until all masters have the new version.
-        // The static pods are checked last, because somebody can edit them or kubeadm's configuration during a pause.
-        plan.Then(mayPause: true).Run(new CheckStaticPodsForUpgrade()).On(masters);
+        // Edits by hand are checked last, because somebody can make them during a pause.
+        plan.Then(mayPause: true).CheckEdits(edits, all, isUpgrade: true);
+        plan.MoveStrayManifests(edits);
+        plan.RevertDnsImage(edits, masters[0]);
         plan.Then().Run(new SnapshotBeforeUpgrade()).On(masters).OneByOne();
         plan.Run(new ConfigureUpgrade()).On(masters[0]).OneByOne();
         plan.HideKubeadmAddOns(masters[0]);
-        plan.Then().UpgradeMasters(masters, drain);
+        plan.Then().UpgradeMasters(masters, drain, edits);
         plan.Then().ListAllMasters().On(workers);
         var knowsValidity = KubeadmApi.KnowsValidity(input.Spec.Version);
         plan.Then().Run(new ConfigureUpgrade()).On(masters[0]).OneByOne().Named("configure-upgrade-validity").When(knowsValidity);
@@ -88,6 +98,7 @@ public static class UpgradeClusterPlan
 
         var cordon = plan.Then().Run(new EnterMaintenance(), new MaintenanceLimits(wave.MaxUnavailable)).On(workers).StartsWave(wave);
         cordon.Cordons().Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
+        plan.CheckEdits(edits, workers, isUpgrade: true).Suffixed("-workers");
         plan.Run(new UpgradeNode(), drain).On(workers).AtOnce(wave.AtOnce).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
 
         plan.Then().Run(new ConfigureKubectl()).On(masters);
@@ -98,7 +109,7 @@ public static class UpgradeClusterPlan
     }
 
     // Clients would notice that an API server or its etcd restarts, so the workers' load balancers skip that master.
-    private static void UpgradeMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, DrainOptions drain)
+    private static void UpgradeMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, DrainOptions drain, EditHandling? edits)
     {
         if (EtcdUpdate.In(plan.Input.Package.Manifest) is not null)
         {
@@ -112,6 +123,7 @@ public static class UpgradeClusterPlan
         foreach (var master in masters)
         {
             var nextLeader = master == masters[^1] ? masters[0] : masters[^1];
+            plan.Then().CheckEdits(edits, [master], isUpgrade: true).InTurnOf(master).When(master != masters[0]);
             plan.Then().Run(new MoveDnsPods()).InTurnOf(master).When(plan.Input.Spec.Members.Count > 1);
             plan.Then().Unlist(master);
             plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);

@@ -15,7 +15,7 @@ internal static class UpgradeChecks
     public static readonly Check EtcdVersion = Declare("etcd-version");
     public static readonly Check Configuration = Declare("kubeadm-configuration");
     public static readonly Check Settings = Declare("removed-settings");
-    public static readonly Check StaticPods = Declare("edited-static-pods");
+    public static readonly Check Edits = Declare("edited-static-pods");
     public static readonly Check Objects = Declare("removed-apis");
     public static readonly Check Pods = Declare("drain");
     public static readonly Check Corefile = Declare("corefile");

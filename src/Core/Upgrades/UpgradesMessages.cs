@@ -94,19 +94,7 @@ internal static class UpgradesMessages
     public static Message EtcdRecommended(Version recommended) => Texts.Get([recommended]);
 
     public static Message MigrateConfiguration => Texts.Get();
-    public static Message ReadManifests => Texts.Get();
-    public static Message Manifests => Texts.Get();
-    public static Message ManifestItem => Texts.Get();
-    public static Message NotCompared => Texts.Get();
 
-    public static Message EditsLost(int count) => Texts.Get([count]);
-
-    public static Message Volume(string component, string source, string path) => Texts.Get([component, source, path]);
-
-    public static Message KeepEdits => Texts.Get();
-    public static Message KeepEncryption => Texts.Get([KeepEdits]);
-
-    public static Message CompareAgain => Texts.Get();
     public static Message None => Texts.Get();
 
     public static Message Removed(int count) => Texts.Get([count]);

@@ -28,6 +28,7 @@ public sealed class ClusterWatch(
     private static readonly TimeSpan Nodes = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Hosts = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Certificates = TimeSpan.FromDays(1);
+    private static readonly TimeSpan UnwatchedEdits = TimeSpan.FromMinutes(10);
 
     // A kubelet that starts again registers its Node within a second or two, tainted until its network is ready.
     private static readonly TimeSpan NodesWhileOneMayReturn = TimeSpan.FromSeconds(2);
@@ -112,6 +113,12 @@ public sealed class ClusterWatch(
             {
                 watched.Certificates.Begin(now, Certificates, () => true, () => ReadCertificatesAsync(cluster, stop));
             }
+
+            if (cluster.Status == ClusterStatus.Ready)
+            {
+                var every = now - watched.ShownAt < LookDuration ? Hosts : UnwatchedEdits;
+                watched.Edits.Begin(now, every, () => began, () => ReadEditsAsync(cluster, watched.EditWatch, stop));
+            }
         }
     }
 
@@ -124,6 +131,7 @@ public sealed class ClusterWatch(
         {
             watched.Nodes.Request();
             watched.Hosts.Request();
+            watched.Edits.Request();
         }
 
         if (changed)
@@ -131,6 +139,13 @@ public sealed class ClusterWatch(
             watched.Certificates.Request();
         }
 
+        // A deployment has begun or ended, and can have kept or reverted them.
+        if (watched.Version != cluster.Version && views.Of(cluster.Id).Edits is not null)
+        {
+            watched.Edits.Request();
+        }
+
+        watched.Version = cluster.Version;
         if (views.TakeShown(cluster.Id))
         {
             watched.ShownAt = now;
@@ -192,6 +207,32 @@ public sealed class ClusterWatch(
         }
     }
 
+    private async Task ReadEditsAsync(Cluster listed, EditWatch watch, CancellationToken stop)
+    {
+        try
+        {
+            await using var scope = scopes.CreateAsyncScope();
+            var (services, now) = (scope.ServiceProvider, time.GetUtcNow());
+            var clusters = services.GetRequiredService<IClusterStore>();
+            var current = await services.GetRequiredService<IDeploymentStore>().FindCurrentAsync(listed.Id, stop);
+            // What a deployment changes would look like edits, also beside the spec from just before its end.
+            var edits = current is { IsFinished: false }
+                ? new(views.Of(listed.Id).Edits?.All ?? [], [current.InTheWay], now)
+                : await watch.ReadAsync(
+                    await clusters.FindAsync(listed.Id, stop) ?? listed,
+                    services.GetRequiredService<ClusterHealthService>(),
+                    clusters,
+                    now,
+                    stop
+                );
+            views.Set(listed.Id, v => v with { Edits = edits });
+        }
+        catch (Exception e) when (e is not OperationCanceledException)
+        {
+            Log.WatchFailed(logger, e);
+        }
+    }
+
     private async Task ReadCertificatesAsync(Cluster cluster, CancellationToken stop)
     {
         try
@@ -216,6 +257,8 @@ public sealed class ClusterWatch(
     {
         public int MemberCount { get; set; }
 
+        public int Version { get; set; }
+
         /// <summary>When a user last looked at it.</summary>
         public DateTimeOffset ShownAt { get; set; }
 
@@ -229,6 +272,10 @@ public sealed class ClusterWatch(
         public PeriodicReading Hosts { get; } = new();
 
         public PeriodicReading Certificates { get; } = new();
+
+        public PeriodicReading Edits { get; } = new();
+
+        public EditWatch EditWatch { get; } = new();
     }
 
     /// <summary>A reading that is repeated at an interval and never runs twice at once.</summary>

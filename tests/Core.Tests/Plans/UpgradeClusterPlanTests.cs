@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
@@ -20,7 +21,6 @@ public sealed class UpgradeClusterPlanTests
                 "send-package",
                 "import-images",
                 "check-settings",
-                "upgrade-check-static-pods",
                 "upgrade-snapshot",
                 "configure-upgrade",
                 .. OfMaster("h1"),
@@ -142,7 +142,7 @@ public sealed class UpgradeClusterPlanTests
     [Fact]
     public void Build_SeveralVersions_PausesOnlyWhileAllMastersHaveTheSame() =>
         Assert.Equal(
-            ["upgrade-check-cluster", "upgrade-check-static-pods", "2-upgrade-check-cluster", "2-upgrade-check-static-pods"],
+            ["upgrade-check-cluster", "upgrade-snapshot", "2-upgrade-check-cluster", "2-upgrade-snapshot"],
             Build(Samples.Spec(), "v1.21.2", "v1.22.17").Stages.Where(s => s.MayPause).Select(s => s.Key)
         );
 
@@ -176,6 +176,37 @@ public sealed class UpgradeClusterPlanTests
             isCorrected ? ["configure-upgrade", "configure-upgrade-validity"] : ["configure-upgrade"],
             Build(Samples.Spec(before), after).Stages.Where(s => s.Step == "configure-upgrade").Select(s => s.Key)
         );
+
+    [Fact]
+    public void Build_WithEditsByHand_StoresThemOnceAndChecksEachNodeBeforeItsTurn()
+    {
+        var spec = Samples.Spec(masters: 2);
+        var image = new Difference("corednsdeployment", ["[name=coredns]", "image"], null, null, null);
+        var edits = new EditHandling(spec)
+        {
+            Known = [],
+            Values = [new("KubeletConfiguration", ["maxPods"], null)],
+            Undone = [image],
+        };
+
+        var plan = UpgradeClusterPlan.Build(
+            Samples.ClusterId,
+            spec,
+            [Samples.OtherPackage("v1.21.2"), Samples.OtherPackage("v1.22.17")],
+            [.. spec.ControlPlane],
+            [.. spec.Workers],
+            new(1, 1),
+            new(),
+            edits
+        );
+
+        Assert.Equal(
+            "check-edits-to-store store-edits check-edits revert-coredns-image check-edits-h2 check-edits-workers "
+                + "2-check-edits 2-check-edits-h1 2-check-edits-workers",
+            string.Join(' ', plan.Stages.Select(s => s.Key).Where(k => k.Contains("edits") || k.Contains("revert")))
+        );
+        Assert.Equal(["check-edits-to-store", "check-edits"], plan.Stages.Where(s => s.MayPause).Take(2).Select(s => s.Key));
+    }
 
     private static Plan Build(ClusterSpec spec, params string[] versions) =>
         UpgradeClusterPlan.Build(

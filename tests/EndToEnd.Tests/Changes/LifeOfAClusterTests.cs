@@ -190,6 +190,7 @@ public sealed class LifeOfAClusterTests
         Assert.Contains("cannot be read, so it cannot be changed", refused.Message, StringComparison.Ordinal);
         await life.IsAsync(["h6"], [Client]);
         Assert.Equal(["h2"], (await life.ClusterAsync()).Spec.NotCleaned.Select(m => m.HostName));
+        await OwnersEdits.AreNoneAsync(life.Scenario, life.Id);
         // It returns with its old data, and is not a member.
         await lab.DoAsync("start", "h2");
         await life.AreMembersAsync("h6");

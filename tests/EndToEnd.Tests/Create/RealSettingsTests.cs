@@ -119,24 +119,21 @@ public sealed class RealSettingsTests
         await scenario.UntilHostAsync("h1", $"pgrep -f '[e]ncryption-provider-config' && {Life.Kubectl} get --raw /readyz", Limit);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create secret generic kept --from-literal=a=b");
         var edits = await EditsAsync();
-        Assert.Equal(["h1: kube-apiserver --encryption-provider-config", "h1: kube-apiserver --profiling"], edits.Items);
-        Assert.Equal(Verdict.Failed, edits.Verdict);
+        Assert.Equal((Verdict.Warning, 2), (edits.Verdict, edits.Items.Count));
 
         await scenario.Lab.RunAsync("h1", "echo 'KUBELET_EXTRA_ARGS=--max-pods=90 --no-such-flag' > /etc/default/kubelet");
-        await ConfigureAsync("s/dns: {}/dns: {imageRepository: 127.0.0.1, imageTag: v0.1}/");
+        await ConfigureAsync("s/dns: {}/dns: {imageRepository: 127.0.0.1}/");
         var upgrade = await scenario.StartAsync(new UpgradeCluster(id, [next.Id]));
-        await FailsAsync(scenario, upgrade, "coredns:v0.1");
-        await RetryAsync("s/dns: {imageRepository: 127.0.0.1, imageTag: v0.1}/dns: {}/");
+        await FailsAsync(scenario, upgrade, "127.0.0.1/coredns");
+        await RetryAsync("/imageRepository: 127.0.0.1/d");
         await FailsAsync(scenario, upgrade, "NodeSwap to false, feature is locked", "/etc/default/kubelet: unknown flag: --no-such-flag");
         await scenario.Lab.RunAsync("h1", "sed -i 's/ --no-such-flag//' /etc/default/kubelet");
         await RetryAsync("s/NodeSwap=false/NodeSwap=true/");
-        await FailsAsync(scenario, upgrade, "cannot read Secrets");
-        await RetryAsync($"s/name: feature-gates/name: encryption-provider-config/; s|NodeSwap=true|{Keys}|");
         await scenario.EndsAsync(upgrade, DeploymentStatus.Succeeded, Limit);
 
         Assert.Equal("Yg==", (await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get secret kept -o 'jsonpath={{.data.a}}'")).Trim());
         Assert.DoesNotContain(await scenario.LogAsync(upgrade), l => l.Text.Contains("is not checked", StringComparison.Ordinal));
-        Assert.Empty((await EditsAsync()).Items);
+        Assert.Equal(["NodeSwap=true", "NodeSwap=true"], (await OwnersEdits.ReadAsync(scenario, id)).Select(e => e.Actual));
 
         await ConfigureAsync("s/PodNodeSelector/NoSuchPlugin/");
         await FailsAsync(scenario, await scenario.StartAsync(new AddNodes(id, [hosts[1].Id], [])), "rejects apiServer", "NoSuchPlugin");
@@ -158,7 +155,7 @@ public sealed class RealSettingsTests
     }
 
     [Fact]
-    public async Task StaticPods_OfAJoinedMasterAndWithANewQuota_HaveNoEdits()
+    public async Task StaticPods_OfAJoinedMasterAndWithNewQuotaAndNames_HaveNoEdits()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.34");
@@ -166,6 +163,8 @@ public sealed class RealSettingsTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, [hosts[0]], 1, package);
         await scenario.DoAsync(new ChangeEtcdQuota(id, 4), Limit);
+        await scenario.DoAsync(new ChangeApiServerNames(id, ["k8s.example.org"]), Limit);
+        await OwnersEdits.AreNoneAsync(scenario, id);
         await scenario.DoAsync(new AddNodes(id, [hosts[1].Id], []), Limit);
 
         var spec = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec;

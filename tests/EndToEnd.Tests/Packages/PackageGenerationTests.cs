@@ -80,6 +80,7 @@ public sealed class PackageGenerationTests
 
     private static async Task ResetAsync(Life life)
     {
+        await OwnersEdits.AreNoneAsync(life.Scenario, life.Id);
         await life.DoAsync(new ResetCluster(life.Id, []));
         Assert.Equal(ClusterStatus.Removed, (await life.ClusterAsync()).Status);
         foreach (var host in life.Names)

@@ -63,6 +63,7 @@ public sealed class ControlPlaneSettingsTests
         await GoesBackAsync(scenario, id, "20000-32767", "all-ports");
         await GoesBackAsync(scenario, id, "snapshot-count", "no-such-flag");
         await scenario.Lab.RunAsync("h1", RunsRight);
+        await OwnersEdits.AreNoneAsync(scenario, id);
         Assert.Contains("20000-32767", await scenario.Lab.RunAsync("h1", ReadMap), StringComparison.Ordinal);
 
         await scenario.DoAsync(Change(id, ""), Limit);

@@ -108,6 +108,7 @@ public sealed class EtcdUpdateTests
         Assert.Contains(await scenario.LogAsync(upgrade), l => l.Text == $"etcd runs {Patch}");
         await UpgradeLab.RunsAsync(scenario, id, next, 1);
         await scenario.Lab.RunAsync("h1", $"grep /etcd:3.6 /etc/kubernetes/manifests/etcd.yaml && {Life.Kubectl} get secret kept");
+        await OwnersEdits.AreNoneAsync(scenario, id);
         var pinned = await scenario.Lab.RunAsync("h1", Pinned);
         Assert.All(next.Manifest.Images, image => Assert.Contains(image, pinned));
         Assert.DoesNotContain(":v1.33", pinned);

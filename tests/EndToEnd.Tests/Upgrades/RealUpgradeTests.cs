@@ -36,6 +36,9 @@ public sealed class RealUpgradeTests
 
         await UpgradeLab.RunsAsync(scenario, life.Id, packages[^1], 3);
         Assert.Equal("b", await scenario.Lab.RunAsync("h3", $"{Life.Kubectl} get secret kept -o 'jsonpath={{.data.a}}' | base64 -d"));
+        await OwnersEdits.AreNoneAsync(scenario, life.Id);
+        var spec = (await life.ClusterAsync()).Spec;
+        Assert.Equal((null, null, null), (spec.KubeadmConfiguration, spec.Patches, spec.KeptEdits));
         await CertificateFiles.AreLongAsync(scenario, ["h1", "h3"], ["h2"]);
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3"], real: true);
     }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Monitoring;
@@ -13,8 +14,10 @@ internal sealed class ChangeEtcdQuotaPlanner(RunningCluster running, ClusterHeal
     {
         InvalidInputException.ThrowIfAny([.. EtcdQuota.Check(change.QuotaGiB)]);
         var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        // A quota that was edited by hand and kept would come back with the next upgrade.
+        var patches = spec.Patches?.Where(p => !EditPatch.OnlyAdds(p, "--quota-backend-bytes")).ToList();
         return ChangeEtcdQuotaPlan.Build(
-            new PlanInput(cluster.Id, spec with { EtcdQuotaGiB = change.QuotaGiB }, null),
+            new PlanInput(cluster.Id, spec with { EtcdQuotaGiB = change.QuotaGiB, Patches = patches }, null),
             await health.ReadEtcdStateAsync(spec, cancellationToken)
         );
     }

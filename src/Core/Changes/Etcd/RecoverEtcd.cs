@@ -4,5 +4,5 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="ClusterId">ID of the cluster.</param>
 public sealed record RecoverEtcd(Guid ClusterId) : ClusterChange(ClusterId)
 {
-    internal override ChangePlanner NewPlanner(PlannerServices services) => new RecoverEtcdPlanner(services.Running, services.Health);
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new RecoverEtcdPlanner(services);
 }

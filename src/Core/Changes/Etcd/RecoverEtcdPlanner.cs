@@ -5,16 +5,15 @@ using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class RecoverEtcdPlanner(RunningCluster running, ClusterHealthService health)
-    : ChangePlanner<RecoverEtcd>(DeploymentKind.RecoverEtcd, "etcd.recover")
+internal sealed class RecoverEtcdPlanner(PlannerServices services) : ChangePlanner<RecoverEtcd>(DeploymentKind.RecoverEtcd, "etcd.recover")
 {
     public override Message? Confirms => ChangesMessages.RecoveringEtcd;
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, RecoverEtcd change, CancellationToken cancellationToken)
     {
         cluster.ThrowUnlessReady();
-        var reading = running.FindStateAsync(cluster, cancellationToken);
-        var current = await health.ReadAsync(cluster, null, cancellationToken);
+        var reading = services.Running.FindStateAsync(cluster, cancellationToken);
+        var current = await services.Health.ReadAsync(cluster, null, cancellationToken);
         var state = await reading;
         if ((EtcdRecovery.WhyNot(cluster.Spec, current) ?? WhyNot(state)) is { } why)
         {
@@ -23,19 +22,22 @@ internal sealed class RecoverEtcdPlanner(RunningCluster running, ClusterHealthSe
 
         // A master can refuse the panel, and still serve the cluster.
         var survivor = current.Survivor!;
-        var responding = await health.FindRespondingAsync([.. current.UnreadMasters.Select(u => u.Master)], survivor, cancellationToken);
+        var responding = await services.Health.FindRespondingAsync(
+            [.. current.UnreadMasters.Select(u => u.Master)],
+            survivor,
+            cancellationToken
+        );
         if (responding.Count > 0)
         {
             throw new ConflictException(ChangesMessages.LostMastersRespond(responding, survivor));
         }
 
         List<ClusterMember> lost = [.. cluster.Spec.ControlPlane.Where(m => m != survivor)];
-        return RecoverEtcdPlan.Build(
-            new PlanInput(cluster.Id, LeavingMembers.Without(cluster.Spec, lost, [.. lost.Select(m => m.HostId)]), null),
-            lost
-        ) with
+        var remaining = LeavingMembers.Without(cluster.Spec, lost, [.. lost.Select(m => m.HostId)]);
+        var edits = await services.KeepEditsAsync(change, remaining, remaining.Members, cancellationToken);
+        return RecoverEtcdPlan.Build(new PlanInput(cluster.Id, edits.Spec, null), lost, edits) with
         {
-            Warning = EtcdRecovery.Warning(current),
+            Warning = ChangesMessages.Together(EtcdRecovery.Warning(current), edits.Notice),
         };
     }
 

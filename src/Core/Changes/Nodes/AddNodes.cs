@@ -15,6 +15,5 @@ public sealed record AddNodes(Guid ClusterId, IReadOnlyList<Guid> MasterHostIds,
     /// <summary>The labels and taints of the new nodes, by host ID, as <see cref="Kubernetes.NodeLabels"/> reads them.</summary>
     public IReadOnlyDictionary<Guid, string> Labels { get; init; } = ReadOnlyDictionary<Guid, string>.Empty;
 
-    internal override ChangePlanner NewPlanner(PlannerServices services) =>
-        new AddNodesPlanner(services.Running, services.Joining, services.Health);
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new AddNodesPlanner(services);
 }

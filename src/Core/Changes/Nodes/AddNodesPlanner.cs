@@ -1,18 +1,16 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
-using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class AddNodesPlanner(RunningCluster running, JoiningMembers joining, ClusterHealthService health)
-    : ChangePlanner<AddNodes>(DeploymentKind.AddNodes, "nodes.add")
+internal sealed class AddNodesPlanner(PlannerServices services) : ChangePlanner<AddNodes>(DeploymentKind.AddNodes, "nodes.add")
 {
     protected override async Task<Plan> PlanAsync(Cluster cluster, AddNodes change, CancellationToken cancellationToken)
     {
-        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
-        var input = await joining.ExtendAsync(
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var input = await services.Joining.ExtendAsync(
             cluster.Id,
             spec,
             change.MasterHostIds,
@@ -21,12 +19,16 @@ internal sealed class AddNodesPlanner(RunningCluster running, JoiningMembers joi
             change.Labels,
             cancellationToken
         );
-        if (change.MasterHostIds.Count > 0 && EtcdQuorum.WhyNotAdd(await health.ReadEtcdAsync(spec, cancellationToken)) is { } why)
+        if (change.MasterHostIds.Count > 0 && EtcdQuorum.WhyNotAdd(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is { } why)
         {
             throw new ConflictException(ChangesMessages.MasterNotAddable(why));
         }
 
-        await joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
-        return AddNodesPlan.Build(input, spec.Members) with { Warning = await joining.WarningAsync(cluster, input, cancellationToken) };
+        await services.Joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
+        var edits = await services.KeepEditsAsync(change, input.Spec, spec.Members, cancellationToken);
+        return AddNodesPlan.Build(new(cluster.Id, edits.Spec, input.Package), spec.Members, edits) with
+        {
+            Warning = ChangesMessages.Together(await services.Joining.WarningAsync(cluster, input, cancellationToken), edits.Notice),
+        };
     }
 }

@@ -5,5 +5,5 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="HostIds">IDs of the nodes' hosts.</param>
 public sealed record RepairNodes(Guid ClusterId, IReadOnlyCollection<Guid> HostIds) : ClusterChange(ClusterId)
 {
-    internal override ChangePlanner NewPlanner(PlannerServices services) => new RepairNodesPlanner();
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new RepairNodesPlanner(services);
 }

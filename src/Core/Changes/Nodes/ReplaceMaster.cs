@@ -14,6 +14,5 @@ public sealed record ReplaceMaster(Guid ClusterId, Guid HostId, Guid NewHostId, 
     /// <summary>The new host's address that other nodes use, if the user has chosen it.</summary>
     public string? Address { get; init; }
 
-    internal override ChangePlanner NewPlanner(PlannerServices services) =>
-        new ReplaceMasterPlanner(services.Running, services.Joining, services.Leaving, services.Health);
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new ReplaceMasterPlanner(services);
 }

@@ -2,21 +2,16 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class ReplaceMasterPlanner(
-    RunningCluster running,
-    JoiningMembers joining,
-    LeavingMembers leaving,
-    ClusterHealthService health
-) : ChangePlanner<ReplaceMaster>(DeploymentKind.ReplaceMaster, "master.replace")
+internal sealed class ReplaceMasterPlanner(PlannerServices services)
+    : ChangePlanner<ReplaceMaster>(DeploymentKind.ReplaceMaster, "master.replace")
 {
     protected override async Task<Plan> PlanAsync(Cluster cluster, ReplaceMaster change, CancellationToken cancellationToken)
     {
-        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var errors = new List<FieldError>();
         var old = LeavingMembers.Choose(spec, [change.HostId], NodeRole.ControlPlane, "name", errors);
         if (spec.ControlPlane.Count() == 1 && change.PoweredOff)
@@ -38,7 +33,7 @@ internal sealed class ReplaceMasterPlanner(
         try
         {
             // Checks the request before it connects to a host.
-            var input = await joining.ExtendAsync(
+            var input = await services.Joining.ExtendAsync(
                 cluster.Id,
                 isReinstalled ? remaining with { NotCleaned = spec.NotCleaned } : remaining,
                 [change.NewHostId],
@@ -47,6 +42,13 @@ internal sealed class ReplaceMasterPlanner(
                 old[0].Labels is { } labels ? new Dictionary<Guid, string> { [change.NewHostId] = labels } : [],
                 cancellationToken
             );
+            var edits = await services.KeepEditsAsync(
+                change,
+                input.Spec,
+                (change.PoweredOff ? remaining : spec).Members,
+                cancellationToken
+            );
+            input = new(cluster.Id, edits.Spec, input.Package);
             input = WithPatchesOf(old[0], input, change.NewHostId);
             var hasTwin = input.Spec.TwinOf(old[0]) is not null;
             var order = OrderAsync(spec, old[0], change.PoweredOff, hasTwin, cancellationToken);
@@ -54,17 +56,18 @@ internal sealed class ReplaceMasterPlanner(
             await Task.WhenAll(
                 isReinstalled
                     ? Task.CompletedTask
-                    : leaving.CheckPowerAsync(old, change.PoweredOff ? [change.HostId] : [], cancellationToken),
+                    : services.Leaving.CheckPowerAsync(old, change.PoweredOff ? [change.HostId] : [], cancellationToken),
                 order
             );
-            await joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
-            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, await order) with
+            await services.Joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
+            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, await order, edits) with
             {
                 Warning = ChangesMessages.Together(
                     await order != ReplacedMaster.LeavesAfterPreparation ? null
                         : hasTwin ? ChangesMessages.TwinLeavesFirst(old[0])
                         : ChangesMessages.UnhealthyMasterLeavesFirst(old[0]),
-                    await joining.WarningAsync(cluster, input, cancellationToken)
+                    await services.Joining.WarningAsync(cluster, input, cancellationToken),
+                    edits.Notice
                 ),
             };
         }
@@ -107,7 +110,7 @@ internal sealed class ReplaceMasterPlanner(
         CancellationToken cancellationToken
     )
     {
-        var members = await health.ReadEtcdAsync(spec, cancellationToken);
+        var members = await services.Health.ReadEtcdAsync(spec, cancellationToken);
         var whyNotAdd = EtcdQuorum.WhyNotAdd(members);
         if (!isOff && !hasTwin && whyNotAdd is null)
         {

@@ -26,19 +26,18 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var wanted = Wanted(stored, change.Settings);
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
-        var settings = await services.Encryption.CompleteAsync(cluster.Id, new SettingsChange(stored, wanted), cancellationToken);
+        var found = await services.ReadEditsAsync(cluster.Id, stored, cancellationToken);
+        var (settings, edits) = await found.ForSettingsAsync(
+            change,
+            wanted,
+            c => services.Encryption.CompleteAsync(cluster.Id, c, cancellationToken),
+            cancellationToken
+        );
         await NewPaths.CheckAsync(settings, services.Health, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
-        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd);
-        if (OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored is { } ignored)
-        {
-            plan = plan with { Warning = plan.Warning is { } warning ? warning + " " + ignored : ignored };
-        }
-
-        return plan with
-        {
-            Difference = SettingsDifference.Of(stored, plan.Spec) is { Length: > 0 } difference ? difference : null,
-        };
+        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits);
+        var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
+        return plan with { Warning = ChangesMessages.Together(plan.Warning, ignored) };
     }
 
     private static ClusterSpec Wanted(ClusterSpec stored, ClusterSettings settings)

@@ -21,6 +21,5 @@ public sealed record UpgradeCluster(
     bool AllowCgroupV1 = false
 ) : ClusterChange(ClusterId)
 {
-    internal override ChangePlanner NewPlanner(PlannerServices services) =>
-        new UpgradeClusterPlanner(services.Running, services.Upgrades, services.Health);
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new UpgradeClusterPlanner(services);
 }

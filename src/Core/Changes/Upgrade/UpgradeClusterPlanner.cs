@@ -1,36 +1,37 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class UpgradeClusterPlanner(RunningCluster running, UpgradePath path, ClusterHealthService health)
+internal sealed class UpgradeClusterPlanner(PlannerServices services)
     : ChangePlanner<UpgradeCluster>(DeploymentKind.UpgradeCluster, "cluster.upgrade")
 {
     private const int MostWorkersAtOnce = 50;
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, UpgradeCluster change, CancellationToken cancellationToken)
     {
-        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var errors = new List<FieldError>();
         WorkerWaves.Check(change.WorkersAtOnce, MostWorkersAtOnce, change.MaxUnavailable, errors);
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         LeavingMembers.CheckDrain(drain, errors);
-        var nodes = (await running.ReadStateAsync(cluster, cancellationToken)).Nodes;
-        var packages = await path.ChooseAsync(spec, nodes, change.PackageIds, errors, cancellationToken);
+        var nodes = (await services.Running.ReadStateAsync(cluster, cancellationToken)).Nodes;
+        var packages = await services.Upgrades.ChooseAsync(spec, nodes, change.PackageIds, errors, cancellationToken);
         if (change.AllowCgroupV1 && packages.FirstOrDefault(p => p.Manifest.Version.Release.Cgroups == CgroupSupport.OnlyV2) is { } without)
         {
             errors.Add(new("allowCgroupV1", ChangesMessages.CgroupV1NotSupported(without.Manifest.Version)));
         }
 
         InvalidInputException.ThrowIfAny(errors);
-        var etcd = await health.ReadEtcdStateAsync(spec, cancellationToken);
+        var etcd = await services.Health.ReadEtcdStateAsync(spec, cancellationToken);
+        var found = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
+        var edits = await found.ForUpgradeAsync(change, packages[^1].Manifest.Version, cancellationToken);
         return UpgradeClusterPlan.Build(
             cluster.Id,
-            spec with
+            edits.Spec with
             {
                 AllowsCgroupV1 = spec.AllowsCgroupV1 || change.AllowCgroupV1,
             },
@@ -38,13 +39,15 @@ internal sealed class UpgradeClusterPlanner(RunningCluster running, UpgradePath 
             [.. spec.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address)))],
             WorkerWaves.Order(spec.Workers, nodes),
             WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable),
-            drain
+            drain,
+            edits
         ) with
         {
             Warning = ChangesMessages.Together(
                 spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
                 KubernetesReleases.Notice(packages[^1].Manifest.Version),
-                AddOnRules.MissingImages(spec, packages[^1])
+                AddOnRules.MissingImages(spec, packages[^1]),
+                edits.Notice
             ),
         };
     }

@@ -84,8 +84,10 @@ public sealed class UpgradeService(
         };
         var input = new PlanInput(cluster.Id, next, package);
         var clusterCheck = CheckClusterAsync(input, current.Version, cancellationToken);
+        var edits = FoundEdits.ReadAsync(cluster.Id, current, health, new SettingSecrets(clusters), cancellationToken);
         var ofHosts = await CheckHostsAsync(input, cancellationToken);
-        var findings = (await clusterCheck).Concat(ofHosts).ToLookup(f => f.Check);
+        var ofEdits = await (await edits).CheckAsync(next.Version, cancellationToken);
+        var findings = (await clusterCheck).Concat(ofHosts).Append(ofEdits).ToLookup(f => f.Check);
         return [.. UpgradeChecks.All.Where(findings.Contains).Select(c => Worst(findings[c])).OrderByDescending(f => f.Verdict)];
 
         static Finding Worst(IEnumerable<Finding> same) =>
@@ -99,18 +101,7 @@ public sealed class UpgradeService(
             hosts,
             input.Spec.Members,
             (member, session) =>
-                ReadAsync(
-                    session,
-                    [.. commands, StaticPodCheck.Command(input.Spec, member)],
-                    async read =>
-                    {
-                        var findings = await HostChecks.CheckAsync(input, member, read, time.GetUtcNow());
-                        return member.Role == NodeRole.ControlPlane
-                            ? [.. findings, await StaticPodCheck.CheckAsync(member, read)]
-                            : findings;
-                    },
-                    cancellationToken
-                ),
+                ReadAsync(session, commands, read => HostChecks.CheckAsync(input, member, read, time.GetUtcNow()), cancellationToken),
             cancellationToken
         );
         return

@@ -32,16 +32,22 @@ internal sealed record SettingsMap(string Kind, string Key)
     /// <param name="before">The <see cref="EffectiveConfiguration"/> before the change.</param>
     /// <param name="after">The same after it.</param>
     /// <param name="spec">The cluster.</param>
-    public string Merge(string live, string? before, string? after, ClusterSpec spec)
+    public string Merge(string live, string? before, string? after, ClusterSpec spec) => Change(live, document =>
+        {
+            // During an upgrade, the document can have the form of either version.
+            var version = KubernetesVersion.TryParse(document.Find("kubernetesVersion")?.Value ?? "", out var own) ? own : spec.Version;
+            var (old, wanted) = (OwnConfiguration.Document(before, Kind, version), OwnConfiguration.Document(after, Kind, version));
+            // The panel's own entry stays, even if the owner had it too: kube-proxy would delete the load balancer's rules.
+            old.Find("ipvs.excludeCIDRs")?.Items?.RemoveAll(i => i.Value == $"{spec.VirtualIp}/32");
+            ConfigurationMerge.Apply(document, old, wanted);
+        });
+
+    /// <summary>Its document after any change, or the live one as it is if that changes no value.</summary>
+    public string Change(string live, Action<ConfigurationNode> change)
     {
         var document = ConfigurationText.Read(live).Single(d => d.Find("kind")?.Value == Kind);
-        // During an upgrade, the document can have the form of either version.
-        var version = KubernetesVersion.TryParse(document.Find("kubernetesVersion")?.Value ?? "", out var own) ? own : spec.Version;
         var found = ConfigurationMerge.Canonical(document);
-        var (old, wanted) = (OwnConfiguration.Document(before, Kind, version), OwnConfiguration.Document(after, Kind, version));
-        // The panel's own entry stays, even if the owner had it too: kube-proxy would delete the load balancer's rules.
-        old.Find("ipvs.excludeCIDRs")?.Items?.RemoveAll(i => i.Value == $"{spec.VirtualIp}/32");
-        ConfigurationMerge.Apply(document, old, wanted);
+        change(document);
         return ConfigurationMerge.Canonical(document) == found ? live : Write(document);
     }
 

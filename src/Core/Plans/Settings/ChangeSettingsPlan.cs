@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubeadm;
@@ -17,22 +18,30 @@ public static class ChangeSettingsPlan
     /// <param name="clusterId">ID of the cluster.</param>
     /// <param name="change">The settings before and after it.</param>
     /// <param name="etcd">The members of etcd. The master of the leader comes last.</param>
+    /// <param name="edits">What happens to edits by hand.</param>
     /// <exception cref="ConflictException">A member is unhealthy, so nothing can restart on another master.</exception>
-    public static Plan Build(Guid clusterId, SettingsChange change, IReadOnlyList<EtcdMemberState> etcd)
+    public static Plan Build(Guid clusterId, SettingsChange change, IReadOnlyList<EtcdMemberState> etcd, EditHandling? edits = null)
     {
         var masters = change.After.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
         var restarted = masters.SelectMany(m => ChangedComponents.On(m, change)).ToList();
-        if (restarted.Count > 0 && etcd.FirstOrDefault(e => !e.Member.Healthy) is { } unhealthy)
+        if (
+            (restarted.Count > 0 || edits?.Undone.Any(d => d.IsCopy) == true)
+            && etcd.FirstOrDefault(e => !e.Member.Healthy) is { } unhealthy
+        )
         {
             throw new ConflictException(PlanMessages.EtcdMemberUnhealthy(unhealthy.Member));
         }
 
         var plan = new PlanBuilder(new PlanInput(clusterId, change.After, null));
         plan.ChangeRegistries(change);
+        plan.Then().CheckEdits(edits, change.After.Members.Where(change.Rewrites).Union([masters[0]]));
+        plan.StoreEdits(edits, masters[0]);
+        plan.MoveStrayManifests(edits);
         plan.IntroduceKey(change);
-        plan.ConfigureMasters(masters, change);
+        plan.ConfigureMasters(masters, change, edits: edits);
         plan.Then().Run(new RewriteSecrets()).On(masters[0]).OneByOne().When(change.RewritesSecrets);
 
+        plan.Then().CheckEdits(edits, change.After.Workers.Where(change.Rewrites)).Suffixed("-workers").When(restarted.Count > 0);
         plan.ConfigureKubelets(change);
         plan.ConfigureKubeadmAddOns(masters[0], change);
 
@@ -44,6 +53,7 @@ public static class ChangeSettingsPlan
         var warnings = KubeadmAddOnStages
             .Warnings(change.Before, change.After)
             .Concat(pauses ? [ChangeSettingsMessages.ApiPauses] : [])
+            .Concat(edits?.Notice is { } notice ? [notice] : [])
             .ToList();
         return plan.Build(ChangeSettingsMessages.Title(change.After)) with
         {
@@ -56,11 +66,13 @@ public static class ChangeSettingsPlan
     /// <param name="masters">All masters, in order.</param>
     /// <param name="change">The settings before and after this round.</param>
     /// <param name="round">The beginning of the stages' keys, if the plan has several rounds.</param>
+    /// <param name="edits">What happens to edits by hand.</param>
     internal static void ConfigureMasters(
         this PlanBuilder plan,
         IReadOnlyList<ClusterMember> masters,
         SettingsChange change,
-        string round = ""
+        string round = "",
+        EditHandling? edits = null
     )
     {
         var turns = masters.Select(m => (Master: m, Components: ChangedComponents.On(m, change))).ToList();
@@ -70,6 +82,7 @@ public static class ChangeSettingsPlan
         plan.Then().StageFiles(masters, change).Named(round + "master-files");
         foreach (var (master, components) in turns.Where(t => t.Components.Count > 0))
         {
+            plan.Then().CheckEdits(edits, [master]).InTurnOf(master).When(master != masters[0]);
             var unlist = plan.Then().Unlist(master).When(components.Any(RenewableCertificate.IsNoticed));
             unlist.Named($"{round}lists-without-{master.HostName}").UndoneBy(listsWithAll);
             var configure = plan.Then().Run(new ConfigureControlPlane(), new ControlPlaneChange(before, after, components));

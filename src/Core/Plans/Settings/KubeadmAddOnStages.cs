@@ -13,17 +13,24 @@ internal static class KubeadmAddOnStages
             .All.Where(a => a.IsIn(before) && !a.IsIn(after))
             .Select(a => a == KubeadmAddOn.KubeProxy ? KubeadmAddOnMessages.WithoutKubeProxy : KubeadmAddOnMessages.WithoutCoreDns);
 
+    /// <summary>The objects of an add-on that a change writes.</summary>
+    public static List<string> Targets(KubeadmAddOn addOn, SettingsChange change)
+    {
+        var (had, master, map) = (addOn.IsIn(change.Before), change.After.ControlPlane.First(), addOn.Prefix + "configmap");
+        return addOn
+            .Targets.Where(t => !had || KubeadmPatches.Differ(t, change, master))
+            .Union(addOn.Targets.Append(map).Intersect(change.Rewritten.Select(r => r.Component)))
+            .Union(addOn == KubeadmAddOn.KubeProxy && SettingsMap.KubeProxy.Differs(change) ? [map] : [])
+            .ToList();
+    }
+
     /// <summary>Installs, changes or removes each one whose settings differ.</summary>
     public static void ConfigureKubeadmAddOns(this PlanBuilder plan, ClusterMember master, SettingsChange change)
     {
         foreach (var addOn in KubeadmAddOn.All)
         {
             var (had, has, map) = (addOn.IsIn(change.Before), addOn.IsIn(change.After), addOn.Prefix + "configmap");
-            var targets = addOn
-                .Targets.Where(t => !had || KubeadmPatches.Differ(t, change, master))
-                .Union(addOn.Targets.Append(map).Intersect(change.Rewritten.Select(r => r.Component)))
-                .Union(addOn == KubeadmAddOn.KubeProxy && SettingsMap.KubeProxy.Differs(change) ? [map] : [])
-                .ToList();
+            var targets = Targets(addOn, change);
             plan.Then().Remove(master, new(addOn.Name)).When(had && !has);
             plan.Then()
                 .Configure(

@@ -16,8 +16,7 @@ internal static class KubeletStages
     /// <summary>One worker tries the settings. The masters follow one by one, and then a tenth of the other workers at a time.</summary>
     public static void ConfigureKubelets(this PlanBuilder plan, SettingsChange change)
     {
-        var all = SettingsMap.Kubelet.Differs(change);
-        var nodes = change.After.Members.Where(n => all || Differs(n, change)).ToList();
+        var nodes = change.After.Members.Where(n => Changes(n, change)).ToList();
         var (workers, before) = (nodes.Workers(), new EarlierSettings(change.Before.KubeadmConfiguration));
         var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");
@@ -28,6 +27,8 @@ internal static class KubeletStages
             plan.Restarts(ChangeSettingsMessages.Restart(Kubelet, nodes));
         }
     }
+
+    public static bool Changes(ClusterMember node, SettingsChange change) => SettingsMap.Kubelet.Differs(change) || Differs(node, change);
 
     private static bool Differs(ClusterMember node, SettingsChange change)
     {

@@ -25,15 +25,25 @@ internal sealed class StoreSettings : IStep<EarlierSettings>
     public EarlierSettings DefaultArguments(PlanInput input) => new(Configuration: null);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, EarlierSettings arguments) =>
+        MapCommands(input.Spec);
+
+    public Task RunAsync(StepContext context)
+    {
+        var (before, spec) = (context.Arguments<EarlierSettings>().Configuration, context.Spec);
+        return ChangeMapsAsync(context, (map, live) => map.Merge(live, before, EffectiveConfiguration.Of(spec), spec));
+    }
+
+    public static IReadOnlyList<PlannedCommand> MapCommands(ClusterSpec spec) =>
         [
-            ApiReady.Plan(input.Spec).OnAnyMaster(),
-            .. Maps.Select(m => PlanRead(m, m.NameIn(input.Spec.Version))),
+            ApiReady.Plan(spec).OnAnyMaster(),
+            .. Maps.Select(m => PlanRead(m, m.NameIn(spec.Version))),
             Replace
                 .Plan(SettingsStepMessages.WriteMap, $"{KubeadmText.Kubectl} replace -f -", input: SettingsStepMessages.MapWithSettings)
                 .OnAnyMaster(),
         ];
 
-    public async Task RunAsync(StepContext context)
+    /// <summary>Replaces each document for which the function returns another. Needs <see cref="MapCommands"/>.</summary>
+    public static async Task ChangeMapsAsync(StepContext context, Func<SettingsMap, string, string> change)
     {
         var master = await context.HealthyControlPlaneAsync();
         foreach (var map in Maps)
@@ -41,8 +51,7 @@ internal sealed class StoreSettings : IStep<EarlierSettings>
             await context.UntilAsync(ForMaps, async () =>
             {
                 var json = (await context.FetchAsync(Read(map), master)).Output;
-                var before = context.Arguments<EarlierSettings>().Configuration;
-                if (HostAnswer.Read(master.HostName, map.Kind, json, j => Changed(map, j, before, context.Spec)) is not { } changed)
+                if (HostAnswer.Read(master.HostName, map.Kind, json, j => Changed(map, j, change)) is not { } changed)
                 {
                     return null;
                 }
@@ -64,7 +73,7 @@ internal sealed class StoreSettings : IStep<EarlierSettings>
             .OnAnyMaster();
 
     // Null if the ConfigMap has the settings, or does not exist, as in a cluster without kube-proxy.
-    private static string? Changed(SettingsMap map, string json, string? before, ClusterSpec spec)
+    private static string? Changed(SettingsMap map, string json, Func<SettingsMap, string, string> change)
     {
         if (string.IsNullOrWhiteSpace(json))
         {
@@ -73,7 +82,7 @@ internal sealed class StoreSettings : IStep<EarlierSettings>
 
         var whole = JsonNode.Parse(json)!;
         var live = (string?)whole["data"]?[map.Key] ?? "";
-        var merged = map.Merge(live, before, EffectiveConfiguration.Of(spec), spec);
+        var merged = change(map, live);
         whole["data"]![map.Key] = merged;
         return merged == live ? null : whole.ToJsonString();
     }

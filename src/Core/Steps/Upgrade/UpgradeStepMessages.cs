@@ -93,7 +93,6 @@ internal static class UpgradeStepMessages
     public static Message CheckFailed => Texts.Get();
     public static Message CheckClusterForUpgradeTitle => Texts.Get();
     public static Message CheckHostForUpgradeTitle => Texts.Get();
-    public static Message CheckStaticPodsForUpgradeTitle => Texts.Get();
     public static Message ConfigureUpgradeTitle => Texts.Get();
     public static Message UpdateEtcdTitle => Texts.Get();
     public static Message UpgradeControlPlaneTitle => Texts.Get();

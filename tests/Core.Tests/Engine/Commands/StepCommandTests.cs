@@ -40,7 +40,7 @@ public sealed class StepCommandTests
     // These steps create the exception themselves. Without the key, they would not be retried while the API server restarts.
     [Theory]
     [InlineData("upgrade-check-cluster", "nodes")]
-    [InlineData("upgrade-check-static-pods", "manifests")]
+    [InlineData("check-edits", "files")]
     public void Failure_OfAnUpgradeCheck_HasTheKey(string step, string key)
     {
         var bench = new StepBench(step, "h1").On("h1", key, FakeSessions.Result(1, "", Refused));

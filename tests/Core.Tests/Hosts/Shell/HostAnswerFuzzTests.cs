@@ -264,13 +264,9 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
-    public void ManifestsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
-        Mutations.Check(
-            [
-                Upgrades.StaticPodCheckTests.Pod("host", "--a=1 --b", "/audit") + Upgrades.StaticPodCheckTests.Pod("kubeadm", "--a=2"),
-                "# failed\nno kubeadm\n",
-            ],
-            answer => HostAnswer.Read("h1", "The list of manifests", answer, StaticPodCheck.Of)
+    public void FilesOfANode_AnyAnswer_AreReadOrRefused() =>
+        Mutations.Check([Edits.EditedHosts.Files(Edits.EditedHosts.Server("--a=1"))], answer =>
+            Core.Edits.NodeFiles.Parse(Samples.Spec().Members[0], FakeSessions.Ok(answer))?.KubeletMaps
         );
 
     [Fact]

@@ -38,7 +38,6 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     private static readonly (string Stage, string Host, string Command, double After)[] UpgradeStages =
     [
         ("upgrade-check-host", "h4", Look, 1),
-        ("upgrade-check-static-pods", "h2", Look, 1),
         ("upgrade-snapshot", "h3", Change, 1),
         ("lists-without-h2", "h4", Change, 1),
         ("upgrade-control-plane-h2", "h2", "/bin/kubeadm upgrade", 2),

@@ -1,0 +1,46 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Edits by hand in joins, repairs and recoveries. These write no configuration of an existing node.</summary>
+internal static class NodeEdits
+{
+    /// <summary>Keeps the edits, so that new nodes get them.</summary>
+    /// <param name="services">The planner's services.</param>
+    /// <param name="change">The request.</param>
+    /// <param name="spec">The cluster after the change.</param>
+    /// <param name="present">The members to read. The spec's others join.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="ConflictException">A new master would lack an edit that all others have.</exception>
+    /// <exception cref="InvalidInputException">It lacks a path that an edit needs.</exception>
+    public static async Task<EditHandling> KeepEditsAsync(
+        this PlannerServices services,
+        ClusterChange change,
+        ClusterSpec spec,
+        IReadOnlyList<ClusterMember> present,
+        CancellationToken cancellationToken
+    )
+    {
+        var found = await services.ReadEditsAsync(change.ClusterId, spec with { Members = present }, cancellationToken);
+        var cluster = found.Cluster;
+        // An edit of a ConfigMap that nodes have yet to get stays there. As a setting, it would make those nodes look edited.
+        var applied = cluster.Edits.Where(d => !d.IsOfMap && cluster.IsEverywhere(d)).Select(d => cluster.Origin(d).Id).ToHashSet();
+        var edits = cluster.Edits.Where(d => cluster.Origin(d) is var origin && (!origin.IsOfMap || applied.Contains(origin.Id)));
+        // A join can have stopped before kubelet got its patches.
+        var unpatched = cluster.Edits.Where(d => d is { Target: KubeadmPatches.Kubelet, Expected: not null } && EditPatch.MaySet(spec, d));
+        var kept = await found.KeepAsync(edits.Except(unpatched), spec.Version, cancellationToken);
+        List<ClusterMember> masters = [.. spec.ControlPlane.Except(present)];
+        if (masters.Count > 0)
+        {
+            var missed = found.Refused.Where(d => KubeadmPatches.StaticPods.Contains(d.Target) && !d.IsImage && cluster.IsEverywhere(d));
+            var isBlind = cluster.Nodes.All(n => n.Node.Role == NodeRole.Worker || n.Problem is not null);
+            found.ThrowUnlessAccepted([.. missed], n => isBlind && n.Role == NodeRole.ControlPlane, change);
+            await NewPaths.CheckAsync(new(spec, kept.Spec with { Members = masters }), services.Health, cancellationToken);
+        }
+
+        return found.Complete(kept with { Spec = kept.Spec with { Members = spec.Members } }, []);
+    }
+}

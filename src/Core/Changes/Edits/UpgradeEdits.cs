@@ -1,0 +1,51 @@
+using ClusterPanel.Core.Checks;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Upgrades;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Edits by hand in an upgrade, which writes everything again except the owner's files.</summary>
+internal static class UpgradeEdits
+{
+    private const int ShownItems = 200;
+
+    /// <exception cref="ConflictException">The upgrade would lose an edit.</exception>
+    public static async Task<EditHandling> ForUpgradeAsync(
+        this FoundEdits found,
+        ClusterChange change,
+        KubernetesVersion version,
+        CancellationToken cancellationToken
+    )
+    {
+        var kept = await found.KeepAsync(found.Cluster.Edits, version, cancellationToken);
+        found.ThrowUnlessAccepted(Lost(found), _ => true, change);
+        return found.Complete(kept, [.. Lost(found), .. found.Refused.Where(d => d.IsImage)]);
+    }
+
+    /// <summary>The upgrade check.</summary>
+    public static async Task<Finding> CheckAsync(this FoundEdits found, KubernetesVersion version, CancellationToken cancellationToken)
+    {
+        var cluster = found.Cluster;
+        await found.KeepAsync(cluster.Edits, version, cancellationToken);
+        var (lost, problems) = (Lost(found), cluster.Problems(_ => true).ToList());
+        if (cluster.Edits.Count + problems.Count == 0)
+        {
+            return UpgradeChecks.Edits.Found(UpgradesMessages.None);
+        }
+
+        var items = problems
+            .Concat(found.Refused.Select(found.Loss))
+            .Select(r => r.What)
+            .Concat(found.Kept.Select(d => cluster.Describe(d).Text));
+        var finding = UpgradeChecks
+            .Edits.Found(EditMessages.Count(found.Kept.Count, found.Refused.Count()))
+            .Affects(items.Take(ShownItems));
+        return lost.Find(cluster.HoldsKeys) is { } keys ? finding.Fails(EditMessages.KeyNeeded(cluster.Describe(keys).Text))
+            : lost.Count + problems.Count == 0 ? finding.Warns(EditMessages.UpgradeKeeps)
+            : finding.Fails(EditMessages.RevertOrAccept) with { Risks = [.. lost.Select(found.Loss), .. problems] };
+    }
+
+    // New images are what the user asks for.
+    private static List<Difference> Lost(FoundEdits found) => [.. found.Refused.Where(d => !d.IsImage && d.Target != Difference.File)];
+}

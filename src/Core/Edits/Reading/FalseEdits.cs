@@ -1,0 +1,109 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Runtime;
+
+namespace ClusterPanel.Core.Edits;
+
+/// <summary>The differences that nobody has made by hand: they come from Kubernetes, from an earlier kubeadm or from the panel.</summary>
+internal static partial class FalseEdits
+{
+    /// <summary>The others among the differences of one object.</summary>
+    public static List<Difference> Remove(List<Difference> differences, ClusterSpec spec, NodeFiles files)
+    {
+        // A stopped change leaves the panel's own flags. The next change of settings completes or removes them.
+        var auditIsUnfinished = differences.Exists(d => d.Key == "--audit-policy-file" && IsPanels(d));
+        // kubeadm copies the host's other variables for proxies into the pods. Alone, they have no effect.
+        var hasProxy = differences.Exists(d => d.Key.ToLowerInvariant() is "[name=http_proxy]" or "[name=https_proxy]");
+        return differences.FindAll(d =>
+            !(
+                IsPanels(d)
+                || (auditIsUnfinished && d.Key.StartsWith("--audit-log-", StringComparison.Ordinal))
+                || (!hasProxy && d.Expected is null && d.Key.EndsWith("_proxy]", StringComparison.OrdinalIgnoreCase))
+                || Bookkeeping().IsMatch(d.Field)
+                || (d.IsImage ? IsOfUpgrade(d, files) : IsUsual(d, spec, files))
+            )
+        );
+    }
+
+    private static bool IsPanels(Difference d) =>
+        d.Key.StartsWith("[name=clusterpanel-", StringComparison.Ordinal)
+        || (d.IsFlag && (d.Actual is null ? d.ExpectedMeaning : d.ActualMeaning).Contains(SettingFiles.Folder + "/"));
+
+    // An upgrade changes the repository before the images, gives etcd a patch of its own, and never an older one.
+    private static bool IsOfUpgrade(Difference d, NodeFiles files)
+    {
+        var (expected, actual) = (Path.GetFileName(d.ExpectedMeaning), Path.GetFileName(d.ActualMeaning));
+        var isUpgrading = files.Kubeadms.Count > 1;
+        var isSame = expected == actual || d.Key == "imageRepository";
+        return (isSame && (isUpgrading || files.Repository is null))
+            || (d.Target == ChangedComponents.Etcd && (isUpgrading || files.Sections.Contains("upgraded")) && Tag(actual) >= Tag(expected));
+
+        static Version? Tag(string image) => Version.TryParse(image.Split(':', '-').ElementAtOrDefault(1), out var tag) ? tag : null;
+    }
+
+    private static bool IsUsual(Difference d, ClusterSpec spec, NodeFiles files) =>
+        d.Target switch
+        {
+            KubeadmPatches.Kubelet or Difference.KubeletMap => IsUsualForKubelet(d, spec, files),
+            Difference.ProxyMap => IsZero(d),
+            Difference.ClusterMap => OfOtherChanges().IsMatch(d.Field) || d is { Key: "encryptionAlgorithm", Actual: null },
+            ChangedComponents.Etcd => IsUsualForEtcd(d, files),
+            // kubeadm mounts the folders of certificates that the host has at the time.
+            _ => d.Path is [ObjectShape.Volumes, _] && (d.Expected is null || d.Actual is null) && CertificateVolume().IsMatch(d.Key),
+        };
+
+    private static bool IsUsualForKubelet(Difference d, ClusterSpec spec, NodeFiles files) =>
+        d.Field switch
+        {
+            "resolvConf" when d is { Node: not null, Expected: not null, Actual.Value: "" or "/etc/resolv.conf" } => false,
+            // They depend on the host, and on the kubeadm that has written the file.
+            "resolvConf" => new[] { d.ExpectedMeaning, d.ActualMeaning }.All(path =>
+                path is "" or "/etc/resolv.conf" or "/run/systemd/resolve/resolv.conf"
+            ),
+            "containerRuntimeEndpoint" => d.ActualMeaning.Length == 0
+                || d.ActualMeaning == ContainerRuntimes.Of(spec).Socket(files.Version),
+            "failCgroupV1" => true,
+            _ => IsZero(d) && (d.Path is ["logging", ..] || (d.Expected ?? d.Actual)?.Value == "0s"),
+        };
+
+    // kubeadm writes the fields that are not set, and each version has others.
+    private static bool IsZero(Difference d) =>
+        (d.Expected is null || d.Actual is null)
+        && d.ExpectedMeaning + d.ActualMeaning is "0" or "false"
+        && d.Path is not ["featureGates", _];
+
+    private static bool IsUsualForEtcd(Difference d, NodeFiles files)
+    {
+        // An upgrade that keeps etcd's image keeps its manifest, which then lacks what later versions of kubeadm add.
+        var isOfEarlierKubeadm = d.Actual is null
+            ? d.Path is ["spec" or "metadata", ..] || d.Key.StartsWith("--experimental-", StringComparison.Ordinal)
+            : d.Key == "priorityClassName";
+        return d.Key is "--initial-cluster" or "--initial-cluster-state" or "--force-new-cluster"
+            // The panel's workarounds: see KubeadmPatches.
+            || d.Path is [.., "httpGet", "path"] or [.., "requests", "ephemeral-storage"]
+            || (isOfEarlierKubeadm && files.Sections.Contains("upgraded"));
+    }
+
+    // What the API server, controllers and kubectl record. An upgrade keeps the replicas, and config.conf is compared field by field.
+    [GeneratedRegex(
+        @"^(?:status\b|metadata\.(?!labels|annotations)|(?:apiVersion|secrets|data\.config\.conf)\z"
+            + @"|spec\.(?:replicas|clusterIPs|ipFamilies|template\.spec\.serviceAccount)\z)"
+            + @"|annotations\.(?:(?:kubectl|deployment)\.kubernetes\.io/|deprecated\.daemonset|kubeadm\.kubernetes\.io/component-config)",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex Bookkeeping();
+
+    // Upgrades and renewals write these fields, and the names depend on the masters that the cluster once had.
+    [GeneratedRegex(
+        @"^(?:kubernetesVersion|\w+ValidityPeriod|apiServer\.(?:certSANs|timeoutForControlPlane)|dns\.type|(?:dns|proxy)\.disabled)\z",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex OfOtherChanges();
+
+    [GeneratedRegex(
+        @"^\[name=(?:etc-pki(?:-ca-trust|-tls-certs)?|(?:etc|usr(?:-local)?-share)-ca-certificates)]",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex CertificateVolume();
+}

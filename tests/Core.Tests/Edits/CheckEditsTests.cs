@@ -1,0 +1,49 @@
+using ClusterPanel.Core.Compatibility;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Steps;
+using static ClusterPanel.Core.Tests.Edits.EditedHosts;
+
+namespace ClusterPanel.Core.Tests.Edits;
+
+public sealed class CheckEditsTests
+{
+    [Theory]
+    [InlineData(true, "")]
+    [InlineData(false, "v: 7")]
+    public void Edit_AfterPlanning_StopsTheChange(bool isUpgrade, string map)
+    {
+        var e = Bench(isUpgrade, map, "v1.19.0").RunFails();
+
+        Assert.Equal(FailureKind.Configuration, e.Kind);
+        Assert.Contains("--v", e.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("v: 7", "v1.19.0")]
+    [InlineData("", Samples.OldVersion)]
+    public void Edit_InTheConfigMapTooOrOnAnUpgradedNode_DoesNotStopAnUpgrade(string map, string version) =>
+        Assert.Null(Record.Exception(Bench(isUpgrade: true, map, version).Run));
+
+    [Theory]
+    [InlineData("--a", "/keys", true)]
+    [InlineData("--encryption-provider-config=/keys/a", "/other", true)]
+    [InlineData("--encryption-provider-config=/keys/a", "/keys", false)]
+    public void EarlierPlan_FlagOrVolumeOfTheKeysWouldBeLost_Stops(string flag, string volume, bool stops)
+    {
+        var output = Manifest("host", "--encryption-provider-config=/keys/a", "/keys") + Manifest("kubeadm", flag, volume);
+
+        Assert.Equal(stops, CheckEncryptionForUpgrade.LosesKeys(output));
+
+        static string Manifest(string source, string flag, string volume) =>
+            $"# {source} kube-apiserver\n{Pod("kube-apiserver", flag, $"volumeMounts: [{{mountPath: {volume}}}]")}\n";
+    }
+
+    private static StepBench Bench(bool isUpgrade, string map, string version) =>
+        new StepBench("check-edits", "h1")
+            .With(new CheckEdits(), new KnownEdits(Samples.Spec(), [], isUpgrade))
+            .On("h1", "files", Files(Server("--a --v=7"), version))
+            .On("h2", "api-ready", "")
+            .On("h2", "objects", Objects(map))
+            .On("h1", "render", Server("--a") + Section("kubeadm-config", "apiServer: {}"));
+}

@@ -1,0 +1,220 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Tests.Changes;
+
+namespace ClusterPanel.Core.Tests.Edits;
+
+public sealed class EditPlanningTests
+{
+    private readonly ClusterChangeBench _bench = new();
+    private readonly EditWatch _watch = new();
+    private readonly EditedHosts _hosts;
+
+    public EditPlanningTests() => _hosts = new(_bench);
+
+    private ChangeSettings Keep => new(Samples.ClusterId, _bench.Cluster.Spec);
+
+    private static AddNodes AddMaster => new(Samples.ClusterId, [Samples.HostId(6)], []);
+
+    [Fact]
+    public async Task Watch_OneNodeChanges_RunsKubeadmOnlyThere()
+    {
+        Assert.Empty((await ReadAsync()).All);
+        _bench.Sessions.Ran.Clear();
+        _hosts.Flags["h2"] += " --v=2";
+
+        var edit = Assert.Single((await ReadAsync()).All);
+
+        Assert.Equal(("--v", null, "2", "h2"), (edit.Field, edit.Expected, edit.Actual, edit.Nodes.Single()));
+        Assert.Equal(["h2"], _bench.Sessions.Ran.Where(r => r.Command.Summary == EditMessages.Render).Select(r => r.Host));
+    }
+
+    [Fact]
+    public async Task Keep_FlagsOfAllAndOfOne_BecomeSettingsWithoutARestart()
+    {
+        _hosts.AddEverywhere("--profiling=false");
+        _hosts.Flags["h2"] += " --v=2";
+
+        var plan = await _bench.PlanAsync(Keep);
+
+        Assert.Contains("profiling", plan.Spec.KubeadmConfiguration, StringComparison.Ordinal);
+        Assert.Equal(["h2"], Assert.Single(plan.Spec.Patches!).Nodes!);
+        Assert.Equal(["check-edits", "store-edits", "store-settings"], plan.Stages.Select(s => s.Key));
+    }
+
+    [Theory]
+    [InlineData(" --v=3", 1)]
+    [InlineData("", 0)]
+    public async Task Keep_SameFieldAgain_ReplacesItsPatch(string flag, int patches)
+    {
+        _hosts.Flags["h2"] += " --v=2";
+        _bench.Cluster.Spec = (await _bench.PlanAsync(Keep)).Spec;
+        _hosts.Flags["h2"] = EditedHosts.Usual + flag;
+
+        _bench.Cluster.Spec = (await _bench.PlanAsync(Keep)).Spec;
+
+        Assert.Equal(patches, _bench.Cluster.Spec.Patches?.Count ?? 0);
+        Assert.Empty((await ReadAsync()).All);
+    }
+
+    [Fact]
+    public async Task EditOfTheConfigMap_NoMasterHasIt_IsAppliedByKeepButNotByAJoin()
+    {
+        _hosts.MapFlags = "v: 2";
+
+        Assert.Equal(["h1", "h2", "h3"], Restarted(await _bench.PlanAsync(Keep)));
+        Assert.Null((await _bench.PlanAsync(AddMaster)).Spec.KubeadmConfiguration);
+    }
+
+    [Fact]
+    public async Task Revert_OnOneMasterAndInTheConfigMap_UndoesBoth()
+    {
+        (_hosts.Flags["h2"], _hosts.MapFlags) = (EditedHosts.Usual + " --v=2", "v: 2");
+
+        var plan = await _bench.PlanAsync(Keep with { Revert = [(await ReadAsync()).All[^1].Id] });
+
+        Assert.Equal(["h2"], Restarted(plan));
+        Assert.Equal((null, null), (plan.Spec.KubeadmConfiguration, plan.Spec.Patches));
+        Assert.Contains(plan.Stages, s => s.Key == "store-edits");
+    }
+
+    [Fact]
+    public async Task Revert_UnknownId_NamesTheField() =>
+        Assert.Equal(
+            "revert",
+            (await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PlanAsync(Keep with { Revert = ["x"] }))).Errors.Single().Field
+        );
+
+    [Fact]
+    public async Task Revert_Encryption_IsRefusedEvenIfAccepted()
+    {
+        _hosts.AddEverywhere("--encryption-provider-config=/etc/kubernetes/pki/keys.yaml");
+        var edit = (await ReadAsync()).All.Single();
+
+        var e = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Keep with { Revert = [edit.Id], Accepted = [edit.Id] }));
+
+        Assert.Equal((false, EditMessages.KeyNeeded(edit.Text)), (edit.CanRevert, e.Reason));
+    }
+
+    [Fact]
+    public async Task NewSetting_SameFieldIsEdited_Wins()
+    {
+        _hosts.Flags["h2"] += " --v=2 --profiling=false";
+
+        var plan = await _bench.PlanAsync(Set("apiServer"));
+
+        Assert.Contains("--profiling", Assert.Single(plan.Spec.Patches!).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Secret_InAFlag_StopsOnlyAChangeThatLosesItUntilThatIsAccepted()
+    {
+        _hosts.Flags["h2"] += " --client-secret=hunter2";
+        var edit = (await ReadAsync()).All.Single();
+
+        await _bench.PlanAsync(Set("scheduler"));
+        var e = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Set("apiServer")));
+        var plan = await _bench.PlanAsync(Set("apiServer") with { Accepted = [edit.Id] });
+
+        Assert.Contains(edit.Id, e.Message, StringComparison.Ordinal);
+        Assert.DoesNotContain("hunter2", edit + e.Message + plan.ToJson(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Keep_KubeadmDoesNotReproduceIt_IsNotClaimed()
+    {
+        // This kubeadm takes the escape of the dollar sign for text.
+        _hosts.Flags["h2"] += " --a=$b";
+
+        var e = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Set("apiServer")));
+
+        Assert.Contains(EditMessages.NotReproduced.English, e.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Upgrade_FlagInTheUnitOfKubelet_NeedsAcceptanceAndKeepsTheRest()
+    {
+        _hosts.More = EditedHosts.Section("unit", "--max-pods=200\n");
+        _hosts.AddEverywhere("--v=2");
+        var next = Samples.OtherPackage("v1.21.2");
+        _bench.Packages.Packages.Add(next);
+        var upgrade = new UpgradeCluster(Samples.ClusterId, [next.Id]);
+
+        await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(upgrade));
+        var plan = await _bench.PlanAsync(upgrade with { Accepted = [(await ReadAsync()).All.Single(e => e.Actual == "200").Id] });
+
+        Assert.Contains("extraArgs", plan.Difference, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task StrayFiles_Kept_OnlyACopyOfAManifestIsStillNamed()
+    {
+        _hosts.More = EditedHosts.Section("stray", "kube-vip.yaml") + EditedHosts.Section("copy", "etcd.yaml.bak");
+
+        _bench.Cluster.Spec = (await _bench.PlanAsync(Keep)).Spec;
+
+        var copy = Assert.Single((await ReadAsync()).All);
+        Assert.Equal(EditMessages.HidesManifest, copy.WhyNotKept);
+        Assert.Equal(3, (await _bench.PlanAsync(Keep with { Revert = [copy.Id] })).Stages.Count(s => s.Step == "move-stray-manifests"));
+    }
+
+    [Fact]
+    public async Task Replacement_OfADeadMaster_GetsTheFlagsAndFilesOfTheOthers()
+    {
+        _hosts.AddEverywhere("--oidc-ca-file=/etc/kubernetes/pki/oidc.pem");
+        _bench.SwitchOff("h3");
+
+        var plan = await _bench.PlanAsync(new ReplaceMaster(Samples.ClusterId, Samples.HostId(3), Samples.HostId(6), true, new()));
+
+        Assert.Equal(_hosts.Content, Assert.Single(plan.Spec.Files!).Content.Content);
+        Assert.Contains("store-edits", plan.Stages.Select(s => s.Key).TakeWhile(k => k != "join-control-plane"));
+        Assert.Contains("--oidc-ca-file", plan.Warning!.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task File_OtherContentOnAllMasters_IsKeptOrReverted()
+    {
+        _hosts.AddEverywhere("--oidc-ca-file=/etc/kubernetes/pki/oidc.pem");
+        _bench.Cluster.Spec = (await _bench.PlanAsync(Keep)).Spec;
+        (_hosts.Content, _hosts.MapFlags) = ([7], "oidc-ca-file: /etc/kubernetes/pki/oidc.pem");
+
+        var kept = await _bench.PlanAsync(Keep);
+        var reverted = await _bench.PlanAsync(Keep with { Revert = [(await ReadAsync()).All.Single().Id] });
+
+        Assert.Equal([7], kept.Spec.Files!.Single().Content.Content!);
+        Assert.Equal((0, 3), (Restarted(kept).Count(), Restarted(reverted).Count()));
+    }
+
+    [Fact]
+    public async Task Join_AllMastersLackAFlagOfKubeadm_NeedsAcceptance()
+    {
+        _hosts.Flags["h1"] = _hosts.Flags["h2"] = _hosts.Flags["h3"] = "--v=1";
+
+        await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(AddMaster));
+        await _bench.PlanAsync(AddMaster with { Accepted = [(await ReadAsync()).All.Single(e => e.Actual is null).Id] });
+    }
+
+    private static ChangeSettings Set(string component) =>
+        new(
+            Samples.ClusterId,
+            new()
+            {
+                KubeadmConfiguration =
+                    $"apiVersion: kubeadm.k8s.io/v1beta2\nkind: ClusterConfiguration\n{component}: {{extraArgs: {{v: '5'}} }}",
+            }
+        );
+
+    private static IEnumerable<string> Restarted(Plan plan) =>
+        plan.Stages.Where(s => s.Step == "configure-control-plane").Select(s => s.Hosts[0].Member.HostName).Order(StringComparer.Ordinal);
+
+    private Task<HandEdits> ReadAsync() =>
+        _watch.ReadAsync(
+            _bench.Cluster,
+            new ClusterHealthService(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions, _bench.Time),
+            new FakeClusterStore(),
+            Samples.Now,
+            TestContext.Current.CancellationToken
+        );
+}

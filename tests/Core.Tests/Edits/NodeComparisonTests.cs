@@ -1,0 +1,86 @@
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using static ClusterPanel.Core.Tests.Edits.EditedHosts;
+
+namespace ClusterPanel.Core.Tests.Edits;
+
+public sealed class NodeComparisonTests
+{
+    [Theory]
+    [InlineData("--a=1 --b=2", "--b=2 --a=1", "")]
+    [InlineData("--a 1 --b_c", "--a=1 --b-c=true", "")]
+    [InlineData("--a=2 --new", "--a=1 --old", "--a --old --new")]
+    [InlineData("--a=2", "--a=1 --a=2", "")]
+    [InlineData("--initial-cluster=h1,h2 --initial-cluster-state=existing", "--initial-cluster=h2", "")]
+    [InlineData("--experimental-cluster-signing-duration=1h", "--cluster-signing-duration=1h", "")]
+    [InlineData("--a --audit-policy-file=/etc/kubernetes/clusterpanel/a.yaml --audit-log-maxage=1", "--a", "")]
+    public async Task Flags_InAnyForm_AreComparedByValue(string host, string kubeadm, string edited) =>
+        Assert.Equal(edited, Keys(await CompareAsync(Section("etcd", Pod("etcd", host)), Section("etcd", Pod("etcd", kubeadm)))));
+
+    [Theory]
+    [InlineData("resources: {limits: {cpu: 0.5, memory: 1024Mi}}", "resources: {limits: {cpu: 500m, memory: 1Gi}}", false, "")]
+    [InlineData("resources: {limits: {memory: 1G}}", "resources: {limits: {memory: 1Gi}}", false, "memory")]
+    [InlineData("startupProbe: {httpGet: {path: /metrics, scheme: HTTP}}", "startupProbe: {httpGet: {path: /health}}", false, "")]
+    [InlineData("", "readinessProbe: {periodSeconds: 1}", false, "readinessProbe")]
+    [InlineData("", "readinessProbe: {periodSeconds: 1}", true, "")]
+    [InlineData("image: 'a/etcd:3.5.24-0'", "image: 'a/etcd:3.5.9-0'", false, "image")]
+    [InlineData("image: 'a/etcd:3.5.24-0'", "image: 'a/etcd:3.5.9-0'", true, "")]
+    public async Task Etcd_FromThePanelOrAnEarlierKubeadm_HasNoEdits(string host, string kubeadm, bool upgraded, string edited)
+    {
+        var files = Section("etcd", Pod("etcd", "--a", host)) + (upgraded ? Section("upgraded", "") : "");
+
+        Assert.Equal(edited, Keys(await CompareAsync(files, Section("etcd", Pod("etcd", "--a", kubeadm)))));
+    }
+
+    [Theory]
+    [InlineData("--old --v=1")]
+    [InlineData("--new --v=1")]
+    public async Task Manifest_InAnIncompleteUpgrade_IsComparedWithItsOwnKubeadm(string flags) =>
+        Assert.Equal("--v", Keys(await CompareAsync(Server(flags), Server("--old") + Server("--new"))));
+
+    [Fact]
+    public async Task Manifest_NotYaml_IsAProblem() =>
+        Assert.Equal(EditMessages.NotParsed("etcd"), (await CompareAsync(Section("etcd", "a: b: c"), Section("etcd", "a: 1"))).Problem);
+
+    [Fact]
+    public async Task AddOn_Deleted_IsOneEditThatBecomesASetting()
+    {
+        var node = await CompareAsync("", Section("kubeproxydaemonset", "kind: DaemonSet") + Section("kubeproxyrole", "kind: Role"));
+        var cluster = new ClusterComparison(Samples.Spec(), [node], []);
+
+        Assert.True(new EditFold(cluster.Spec, cluster, [Assert.Single(cluster.Edits)], cluster.Spec.Version).Spec.WithoutKubeProxy);
+    }
+
+    [Theory]
+    [InlineData("env", "{name: AWS_SECRET_ACCESS_KEY, value: /abC+d}", true)]
+    [InlineData("env", "{name: HTTPS_PROXY, value: 'http://me:word@proxy'}", true)]
+    [InlineData("args", "[--token, abc]", true)]
+    [InlineData("args", "[--api-key=abc]", true)]
+    [InlineData("--kubelet-client-key", "[/etc/keys/a.key]", false)]
+    [InlineData("env", "{name: TOKEN, valueFrom: {secretKeyRef: {name: a, key: b}}}", false)]
+    public void Value_WithTheNameOrShapeOfASecret_IsOne(string name, string value, bool isSecret) =>
+        Assert.Equal(isSecret, ShownValues.HasSecret(name, ConfigurationText.Read(value)[0], Redactor.OfShapes));
+
+    [Fact]
+    public void Manifest_AnyText_IsComparedOrRefused() =>
+        Mutations.Check(
+            [Pod("etcd", "--a=1 --b c", "env: [{name: a, value: b}], volumeMounts: [{name: a, mountPath: /a}], ports: [{a: 1}]")],
+            text =>
+            {
+                var node = CompareAsync(Section("etcd", text), Section("etcd", Pod("etcd", "--a"))).GetAwaiter().GetResult();
+                var cluster = new ClusterComparison(Samples.Spec(), [node], []);
+                return cluster.Describe(new EditFold(cluster.Spec, cluster, cluster.Edits, cluster.Spec.Version).Refused, Samples.Now);
+            }
+        );
+
+    private static string Keys(NodeComparison node) => string.Join(' ', node.Differences.Select(d => d.Key)) + node.Problem?.English;
+
+    private static Task<NodeComparison> CompareAsync(string host, string kubeadm) =>
+        NodeComparison.OfAsync(
+            Samples.Spec(),
+            NodeFiles.Parse(Samples.Spec().Members[0], FakeSessions.Ok(Files(host)))!,
+            "items: []",
+            (_, _) => Task.FromResult(FakeSessions.Ok(kubeadm))
+        );
+}
