@@ -78,6 +78,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("configure-control-plane-h3", "h3", "kubeadm init phase", 5),
         ("configure-control-plane-h1", "h1", "kubeadm init phase", 11),
         ("lists-with-all", "h4", Change, 1),
+        ("configure-kubelet-first", "h4", Change, 3),
+        ("configure-kubelet-masters", "h2", Change, 3),
         ("store-settings", "h1", ReplaceMap, 1),
     ];
 
