@@ -45,7 +45,9 @@ public static class ChangeSettingsPlan
         plan.ConfigureKubelets(change);
         plan.ConfigureKubeadmAddOns(masters[0], change);
 
-        plan.Then().Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before))).On(masters[0]).OneByOne();
+        plan.Then()
+            .Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before)))
+            .On(change.After.ControlPlane.First());
 
         var pauses =
             (masters.Count < 3 && restarted.Contains(ChangedComponents.Etcd))
