@@ -45,7 +45,13 @@ internal static class ClusterStateApi
     )
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        var view = await clusters.FirstViewAsync(cluster, v => v.State is not null || v.Error is not null, stop);
+        // While no page shows the cluster, its edits are read much less often than its nodes.
+        var recently = time.GetUtcNow().AddMinutes(-2);
+        var view = await clusters.FirstViewAsync(
+            cluster,
+            v => v.Error is not null || (v.State is not null && v.Edits?.ReadAt > recently),
+            stop
+        );
         return StateAnswer.Of(cluster.Spec, view, time.GetUtcNow(), limits);
     }
 

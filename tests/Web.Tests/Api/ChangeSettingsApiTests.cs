@@ -82,6 +82,21 @@ public sealed class ChangeSettingsApiTests(SeededPanel panel) : IClassFixture<Se
         Assert.Equal("ChangeSettings", (string)deployment["kind"]!);
     }
 
+    [Fact]
+    public void State_WithAnEdit_HasItsValues()
+    {
+        Core.Edits.HandEdit edit = new("a", "etcd", "--v", "more logs")
+        {
+            Actual = "4",
+            Nodes = ["m1"],
+            WhyNotKept = "No.",
+        };
+
+        var answer = Web.Api.Contracts.ContractMapping.ToContract(new Core.Edits.HandEdits([edit], [], default)).All[0];
+
+        Assert.Equal(("a", null, "4", "m1", "No."), (answer.Id, answer.Expected, answer.Actual, answer.Nodes[0], answer.WhyNotKept));
+    }
+
     private static ClusterSettings Apply(string json) =>
         SettingsBody.Apply(JsonSerializer.Deserialize<NewClusterSettings>(json, Json)!, Stored);
 

@@ -84,6 +84,36 @@ public sealed class SettingsPageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Plan_NodeWithUnknownEdits_StartsOnlyAfterTheirLossIsAccepted()
+    {
+        var page = Open(await AddReadyClusterAsync());
+        Sessions.Left["10.0.0.22"] = "kubeletconfiguration ?\n";
+        Field(page, Configuration).Change(KubeadmExamples.All[2].Text);
+        await ClickAsync(page, "Review plan");
+        await UntilAsync(() => Assert.Contains("worker2", page.Find("[aria-label=Risks]").TextContent, StringComparison.Ordinal));
+        Assert.Empty(page.FindAll(".plan"));
+
+        await page.InvokeAsync(() => page.Find("[aria-label=Risks] input").ChangeAsync(new ChangeEventArgs { Value = true }));
+        await ClickAsync(page, "Change settings");
+
+        Assert.Single((await Deployments.ReadPlanAsync(Guid.Parse(new Uri(Navigation.Uri).Segments[^1]), Token)).Accepted!);
+    }
+
+    [Fact]
+    public async Task Revert_EditThatIsGone_IsNamedAndDoesNotBlockTheForm()
+    {
+        var cluster = await AddReadyClusterAsync();
+        Navigation.NavigateTo("?revert=vanished");
+
+        var page = Open(cluster);
+
+        await UntilAsync(() => Button(page, "Review plan"));
+        Assert.Contains("vanished", page.Find("[role=alert]").TextContent, StringComparison.Ordinal);
+        Box(page, "Write an audit log").Change(true);
+        await ReviewAsync(page);
+    }
+
+    [Fact]
     public async Task Page_Viewer_CanOnlyRead()
     {
         var cluster = await WithEditsAsync();
