@@ -35,12 +35,21 @@ last_words_of() {
   mv -f starts.new starts
   cat starts
 }
+# While a pod has an ended container, kubelet delays the next one for up to five minutes. crictl removes them with their sandbox.
+remove_ended() {
+  if with_docker; then
+    docker ps -aq --filter status=exited --filter "label=io.kubernetes.container.name=$1" | xargs -r docker rm
+  else
+    cut -d _ -f 2 earlier-logs | sort -u | while read -r name; do crictl pods -q --name "^$name\$"; done | xargs -r crictl rmp -f
+  fi > /dev/null 2>&1
+}
 switch() {
   old=$(running "$1" | head -n 1) began=$(date +%s) patience=45 healthy=0 silent=0 reason="the manifest of $1 cannot be written"
   printf '%s\n' /var/log/pods/kube-system_"$1"-*/"$1"/*.log > earlier-logs
   : > watching
   : > starts
-  if cmp -s "$2" "$manifests/$1.yaml"; then patience=0; else place "$2" "$manifests/$1.yaml" || return; fi
+  same_pod=
+  if cmp -s "$2" "$manifests/$1.yaml"; then patience=0 same_pod=yes; else place "$2" "$manifests/$1.yaml" || return; fi
   while waited=$(($(date +%s) - began)) && [ "$waited" -lt 240 ]; do
     now=$(running "$1" | head -n 1)
     if [ "$now" ] && [ "$now" = "$old" ]; then
@@ -54,6 +63,8 @@ switch() {
       [ "$healthy" -lt 5 ] || return 0
     else
       healthy=0
+      [ "$now" ] || [ -z "$same_pod" ] || remove_ended "$1"
+      same_pod=
       reason=$(last_words_of "$1" | configuration_error 2)
       [ -z "$reason" ] || return 1
       [ "$(wc -l < starts)" -lt 5 ] || break
