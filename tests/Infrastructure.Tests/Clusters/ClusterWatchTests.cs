@@ -83,6 +83,20 @@ public sealed class ClusterWatchTests : IDisposable
         Assert.InRange(_time.GetUtcNow() - ReadAt(shown), TimeSpan.Zero, TimeSpan.FromSeconds(40));
     }
 
+    [Fact]
+    public async Task ReadClusters_NobodyLooks_ReadsEditsByHandAgainOnlyOnRequest()
+    {
+        AddClusters(1);
+        var (id, start) = (_clusters.Clusters[0].Id, _time.GetUtcNow());
+        await WatchAsync(TimeSpan.FromMinutes(5));
+        Assert.True(_views.Of(id).Edits!.ReadAt < start.AddMinutes(4));
+
+        _views.Ask(id);
+        await WatchAsync(ClusterWatch.Tick);
+
+        Assert.Equal(start.AddMinutes(5), _views.Of(id).Edits!.ReadAt);
+    }
+
     private DateTimeOffset ReadAt(Cluster cluster) => _views.Of(cluster.Id).Health!.ReadAt;
 
     // Returns how often the nodes of a cluster were read through its API, and its hosts over SSH.
