@@ -47,8 +47,9 @@ public sealed class HandEditsTests
 
         await KeepAndRevertAsync(scenario, id, worker);
         await MakeAsync(scenario, masters, worker);
-        var encryption = (await ReadAsync(scenario, id)).Single(e => !e.CanRevert);
-        await Assert.ThrowsAsync<ConflictException>(() => ChangeAsync(scenario, id, encryption.Id));
+        var encryption = (await ReadAsync(scenario, id)).Where(e => !e.CanRevert).ToList();
+        Assert.Equal(["--encryption-provider-config", "extraVolumes[name=keys]"], encryption.Select(e => e.Field));
+        await Assert.ThrowsAsync<ConflictException>(() => ChangeAsync(scenario, id, encryption[0].Id));
         await UpgradeAsync(scenario, id, second, worker);
         await AreThereAsync(scenario, masters, worker);
         await AreNoneAsync(scenario, id);
