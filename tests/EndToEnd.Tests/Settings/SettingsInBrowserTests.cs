@@ -25,6 +25,8 @@ public sealed class SettingsInBrowserTests
 
         await page.GotoAsync($"/clusters/{id}");
         await browser.Link("Settings").ClickAsync();
+        // The edits move the form when they appear.
+        await Assertions.Expect(page.GetByRole(AriaRole.Radiogroup)).ToHaveCountAsync(2, new() { Timeout = 180_000 });
         await page.GetByLabel("Write an audit log").CheckAsync();
         await Assertions.Expect(page.GetByLabel("Audit policy")).ToBeVisibleAsync();
         await browser.Button("Configure kubelet on some nodes").ClickAsync();

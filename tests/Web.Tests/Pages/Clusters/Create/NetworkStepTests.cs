@@ -25,6 +25,21 @@ public sealed class NetworkStepTests : CreateClusterPageContext
     }
 
     [Fact]
+    public async Task Encryption_SwitchedOn_IsInThePlan()
+    {
+        var page = await OpenAsync();
+        ToNetwork(page);
+        page.Find("[aria-label^=Encryption] .disclosure").Click();
+        page.Find("[aria-label^=Encryption] input").Change(true);
+
+        await ClickAsync(page, "Run preflight");
+        await UntilAsync(() => Assert.False(Button(page, "Review plan").HasAttribute("disabled")));
+        await ClickAsync(page, "Review plan");
+
+        Assert.Equal("+encryptsSecrets: true", page.Find("[aria-label='Additional settings'] .diff").TextContent);
+    }
+
+    [Fact]
     public void NumberField_Corrected_SetsTheNumberAndLosesItsError()
     {
         var model = new CreateClusterModel();
