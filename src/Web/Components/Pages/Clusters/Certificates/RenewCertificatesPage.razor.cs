@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Changes;
-using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Pki;
 using Microsoft.AspNetCore.Components;

@@ -1,7 +1,6 @@
 using System.Globalization;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
-using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Web.Components.Controls;
