@@ -64,7 +64,10 @@ public sealed partial class RealClusterTests
     private static async Task UpgradeAsync(Browser browser, Scenario scenario)
     {
         var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
-        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
+        await OwnersEdits.AreNoneAsync(scenario, id);
+        var registration = UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
+        await OwnersEdits.MakeAsync(scenario, ["h2"], "h4");
+        var next = await registration;
         await browser.Link("Upgrade").ClickAsync();
         await browser.Page.GetByLabel(next.Manifest.Version.ToString()).First.CheckAsync();
         await browser.AcceptWarningsAsync();
@@ -74,6 +77,8 @@ public sealed partial class RealClusterTests
         await browser.FinishedAsync();
 
         await UpgradeLab.RunsAsync(scenario, id, next, 2, "h2");
+        await OwnersEdits.AreThereAsync(scenario, ["h2"], "h4");
+        await OwnersEdits.AreNoneAsync(scenario, id);
         await ClusterUse.PodsRunAsync(scenario, "h2", ["h2", "h4"], real: true);
     }
 
