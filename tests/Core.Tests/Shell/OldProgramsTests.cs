@@ -10,7 +10,7 @@ public sealed partial class OldProgramsTests
     // Red Hat has added --now to its systemd 219.
     private const string Table = """
         curl CHLSXfgkmosw cacert cert connect-timeout data-binary key max-redirs max-time noproxy proto resolve speed-limit speed-time
-        systemctl apqst no-block no-legend no-pager now plain state type version
+        systemctl apqst kill-who no-block no-legend no-pager now plain state type version
         journalctl bnoqu no-pager since
         systemd-run p quiet unit
         ss alnptu

@@ -37,6 +37,7 @@ internal static class ShellTexts
             ["facts"] = HostFactsScript.Command.Script,
             ["health-etcd"] = EtcdHealthScript.Text,
             ["health-encryption"] = Core.Changes.EncryptionGuard.ManifestScript,
+            ["health-owner-files"] = Core.Changes.OwnerFiles.Script,
             ["health-lost-masters"] = EtcdText.Responding(["10.0.0.12", "10.0.0.13"]),
             ["health-master"] = ClusterHealthScript.Node(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
             ["health-worker"] = ClusterHealthScript.Node(Samples.Spec(), Samples.Member(4, NodeRole.Worker)),

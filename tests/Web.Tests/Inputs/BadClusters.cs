@@ -264,7 +264,7 @@ internal static class BadClusters
                 "kind: ClusterConfiguration\napiVersion: kubeadm.k8s.io/v2",
                 "kind: ClusterConfiguration\napiVersion: kubeadm.k8s.io/v1beta3\nfoo: <script>alert(1)</script>",
                 "kind: ClusterConfiguration\napiVersion: kubeadm.k8s.io/v1beta3\napiServer: {certSANs: [\"$(reboot)\"]}",
-                "kind: InitConfiguration\napiVersion: kubeadm.k8s.io/v1beta3\nskipPhases: [addon]",
+                "kind: InitConfiguration\napiVersion: kubeadm.k8s.io/v1beta3\nskipPhases: [certs]",
                 new string('[', 10_000),
                 Nasty.Long(40_000),
             }.Select((c, i) => Create.WithText("kubeadmConfiguration", c).Bad($"kubeadm configuration: {i}", "kubeadmConfiguration")),

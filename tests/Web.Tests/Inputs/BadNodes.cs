@@ -87,10 +87,10 @@ internal static class BadNodes
             Add.Without("planHash").Bad("added nodes: no hash", "planHash"),
             Add.Without("planHash").With("acceptedWarnings", "[]").Bad("added nodes: accepted warnings, but no hash", "planHash"),
             Add.With("acceptedWarnings", "true").Bad("added nodes: all warnings accepted at once", "acceptedWarnings"),
-            // The plan asks a master for the images of the pod network.
+            // The plan asks a master for the images of the pod network, and each node for its edits by hand.
             Add.With("masters", "[]").Refused("added nodes: the hash of another plan", 409) with
             {
-                Connections = 1,
+                Connections = 6,
             },
             Add.With("drainMinutes", "5").Bad("added nodes: a field that is not there", "drainMinutes"),
         ];

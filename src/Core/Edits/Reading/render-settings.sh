@@ -33,7 +33,7 @@ if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then
   with_folder pods /etc/kubernetes/manifests "$kubeadm" init phase control-plane all "$@" || fail
   # This phase would create the folder of an etcd that has lost it.
   [ ! -d /var/lib/etcd ] || with_folder pods /etc/kubernetes/manifests "$kubeadm" init phase etcd local "$@" || fail
-  for file in pods/*.yaml; do section "$(basename "$file" .yaml)" < "$file"; done
+  for file in pods/*.yaml; do target=$(basename "$file" .yaml); section "$target" < "$file"; done
 fi
 
 # Newer dry runs need a kubeconfig, but no server. Older ones fail at their end, when they want to print the command for joins.

@@ -51,10 +51,10 @@ internal static partial class ComponentPaths
     public static IEnumerable<string> ToMount(ClusterSettings settings, string component)
     {
         var pod = Of(settings, component);
-        return from file in component == ChangedComponents.Etcd ? [] : settings.Files ?? []
-            where pod.OnHost(file.Path) is null
-            where Named(pod).Any(f => f.Path == file.Path) || (!pod.Sees(file.Path) && Readers(settings, file.Path).Contains(component))
-            select file.Path;
+        return (settings.Files ?? [])
+            .Select(file => file.Path)
+            .Where(path => component != ChangedComponents.Etcd && pod.OnHost(path) is null)
+            .Where(path => Named(pod).Any(f => f.Path == path) || (!pod.Sees(path) && Readers(settings, path).Contains(component)));
     }
 
     /// <summary>A sentence for each file that a flag names, and that is not mounted into its component.</summary>

@@ -35,7 +35,7 @@ configure() {
   # kubelet would keep the previous logins for five minutes.
   known=${logins:+$(printf %s "$logins" | sum)}
   [ "$known" != "$(cat "$state/logins" 2>/dev/null)" ] || return 0
-  differs=yes
+  differ
   [ "$writes" ] || return 0
   systemctl try-restart kubelet
   echo "$known" > "$state/logins"

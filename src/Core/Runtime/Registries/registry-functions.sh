@@ -4,6 +4,8 @@ state=/var/lib/clusterpanel/registries
 # Cleaning removes what this list names.
 made=/var/lib/clusterpanel/settings/made
 writes='' differs='' wanted=''
+# shellcheck disable=SC2034 # only the comparison reads it
+differ() { differs=yes; }
 sum() { sha256sum | cut -c 1-64; }
 is_ours() { grep -qsxF "$(sum < "$1") $1" "$state/files"; }
 # "put FILE TEXT". A file that its owner has edited stays until the settings need another text.
@@ -17,7 +19,7 @@ put() {
       return 0
     fi
   fi
-  differs=yes
+  differ
   [ "$writes" ] || return 0
   part=$1
   while [ "$part" ] && [ ! -e "$part" ]; do echo "$part" >> "$made"; part=${part%/*}; done
@@ -32,7 +34,7 @@ remove_others() {
   while read -r _ other; do
     case "$wanted " in *" $other "*) continue ;; esac
     { [ -e "$other" ] && is_ours "$other"; } || continue
-    differs=yes
+    differ
     [ "$writes" ] || return 0
     rm "$other"
     # Even an empty folder hides containerd's _default.
@@ -51,7 +53,7 @@ soon() {
 # "switch UNIT FILE TEXT" replaces the runtime's own configuration, with "activate" and "is_up". A copy stays until that has worked.
 switch() {
   [ -e "$state/previous" ] || [ "$3" != "$(cat "$2" 2>/dev/null)" ] || return 0
-  differs=yes
+  differ
   [ "$writes" ] || return 0
   real=$(readlink -f "$2")
   printf '%s\n' "$3" > "$real.clusterpanel"

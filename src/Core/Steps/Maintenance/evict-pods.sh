@@ -1,6 +1,7 @@
 # To drain @NODE@, reads lines "NAMESPACE/NAME UID [dns]". Prints a line for each pod, and waits for the end of none.
 . evict-function.sh
 . dns-pods-function.sh
+# shellcheck disable=SC2317,SC2329
 delete() { @KUBECTL@ -n "${1%/*}" delete pod "${1#*/}" --wait=false --ignore-not-found; }
 remove() {
   if said=$(@REMOVE@ "$1" "$2" 2>&1); then echo "pod $1 leaves"; return; fi

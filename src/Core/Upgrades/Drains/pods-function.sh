@@ -1,5 +1,6 @@
 # Prints NAMESPACE/NAME|UID|STATE|FINALIZERS|LABELS|NODE|CONTROLLER|EMPTYDIR|READY for each pod.
 ## Like kubectl's, a drain leaves static pods and those of DaemonSets, and needs no controller for pods that have ended.
+# shellcheck disable=SC2120
 pods() {
   fields='{.metadata.namespace}/{.metadata.name}|{.metadata.uid}|{.status.phase}|{.metadata.finalizers[*]}|{.metadata.labels}|'
   fields=$fields'{.spec.nodeName}|{.metadata.ownerReferences[?(@.controller==true)].name}|{.spec.volumes[*].emptyDir}|'
