@@ -18,6 +18,7 @@ public sealed class DrainCheckTests
     )]
     [InlineData(Evict + "a webhook | denies\n" + Strict, "eviction:shop/db", "shop/db-0.*denies")]
     [InlineData("create_again shop/db-0|shop/db||no such account\n", "new-pod:shop/db", "shop/db-0.*no such account")]
+    [InlineData("budget shop/all 0 2 2\nbudget shop/free 1 1 2\nbudget shop/none 0 1 0\n", "budget:shop/all", "shop/all")]
     [InlineData("held shop/db-0 a/b c\n", null, "shop/db-0.*a/b, c")]
     [InlineData("unasked shop/a\nunasked shop/a\nunasked shop/b\n", null, "2")]
     public void Of_Obstacle_IsNamedAndBlocksIfItLasts(string output, string? risk, string item)

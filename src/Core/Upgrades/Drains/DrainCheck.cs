@@ -62,6 +62,11 @@ internal static class DrainCheck
         [
             .. Named("alone").Select(pod => new Obstacle(UpgradesMessages.PodAlone(pod), DrainMessages.DeleteAlone, RiskOfAlone(pod))),
             .. Refusals("evict").Select(r => OfEviction(r, budgets)),
+            // Scripts of earlier plans ask for no eviction, and print "budget NAME ALLOWED DESIRED EXPECTED".
+            .. Named("budget")
+                .Select(l => l.Split(' '))
+                .Where(IsStrict)
+                .Select(w => new Obstacle(UpgradesMessages.BudgetStrict(w[0]), DrainMessages.RelaxBudget, $"budget:{w[0]}")),
             .. Refusals("create_again")
                 .Select(r => new Obstacle(DrainMessages.NotReplaced(r.Pod, r.Answer), DrainMessages.FixAdmission, NewPod + r.Owner)),
             .. Named("held")
@@ -79,6 +84,13 @@ internal static class DrainCheck
                 .Take(MostOfAKind)
                 .Select(f => new Refusal(DrainText.Shown(f[0]), DrainText.Shown(f[1]), f[2], DrainText.Shown(f[3])));
     }
+
+    private static bool IsStrict(string[] budget) =>
+        budget is [_, "0", var desired, var expected]
+        && int.TryParse(desired, out var needed)
+        && int.TryParse(expected, out var pods)
+        && pods > 0
+        && needed >= pods;
 
     // Pods get other names when they move, so risks have those of budgets and controllers.
     private static Obstacle OfEviction(Refusal refusal, ILookup<string, DisruptionBudget> budgets) =>
