@@ -225,7 +225,7 @@ public sealed class ClusterWatch(
                     now,
                     stop
                 );
-            views.Set(listed.Id, v => v with { Edits = edits });
+            views.Set(listed.Id, v => v with { Edits = edits with { ClusterVersion = listed.Version } });
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {

@@ -97,6 +97,19 @@ public sealed class ClusterWatchTests : IDisposable
         Assert.Equal(start.AddMinutes(5), _views.Of(id).Edits!.ReadAt);
     }
 
+    [Fact]
+    public async Task ReadClusters_AfterADeployment_ReadsEditsByHandForItsVersion()
+    {
+        AddClusters(1);
+        var cluster = _clusters.Clusters[0];
+        await WatchAsync(TimeSpan.FromMinutes(1));
+
+        cluster.Succeed(cluster.Spec, _time.GetUtcNow());
+        await WatchAsync(TimeSpan.FromMinutes(1));
+
+        Assert.Equal(cluster.Version, _views.Of(cluster.Id).Edits!.ClusterVersion);
+    }
+
     private DateTimeOffset ReadAt(Cluster cluster) => _views.Of(cluster.Id).Health!.ReadAt;
 
     // Returns how often the nodes of a cluster were read through its API, and its hosts over SSH.
