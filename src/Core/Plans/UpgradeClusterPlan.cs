@@ -75,6 +75,8 @@ public static class UpgradeClusterPlan
 
         plan.Then().SendPackageTo(all);
         plan.Run(new ImportImages()).On(all);
+        // A conflict with the owner's files would otherwise show only on a drained node.
+        plan.Run(new ConfigureRegistries()).On(all).OneByOne().When(ConfigureRegistries.IsNeeded(input.Spec));
         plan.WriteMissingFiles(masters);
         plan.Run(new CheckSettings(), SettingsCheck.Upgrade).On(all);
 

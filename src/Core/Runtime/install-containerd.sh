@@ -37,5 +37,11 @@ containerd config default | with_pause_image | with_cgroup_driver > /etc/contain
 case $(uname -r) in
   3.* | 4.[0-9].* | 4.10.*) sed -i 's/^\( *enable_unprivileged_[a-z]* = \)true/\1false/' /etc/containerd/config.toml.new ;;
 esac
+if [ -e /etc/kubernetes/kubelet.conf ] && [ -e /etc/containerd/config.toml ]; then
+  ## Named by its content, so that a second run does not replace it with the new one. It can have passwords.
+  copy=/var/lib/clusterpanel/containerd-$(sha256sum < /etc/containerd/config.toml | cut -c 1-8).toml
+  (umask 077 && cat /etc/containerd/config.toml > "$copy")
+  echo "containerd gets a new config.toml; take your own settings from the previous one: $copy"
+fi
 mv -f /etc/containerd/config.toml.new /etc/containerd/config.toml
 printf 'runtime-endpoint: unix:///run/containerd/containerd.sock\n' > /etc/crictl.yaml

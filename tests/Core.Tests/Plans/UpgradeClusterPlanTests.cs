@@ -9,6 +9,14 @@ namespace ClusterPanel.Core.Tests.Plans;
 public sealed class UpgradeClusterPlanTests
 {
     [Fact]
+    public void Build_WithRegistries_ComparesThemBeforeAnyNodeIsUpgraded()
+    {
+        var plan = Build(Samples.Spec() with { Registries = [Runtime.RegistrySamples.Hub] }, "v1.21.2");
+
+        Assert.Contains("registries", plan.Stages.Select(s => s.Key).TakeWhile(k => k != "upgrade-snapshot"));
+    }
+
+    [Fact]
     public void Build_OneVersion_UpgradesOneMasterAfterTheOtherThenTheWorkers()
     {
         var plan = Build(Samples.Spec(), "v1.21.2");

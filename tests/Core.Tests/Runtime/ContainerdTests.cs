@@ -62,6 +62,7 @@ public sealed class ContainerdTests : IDisposable
         _box.Containerd(Runc);
         _box.Folder.Write("etc/kubernetes/kubelet.conf", "");
         string[] programs = ["usr/local/bin/containerd", "usr/local/sbin/runc"];
+        _box.Folder.Write("etc/containerd/config.toml", "own");
         Array.ForEach(programs, p => _box.Folder.Write(p, "old"));
 
         var result = await _box.RunPlannedAsync("container-runtime", "h1", "install-runtime");
@@ -69,6 +70,8 @@ public sealed class ContainerdTests : IDisposable
         Assert.Equal(error.Length == 0 ? 0 : 1, result.ExitCode);
         Assert.Contains(error, result.Error, StringComparison.Ordinal);
         Assert.All(programs, p => Assert.Equal(error.Length > 0, _box.Folder.Read(p) == "old"));
+        var copies = Directory.GetFiles(_box.Folder["var/lib/clusterpanel"], "containerd-*.toml");
+        Assert.Equal(error.Length == 0 ? ["own"] : [], copies.Select(File.ReadAllText));
     }
 
     [Fact]

@@ -8,9 +8,15 @@ may_change() { [ -e @MARK@ ] || [ -d /etc/containerd/before-clusterpanel ]; }
 edit() { text=$(printf '%s\n' "$text" | "$@"); }
 others() { printf '%s\n' "$text" | sed '/^# clusterpanel begin/,/^# clusterpanel end/d; s/#.*//' | tr -d "\"' \t\r"; }
 table() {
-  if others | grep -qxF "[$(echo "$registry.$1" | tr -d '"')]"; then
+  header="[$(echo "$registry.$1" | tr -d '"')]"
+  if others | grep -qxF "$header"; then
     ! may_change || refuse owned "$file: [$registry.$1]"
-    return 0
+    line=$(printf %s "$2" | tr -d '" ')
+    ## Not with grep, whose command line would show a login.
+    case $(others | awk -v header="$header" '/^\[/ { ours = $0 == header } ours { printf "%s;", $0 }') in
+      *";$line;"*) return 0 ;;
+    esac
+    refuse foreign "$file: [$registry.$1] ${2%% *} as in the settings"
   fi
   may_change || refuse foreign "$file: [$registry.$1]"
   tables=$(printf '%s\n[%s]\n  %s' "$tables" "$registry.$1" "$2")
@@ -25,7 +31,9 @@ mirrors() {
 find_folder() {
   folder=$(others | awk -F = '/^\[/ { ours = /[.]registry\]$/ } ours && $1 == "config_path" { print $2 }')
   # This is the default of 2.2, whose transfer service takes the list for one path.
-  if [ "$folder" = /etc/containerd/certs.d:/etc/docker/certs.d ] && may_change; then folder=; fi
+  if [ "$folder" = /etc/containerd/certs.d:/etc/docker/certs.d ] && may_change; then
+    if [ ! -d /etc/docker/certs.d ] || containerd --version | grep -qE ' v?2[.]2[.]'; then folder=; fi
+  fi
   folder=${folder%%:*}
   [ -z "$folder" ] || return 0
   folder=/etc/containerd/certs.d

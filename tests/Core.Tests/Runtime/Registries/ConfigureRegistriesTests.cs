@@ -127,6 +127,29 @@ public sealed class ConfigureRegistriesTests : IDisposable
         Assert.Empty(_box.Started);
     }
 
+    [Theory]
+    [InlineData("dTpw", "^right$")]
+    [InlineData("dTpwcA==", "^foreign .*auth as in the settings$")]
+    public async Task State_OwnersContainerdHasALogin_IsRightOnlyWithThatOfTheSettings(string login, string state)
+    {
+        File.Delete(_box.Folder[Mark]);
+        _box.Folder.Write(Settings, $"{Defaults}{Table}.configs.\"{Own.Host}\".auth]\n  auth = '{login}'\n");
+
+        Assert.Matches(state, await StateAsync(Own with { Ca = null }));
+    }
+
+    [Fact]
+    public async Task Write_OwnerHasCertificatesInASecondFolder_KeepsThatFolder()
+    {
+        var text = _box.Localize($"version = 2\n{Table}]\nconfig_path = '/etc/containerd/certs.d:/etc/docker/certs.d'\n");
+        _box.Folder.Write(Settings, text);
+        _box.Folder.Write("etc/docker/certs.d/quay.io/ca.crt", "own");
+
+        await WriteAsync(Hub);
+
+        Assert.Equal(text, _box.Folder.Read(Settings));
+    }
+
     [Fact]
     public async Task Write_Docker_ReloadsMirrorsAndGivesKubeletTheLogins()
     {
