@@ -23,10 +23,11 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
         try
         {
             StartHosts(active, running);
-            while (active.Values.Any(t => !t.IsCompleted))
+            // One list for both: if the last host ended between two looks, this would wait only for a request, and so forever.
+            while (active.Values.Where(t => !t.IsCompleted).ToList() is [_, ..] unfinished)
             {
                 var changed = run.Requests.Changed;
-                await Task.WhenAny([.. active.Values.Where(t => !t.IsCompleted), changed]);
+                await Task.WhenAny([.. unfinished, changed]);
                 if (changed.IsCompleted)
                 {
                     StartHosts(active, running);
