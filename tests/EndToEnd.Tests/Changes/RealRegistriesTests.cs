@@ -99,7 +99,7 @@ public sealed class RealRegistriesTests
         var request = await scenario.RequestAsync([hosts[0]], 1, package);
         request.Settings = request.Settings with { Registries = [own, mirror, Hub(mirror)] };
         var id = (await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit)).ClusterId;
-        // As when the upgrade installs another containerd.
+        // The upgrade brings back logins that are missing.
         await scenario.Lab.RunAsync(
             "h1",
             "sed -i '/^# clusterpanel begin/,$d' /etc/containerd/config.toml && systemctl restart containerd"
@@ -109,6 +109,8 @@ public sealed class RealRegistriesTests
 
         await RunsAsync(scenario, "h1", own.Host);
         await RunsAsync(scenario, "h1", "docker.io");
+        // Only a node may have the passwords.
+        await scenario.DoAsync(new ResetCluster(id, []), Limit);
     }
 
     private static async Task<(Registry, Registry, Registry)> ServeAsync(Scenario scenario, string package)
