@@ -39,6 +39,15 @@ public sealed class NodeComparisonTests
     public async Task Manifest_InAnIncompleteUpgrade_IsComparedWithItsOwnKubeadm(string flags) =>
         Assert.Equal("--v", Keys(await CompareAsync(Server(flags), Server("--old") + Server("--new"))));
 
+    [Theory]
+    [InlineData("Node,RBAC", "")]
+    [InlineData("AlwaysAllow", "--authorization-mode")]
+    public async Task ConfigMap_WithAnAuthorizationMode_IsEditedUnlessThatIsKubeadmsOwn(string mode, string edited) =>
+        Assert.Equal(
+            edited,
+            Keys(await CompareAsync("", Section("kubeadm-config", "apiServer: {}"), Objects($"authorization-mode: \"{mode}\"")))
+        );
+
     [Fact]
     public async Task Manifest_NotYaml_IsAProblem() =>
         Assert.Equal(EditMessages.NotParsed("etcd"), (await CompareAsync(Section("etcd", "a: b: c"), Section("etcd", "a: 1"))).Problem);
@@ -76,11 +85,8 @@ public sealed class NodeComparisonTests
 
     private static string Keys(NodeComparison node) => string.Join(' ', node.Differences.Select(d => d.Key)) + node.Problem?.English;
 
-    private static Task<NodeComparison> CompareAsync(string host, string kubeadm) =>
-        NodeComparison.OfAsync(
-            Samples.Spec(),
-            NodeFiles.Parse(Samples.Spec().Members[0], FakeSessions.Ok(Files(host)))!,
-            "items: []",
-            (_, _) => Task.FromResult(FakeSessions.Ok(kubeadm))
+    private static Task<NodeComparison> CompareAsync(string host, string kubeadm, string objects = "items: []") =>
+        NodeComparison.OfAsync(Samples.Spec(), NodeFiles.Parse(Samples.Spec().Members[0], FakeSessions.Ok(Files(host)))!, objects, (_, _) =>
+            Task.FromResult(FakeSessions.Ok(kubeadm))
         );
 }

@@ -47,6 +47,8 @@ internal static partial class FalseEdits
         {
             KubeadmPatches.Kubelet or Difference.KubeletMap => IsUsualForKubelet(d, spec, files),
             Difference.ProxyMap => IsZero(d),
+            // Earlier versions of kubeadm store this default when they write the manifest.
+            Difference.ClusterMap when d is { Key: "--authorization-mode", Expected: null } => d.ActualMeaning == "[Node,RBAC]",
             Difference.ClusterMap => OfOtherChanges().IsMatch(d.Field) || d is { Key: "encryptionAlgorithm", Actual: null },
             ChangedComponents.Etcd => IsUsualForEtcd(d, files),
             // kubeadm mounts the folders of certificates that the host has at the time.
