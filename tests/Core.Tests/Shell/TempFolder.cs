@@ -10,6 +10,7 @@ internal sealed class TempFolder : IDisposable
     public string Write(string name, string text)
     {
         Directory.CreateDirectory(System.IO.Path.GetDirectoryName(this[name])!);
+        using var alone = Tool.Starting.EnterScope();
         File.WriteAllText(this[name], text);
         return this[name];
     }

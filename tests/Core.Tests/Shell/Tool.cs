@@ -8,6 +8,9 @@ internal static class Tool
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
+    /// <summary>A process that starts while a file is written inherits it for a moment, and the kernel then refuses to run it.</summary>
+    public static Lock Starting { get; } = new();
+
     /// <summary>Skips the test, with the reason, if a program is not installed.</summary>
     public static void Require(string program) => Assert.SkipUnless(Exists(program), $"{program} is not installed here.");
 
@@ -49,8 +52,10 @@ internal static class Tool
 
     public static Task<ToolResult> RunAsync(string program, params string[] arguments) => RunAsync(program, arguments, []);
 
-    public static Process Start(string program, IEnumerable<string> arguments) =>
-        Process.Start(
+    public static Process Start(string program, IEnumerable<string> arguments)
+    {
+        using var alone = Starting.EnterScope();
+        return Process.Start(
             new ProcessStartInfo(program, arguments)
             {
                 RedirectStandardInput = true,
@@ -59,4 +64,5 @@ internal static class Tool
                 StandardErrorEncoding = Encoding.UTF8,
             }
         )!;
+    }
 }
