@@ -35,6 +35,21 @@ public sealed class HandEditsTests
     [Fact]
     public Task WithoutKubeletPatches_EditedByHand_LosesNothing() => RunAsync(1, "1.23", "1.24");
 
+    public static TheoryData<int> Minors => [17, 18, 20, 21, 22, 25, 29, 30, 31, 32];
+
+    // The tests above begin with the other versions, or upgrade to them.
+    [Theory]
+    [MemberData(nameof(Minors))]
+    public async Task Untouched_EachVersion_HasNoEdits(int minor)
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        var package = await (minor < 20 ? RealPackage.WithDockerAsync($"1.{minor}") : RealPackage.OfAsync($"1.{minor}"));
+        await using var scenario = await Scenario.BeginAsync(2);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+
+        await AreNoneAsync(scenario, await UpgradeLab.CreateAsync(scenario, [.. hosts], 1, package));
+    }
+
     private static async Task RunAsync(int count, string from, string to)
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
