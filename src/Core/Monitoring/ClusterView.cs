@@ -16,6 +16,9 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
     /// <summary>The last known edits by hand, or null.</summary>
     public HandEdits? Edits { get; init; }
 
+    /// <summary>The health that follows from the readings.</summary>
+    public HealthReport Report { get; init; } = HealthReport.NotRead;
+
     /// <summary>The view of a cluster that has not been read yet.</summary>
     public static ClusterView Nothing { get; } = new(null, null, null);
 

@@ -1,0 +1,23 @@
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>One cause of trouble in a cluster.</summary>
+/// <param name="Key">Stays the same while the cause lasts, even if the text changes. Unique within a report.</param>
+/// <param name="Level">The health that it leads to. With <see cref="HealthLevel.Healthy"/>, it is only worth knowing.</param>
+/// <param name="Text">One line: what is wrong, and why.</param>
+public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
+{
+    /// <summary>The key of the finding about certificates that end soon, or have ended.</summary>
+    public const string CertificatesKey = "certificates";
+
+    /// <summary>The key of the finding about a change that has stopped halfway.</summary>
+    public const string DeploymentKey = "deployment";
+
+    /// <summary>The action that helps, or null if the panel has none.</summary>
+    public Remedy? Remedy { get; init; }
+
+    /// <summary>The host that it is about, or null.</summary>
+    public Guid? HostId { get; init; }
+
+    /// <summary>The deployment that it is about, or null.</summary>
+    public Guid? DeploymentId { get; init; }
+}

@@ -1,0 +1,36 @@
+namespace ClusterPanel.Core.Monitoring;
+
+// Databases and API clients contain the names, so they never change.
+/// <summary>The action that helps with a finding.</summary>
+public enum Remedy
+{
+    /// <summary>Replace the finding's master.</summary>
+    Replace,
+
+    /// <summary>Remove the finding's node from the cluster.</summary>
+    Remove,
+
+    /// <summary>Repair the finding's node.</summary>
+    Repair,
+
+    /// <summary>Clean the finding's host.</summary>
+    Clean,
+
+    /// <summary>Look at the finding's node, or at the cluster's events and pods if it names no host.</summary>
+    Diagnose,
+
+    /// <summary>Check the panel's access to the finding's host, or to all hosts if it names none.</summary>
+    CheckAccess,
+
+    /// <summary>Recover etcd from one master's data.</summary>
+    RecoverEtcd,
+
+    /// <summary>Free space in etcd's database.</summary>
+    FreeEtcdSpace,
+
+    /// <summary>Renew certificates.</summary>
+    RenewCertificates,
+
+    /// <summary>Open the finding's deployment.</summary>
+    OpenDeployment,
+}
