@@ -25,6 +25,9 @@ public sealed record ClusterHealth(
     // While a user looks at a cluster, the panel reads its hosts every 30 s, which takes at most 30 s.
     private static readonly TimeSpan MaximumAge = TimeSpan.FromMinutes(2);
 
+    /// <summary>When the reading began.</summary>
+    public DateTimeOffset BeganAt { get; init; } = ReadAt;
+
     /// <summary>True if the last successful read is too old to rely on.</summary>
     /// <param name="now">The current time.</param>
     public bool IsOld(DateTimeOffset now) => now - ReadAt > MaximumAge;

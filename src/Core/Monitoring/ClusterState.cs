@@ -4,4 +4,8 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="Nodes">The nodes, sorted by name.</param>
 /// <param name="Through">Name of the master whose API server responded.</param>
 /// <param name="ReadAt">When the nodes were read.</param>
-public sealed record ClusterState(IReadOnlyList<NodeState> Nodes, string Through, DateTimeOffset ReadAt);
+public sealed record ClusterState(IReadOnlyList<NodeState> Nodes, string Through, DateTimeOffset ReadAt)
+{
+    /// <summary>DNS, the pod network and kube-proxy, once each, as far as the cluster has them. Null if unknown.</summary>
+    public IReadOnlyList<SystemWorkload>? Workloads { get; init; }
+}

@@ -16,6 +16,15 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
     /// <summary>The last known edits by hand, or null.</summary>
     public HandEdits? Edits { get; init; }
 
+    /// <summary>The last probe of each master that has had one.</summary>
+    public IReadOnlyList<MasterProbe> Probes { get; init; } = [];
+
+    /// <summary>When the reading began that gave <see cref="State"/> or <see cref="Error"/>.</summary>
+    public DateTimeOffset NodesBeganAt { get; init; }
+
+    /// <summary>The current deployment, or null.</summary>
+    public CurrentDeployment? Deployment { get; init; }
+
     /// <summary>The health that follows from the readings.</summary>
     public HealthReport Report { get; init; } = HealthReport.NotRead;
 

@@ -22,4 +22,7 @@ public sealed record NodeState(
 {
     /// <summary>Its roles in kubectl's list of nodes, such as <c>control-plane,master</c>, or <c>&lt;none&gt;</c>.</summary>
     public string Roles { get; init; } = "<none>";
+
+    /// <summary>Its other conditions.</summary>
+    public NodeTroubles Troubles { get; init; }
 }

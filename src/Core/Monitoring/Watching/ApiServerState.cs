@@ -1,0 +1,17 @@
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>How an API server responds to a request for <c>/readyz</c>.</summary>
+public enum ApiServerState
+{
+    /// <summary>The panel reaches no host that could send the request.</summary>
+    Unknown,
+
+    /// <summary>It is ready.</summary>
+    Ready,
+
+    /// <summary>It says that it is not ready.</summary>
+    NotReady,
+
+    /// <summary>It refuses connections, or does not respond in time.</summary>
+    Silent,
+}
