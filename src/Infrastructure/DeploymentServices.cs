@@ -58,6 +58,7 @@ public static class DeploymentServices
         services.AddScoped<PreflightService>();
         services.AddScoped<HostFixService>();
         services.AddScoped<ClusterService>();
+        services.AddScoped<HealthHistoryService>();
         services.AddScoped<AuditService>();
         services.AddHostedService<DeploymentWorker>();
         services.AddHostedService<WaitingDeploymentsCheck>();

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
@@ -47,6 +48,7 @@ public static class PersistenceServices
         services.AddSingleton<ICredentialStore, CredentialStore>();
         services.AddSingleton<IPackageStore, PackageStore>();
         services.AddSingleton<IClusterStore, ClusterStore>();
+        services.AddSingleton<IHealthHistoryStore, HealthHistoryStore>();
         services.AddSingleton<IDeploymentStore, DeploymentStore>();
         services.AddSingleton<SharedWrites>();
         services.AddSingleton<IDeploymentLeases, DeploymentLeases>();

@@ -10,6 +10,9 @@ public sealed class ClusterViews
     private readonly ConcurrentDictionary<Guid, bool> _shown = new();
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
+    /// <summary>The health of every cluster that has a view.</summary>
+    public IEnumerable<(Guid ClusterId, HealthReport Report)> Reports => _views.Select(v => (v.Key, v.Value.Report));
+
     /// <summary>The last view of a cluster.</summary>
     public ClusterView Of(Guid clusterId) => _views.GetValueOrDefault(clusterId, ClusterView.Nothing);
 

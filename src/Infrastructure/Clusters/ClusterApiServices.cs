@@ -13,6 +13,7 @@ public static class ClusterApiServices
         services.AddSingleton<IClusterApi, ClusterApi>();
         services.AddSingleton<ClusterViews>();
         services.AddHostedService<ClusterWatch>();
+        services.AddHostedService<HealthRecording>();
         return services;
     }
 }

@@ -4,6 +4,9 @@ namespace ClusterPanel.Infrastructure.Clusters;
 
 internal static partial class Log
 {
+    [LoggerMessage(Level = LogLevel.Error, Message = "Writing the history of the clusters' health failed")]
+    public static partial void HistoryNotWritten(ILogger logger, Exception exception);
+
     [LoggerMessage(Level = LogLevel.Information, Message = "Cluster {Cluster} is read through {Master}")]
     public static partial void Through(ILogger logger, string cluster, string master);
 

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.AspNetCore.DataProtection.EntityFrameworkCore;
@@ -35,6 +36,8 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
     internal DbSet<SettingSecretRow> SettingSecrets => Set<SettingSecretRow>();
 
     internal DbSet<ClusterLeaseRow> ClusterLeases => Set<ClusterLeaseRow>();
+
+    internal DbSet<HealthPeriod> HealthPeriods => Set<HealthPeriod>();
 
     internal DbSet<Deployment> Deployments => Set<Deployment>();
 

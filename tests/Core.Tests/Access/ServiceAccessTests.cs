@@ -77,6 +77,8 @@ public sealed class ServiceAccessTests
         ["ClusterService.KubeconfigAsync"] = Role.Operator,
         ["ClusterService.ForgetKubeconfigAsync"] = Role.Administrator,
         ["ClusterService.DeleteAsync"] = Role.Operator,
+        ["HealthHistoryService.ReadAsync"] = Role.Viewer,
+        ["HealthHistoryService.ReadHealthAsync"] = Role.Viewer,
         ["DeploymentService.ListAsync"] = Role.Viewer,
         ["DeploymentService.FindAsync"] = Role.Viewer,
         ["DeploymentService.ReadPlanAsync"] = Role.Viewer,

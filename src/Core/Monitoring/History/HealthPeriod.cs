@@ -31,4 +31,9 @@ public sealed record HealthPeriod(
 
     /// <summary>True if a panel still confirms it.</summary>
     public bool Lasts(DateTimeOffset now) => Writer is not null && now - ConfirmedAt <= Lapse;
+
+    /// <summary>True for the same health and causes. A figure in a finding's text, such as the days left, makes no difference.</summary>
+    public bool Describes(HealthLevel level, IReadOnlyList<HealthFinding> findings) =>
+        Level == level
+        && Findings.Select(f => (f.Key, f.Level, f.Text.Code)).SequenceEqual(findings.Select(f => (f.Key, f.Level, f.Text.Code)));
 }
