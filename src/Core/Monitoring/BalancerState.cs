@@ -25,7 +25,7 @@ public sealed record BalancerState(ClusterMember Worker, string Mode, IReadOnlyL
     /// <param name="master">The master.</param>
     public bool Reaches(ClusterMember master) => !HasStopped && Masters.Any(m => m.Address == master.Address && m.Answer != "000");
 
-    private bool HasStopped => Age > MaximumAge;
+    internal bool HasStopped => Age > MaximumAge;
 
     /// <summary>True if the configuration contains every master that exists, and no address that is not the cluster's.</summary>
     /// <param name="spec">The cluster. After an incomplete change, it has masters that may be listed or not.</param>

@@ -61,7 +61,8 @@ internal static class ClusterHealthScript
             var state = lines["unit"].Select(l => l.Split(' ')).FirstOrDefault(w => w[0] == unit) ?? [];
             if (state is not [_, "active", "enabled"])
             {
-                var reported = state.Length > 1 ? HostAnswer.Text(unit, string.Join(' ', state[1..]), MaximumWordLength) : null;
+                var wrong = string.Join(", ", state.Skip(1).Except(["active", "enabled", ""]));
+                var reported = wrong.Length > 0 ? HostAnswer.Text(unit, wrong, MaximumWordLength) : null;
                 drift.Add(MonitoringMessages.UnitNotActive(unit, reported));
             }
         }

@@ -42,7 +42,7 @@ internal static class MonitoringMessages
 
     public static Message NodeMissing => Texts.Get();
 
-    public static Message EtcdOfMasterEmptied(ClusterMember master) => Texts.Get([master.HostName]);
+    public static Message EtcdOfMasterEmptied(ClusterMember master) => Texts.Get([master.NodeName]);
 
     public static Message EtcdClustersDiffer(IEnumerable<IEnumerable<string>> masters) =>
         Texts.Get([string.Join("; ", masters.Select(c => string.Join(", ", c)))]);
@@ -50,7 +50,6 @@ internal static class MonitoringMessages
     public static Message EtcdEmpty(ClusterMember master) => Texts.Get([master.HostName]);
 
     public static Message EtcdMemberMissing => Texts.Get();
-    public static Message EtcdDown => Texts.Get();
 
     public static Message EtcdDownForMasterChange(Message errors) => Texts.Get([errors]);
 
@@ -58,15 +57,9 @@ internal static class MonitoringMessages
 
     public static Message EtcdMemberUnknown(EtcdMember member) => Texts.Get([member.PeerUrl]);
 
-    public static Message ApiServerDown => Texts.Get();
-
     public static Message PodNetworkMissing(ClusterSpec spec) => Texts.Get([spec.PodSubnet]);
 
-    public static Message NodeNotReady(ClusterMember member) => Texts.Get([member.NodeName]);
-
-    public static Message HostUnreachable(ClusterMember member, string reason) => Texts.Get([member.HostName, reason]);
-
-    public static Message NotCleanedHostIsBack(ClusterMember member) => Texts.Get([member.HostName]);
+    public static Message NotCleanedHostIsBack(ClusterMember member) => Texts.Get([member.NodeName]);
 
     public static Message CertificateExpires(NodeCertificate certificate, DateTimeOffset now) =>
         Texts.Variant(
@@ -89,7 +82,7 @@ internal static class MonitoringMessages
     private static Message EtcdWritesRefused => Texts.Get();
     public static Message EtcdDataDiffers => Texts.Get([EtcdWritesRefused]);
 
-    public static Message EtcdDataOfMasterDiffers(ClusterMember master) => Texts.Get([master.HostName, EtcdWritesRefused]);
+    public static Message EtcdDataOfMasterDiffers(ClusterMember master) => Texts.Get([master.NodeName, EtcdWritesRefused]);
 
     public static Message EtcdFull(EtcdMemberState? fullest, bool mostInUse) => Texts.Get([EtcdSize(fullest), EtcdRemedy(mostInUse)]);
 

@@ -36,13 +36,7 @@ internal static class ClusterStateApi
             .WithMetadata(new NeedsRole(Role.Administrator));
     }
 
-    private static async Task<StateAnswer> StateAsync(
-        Guid id,
-        ClusterService clusters,
-        CertificateLimits limits,
-        TimeProvider time,
-        CancellationToken stop
-    )
+    private static async Task<StateAnswer> StateAsync(Guid id, ClusterService clusters, TimeProvider time, CancellationToken stop)
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
         // While no page shows the cluster, its edits are read much less often than its nodes.
@@ -52,7 +46,7 @@ internal static class ClusterStateApi
             v => v.Error is not null || (v.State is not null && v.Edits?.ReadAt > recently && v.Edits.ClusterVersion >= cluster.Version),
             stop
         );
-        return StateAnswer.Of(cluster.Spec, view, time.GetUtcNow(), limits);
+        return StateAnswer.Of(cluster.Spec, view);
     }
 
     private static async Task<IReadOnlyList<LabelsAnswer>> LabelsAsync(Guid id, ClusterService clusters, CancellationToken stop)

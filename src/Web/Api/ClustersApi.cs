@@ -126,11 +126,20 @@ internal static class ClustersApi
     public static async Task<Cluster> RequireAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
         await clusters.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.ClusterNotFound);
 
-    private static async Task<Page<ClusterAnswer>> ListAsync(int? skip, int? take, ClusterService clusters, CancellationToken stop) =>
-        Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, ContractMapping.ToContract);
+    private static async Task<Page<ClusterAnswer>> ListAsync(
+        int? skip,
+        int? take,
+        ClusterService clusters,
+        Core.Monitoring.ClusterViews views,
+        CancellationToken stop
+    ) => Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, c => c.ToContract(views.Of(c.Id).Report));
 
-    private static async Task<ClusterAnswer> FindAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        ContractMapping.ToContract(await RequireAsync(id, clusters, stop));
+    private static async Task<ClusterAnswer> FindAsync(
+        Guid id,
+        ClusterService clusters,
+        Core.Monitoring.ClusterViews views,
+        CancellationToken stop
+    ) => (await RequireAsync(id, clusters, stop)).ToContract(views.Of(id).Report);
 
     private static async Task<ClusterSettingsAnswer> SettingsAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
         ClusterSettingsAnswer.Of((await RequireAsync(id, clusters, stop)).Spec);

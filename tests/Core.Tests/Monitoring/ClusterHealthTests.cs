@@ -2,7 +2,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Tests.Fakes;
 using ClusterPanel.Core.Tests.Steps;
 
@@ -206,11 +205,11 @@ public sealed class ClusterHealthTests
     }
 
     [Theory]
-    [InlineData("apilb.service active enabled", "apilb.service failed enabled", "The unit clusterpanel-apilb.service is failed enabled.")]
+    [InlineData("apilb.service active enabled", "apilb.service failed enabled", "The unit clusterpanel-apilb.service is failed.")]
     [InlineData(
         "unit kubelet.service active enabled",
         "unit kubelet.service inactive disabled",
-        "The unit kubelet.service is inactive disabled."
+        "The unit kubelet.service is inactive, disabled."
     )]
     [InlineData("unit containerd.service active enabled\n", "", "The unit containerd.service is missing.")]
     [InlineData("now 1700000100\n", "script other\n", "Its load balancer has a different version.")]
@@ -374,40 +373,11 @@ public sealed class ClusterHealthTests
         var view = new ClusterView(null, null, health);
 
         var drift = Assert.Single(view.Drift(spec));
-        var concerns = view.Concerns(spec, DateTimeOffset.UnixEpoch, CertificateLimits.Default);
 
         Assert.Equal(masters[2].HostName, drift.Node.HostName);
         Assert.Equal(["It is not an etcd member. Remove it and add it again."], drift.What);
-        Assert.Contains("etcd has a member at https://10.9.9.9:2380 that is not one of the masters.", concerns);
+        Assert.Equal("gone", Assert.Single(health.StrangeMembers(spec)).Name);
         Assert.Empty(new ClusterView(null, null, health with { Etcd = [] }).Drift(spec));
-    }
-
-    [Fact]
-    public void Concerns_OperatorsPodNetworkIsMissing_SaysWhatToDoOnceForAllNodes()
-    {
-        var spec = Samples.Spec(masters: 1, workers: 1) with { CniManifest = ClusterSpec.OwnNetwork };
-        IReadOnlyList<string> Of(params bool[] ready) =>
-            [
-                .. new ClusterView(
-                    new ClusterState(
-                        [.. spec.Members.Zip(ready, (m, r) => new NodeState(m.NodeName, m.Role, r, "v1.20.2", m.Address, null, true))],
-                        "h1",
-                        DateTimeOffset.UnixEpoch
-                    ),
-                    null,
-                    null
-                )
-                    .Concerns(spec, DateTimeOffset.UnixEpoch, CertificateLimits.Default)
-                    .Select(m => m.English),
-            ];
-
-        Assert.StartsWith(
-            "No node is Ready. If you have not installed your pod network yet, ",
-            Assert.Single(Of(false, false)),
-            StringComparison.Ordinal
-        );
-        Assert.Equal(["Node h2 is not Ready."], Of(true, false));
-        Assert.Empty(Of(true, true));
     }
 
     [Fact]

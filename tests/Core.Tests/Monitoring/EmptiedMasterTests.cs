@@ -2,7 +2,6 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Changes;
 using ClusterPanel.Core.Tests.Steps;
@@ -38,7 +37,7 @@ public sealed class EmptiedMasterTests
         Assert.Equal([("h1", false), ("h2", true), ("h3", true)], health.Etcd.Select(e => (e.Member.Name, e.Member.Healthy)));
         Assert.True(health.HasQuorum);
         Assert.Equal(["h2", "h3"], health.Data.Select(d => d.Master.HostName));
-        Assert.Equal(Why, new ClusterView(null, null, health).Concerns(Samples.Spec(), Samples.Now, CertificateLimits.Default)[0]);
+        Assert.Equal(Why, health.ForeignEtcd);
     }
 
     [Fact]

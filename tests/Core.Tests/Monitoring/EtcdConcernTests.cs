@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Tests.Monitoring;
 
@@ -20,16 +19,6 @@ public sealed class EtcdConcernTests
                 + "It has 2.0 GiB of 2.0 GiB, 0.5 MiB of it in use. Free space in etcd.",
             concern.Text
         );
-    }
-
-    [Fact]
-    public void View_DatabaseIsFull_IsNeverCalledALostQuorum()
-    {
-        var health = Health(2L << 30, new EtcdAlarm("NOSPACE", "1a"));
-        var concerns = new ClusterView(null, null, health).Concerns(Spec, DateTimeOffset.UnixEpoch, CertificateLimits.Default);
-
-        Assert.True(health.HasQuorum);
-        Assert.Contains("NOSPACE", Assert.Single(concerns).English, StringComparison.Ordinal);
     }
 
     [Theory]

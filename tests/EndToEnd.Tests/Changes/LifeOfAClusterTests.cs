@@ -224,7 +224,7 @@ public sealed class LifeOfAClusterTests
         Assert.Equal(
             [
                 "Its Node is missing in the cluster.",
-                "The unit clusterpanel-hosts.path is inactive enabled.",
+                "The unit clusterpanel-hosts.path is inactive.",
                 "The panel's entries in /etc/hosts are missing.",
             ],
             before[0].What
@@ -232,9 +232,9 @@ public sealed class LifeOfAClusterTests
         Assert.Equal(
             [
                 "Its Node is missing in the cluster.",
-                "The unit kubelet.service is inactive disabled.",
-                "The unit clusterpanel-hosts.path is inactive disabled.",
-                "The unit clusterpanel-apilb.service is inactive disabled.",
+                "The unit kubelet.service is inactive, disabled.",
+                "The unit clusterpanel-hosts.path is inactive, disabled.",
+                "The unit clusterpanel-apilb.service is inactive, disabled.",
                 "The panel's entries in /etc/hosts are missing.",
                 "Its load balancer trusts a different CA than the cluster's.",
             ],

@@ -8,4 +8,6 @@ public sealed record HealthReport(HealthLevel Level, DateTimeOffset? ReadAt, IRe
 {
     /// <summary>The report of a cluster that has not been read yet, or that does not run yet. It is no reason for an alarm.</summary>
     public static HealthReport NotRead { get; } = new(HealthLevel.Unknown, null, []);
+
+    internal HealthMemory Memory { get; init; } = new();
 }

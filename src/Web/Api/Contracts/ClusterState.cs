@@ -4,7 +4,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Nodes">Its nodes, or null if its API has never responded.</param>
 /// <param name="Error">Why the cluster's API does not respond, or null. If set, nodes hold the last known state.</param>
 /// <param name="SeenAt">When the cluster's API last responded.</param>
-/// <param name="Concerns">Conditions that need an operator's attention.</param>
+/// <param name="Concerns">Conditions that need an operator's attention: the texts of the findings in the cluster's health.</param>
 /// <param name="Drift">Nodes with configuration drift.</param>
 /// <param name="Silent">Members that do not respond to SSH. Their configuration is unknown.</param>
 /// <param name="Edits">Edits by hand, or null if the cluster has not been compared yet.</param>
@@ -18,17 +18,12 @@ internal sealed record StateAnswer(
     EditsAnswer? Edits
 )
 {
-    public static StateAnswer Of(
-        Core.Clusters.ClusterSpec spec,
-        Core.Monitoring.ClusterView view,
-        DateTimeOffset now,
-        Core.Pki.CertificateLimits limits
-    ) =>
+    public static StateAnswer Of(Core.Clusters.ClusterSpec spec, Core.Monitoring.ClusterView view) =>
         new(
             view.State?.Nodes.Select(ContractMapping.ToContract).ToList(),
             view.Error,
             view.State?.ReadAt,
-            [.. view.Concerns(spec, now, limits).Select(m => m.English)],
+            [.. view.Report.Findings.Select(f => f.Text.English)],
             [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, [.. d.What.Select(m => m.English)], d.CanBeRepaired))],
             [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why))],
             view.Edits?.ToContract()

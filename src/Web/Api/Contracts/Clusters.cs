@@ -13,6 +13,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Members">Masters in join order, then workers.</param>
 /// <param name="NotCleaned">Hosts that left the cluster and are not cleaned.</param>
 /// <param name="CreatedAt">When it was requested.</param>
+/// <param name="Health">Whether it works now. The status only says whether its creation or reset is complete.</param>
 internal sealed record ClusterAnswer(
     Guid Id,
     string Name,
@@ -25,7 +26,8 @@ internal sealed record ClusterAnswer(
     bool StandIn,
     IReadOnlyList<ClusterMember> Members,
     IReadOnlyList<ClusterMember> NotCleaned,
-    DateTimeOffset CreatedAt
+    DateTimeOffset CreatedAt,
+    HealthReport Health
 );
 
 /// <summary>A host as a member of a cluster.</summary>

@@ -31,7 +31,14 @@ internal static partial class ContractMapping
     [MapProperty("Spec.IsSimulator", nameof(ClusterAnswer.StandIn))]
     // The cluster has a Version too: that of its row in the database.
     [MapProperty("Spec.Version", nameof(ClusterAnswer.Version))]
-    public static partial ClusterAnswer ToContract(this Core.Clusters.Cluster cluster);
+    public static partial ClusterAnswer ToContract(this Core.Clusters.Cluster cluster, Core.Monitoring.HealthReport health);
+
+    public static partial HealthReport ToContract(this Core.Monitoring.HealthReport report);
+
+    [MapProperty("Text.Code", nameof(HealthFinding.Code))]
+    public static partial HealthFinding ToContract(this Core.Monitoring.HealthFinding finding);
+
+    public static partial HealthLevel ToContract(this Core.Monitoring.HealthLevel level);
 
     [MapProperty("Scope.Places", nameof(CredentialAnswer.Scope))]
     public static partial CredentialAnswer ToContract(this Core.Hosts.Credential credential);

@@ -76,12 +76,9 @@ public sealed partial class HomePage
             }
 
             // During a deployment, differences are part of the change.
-            if (
-                _running.All(d => d.IsFinished || d.ClusterId != cluster.Id)
-                && view.Concerns(cluster.Spec, Time.GetUtcNow(), Limits) is { Count: > 0 } what
-            )
+            if (_running.All(d => d.IsFinished || d.ClusterId != cluster.Id) && view.Report.Findings is { Count: > 0 } what)
             {
-                concerns.Add((cluster, [.. what.Select(m => m.ToString())]));
+                concerns.Add((cluster, [.. what.Select(f => f.Text.ToString())]));
             }
         }
 

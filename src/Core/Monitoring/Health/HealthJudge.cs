@@ -1,0 +1,152 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Pki;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>Turns the readings of a cluster into its health.</summary>
+public static class HealthJudge
+{
+    /// <summary>Older readings of masters and Nodes say nothing about the present.</summary>
+    public static readonly TimeSpan MaximumAge = TimeSpan.FromMinutes(3);
+
+    private const string AccessKey = "access";
+    private const string WorkKey = "work";
+
+    // The request for the Nodes also fails when its master does. The next one goes to another master.
+    private static readonly TimeSpan NodesDelay = TimeSpan.FromSeconds(20);
+
+    private static readonly HealthLevel[] WorstFirst = [HealthLevel.Down, HealthLevel.Degraded, HealthLevel.Unknown, HealthLevel.Healthy];
+
+    /// <summary>The next report. It depends on nothing but the arguments.</summary>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="view">Its readings, and the previous report.</param>
+    /// <param name="limits">When the panel warns about certificates.</param>
+    /// <param name="now">The current time.</param>
+    public static HealthReport Judge(Cluster cluster, ClusterView view, CertificateLimits limits, DateTimeOffset now)
+    {
+        var returned = UpkeepFindings.OfReturnedHosts(cluster.Spec, view);
+        if (cluster.Status != ClusterStatus.Ready)
+        {
+            return HealthReport.NotRead with { Findings = [.. returned] };
+        }
+
+        var readings = new Readings(cluster.Spec, view, now);
+        var masters = new ControlPlaneHealth(readings);
+        var found = masters.IsRead ? Find(readings, masters) : null;
+        var readAt = found is null ? view.Report.ReadAt : masters.Probes.Min(p => p.BeganAt);
+        if (now - readAt > MaximumAge)
+        {
+            found = [Unknown(HealthMessages.ReadingsOld)];
+        }
+
+        if (found is null)
+        {
+            return readings.Remember(view.Report);
+        }
+
+        var findings = found
+            .OrderBy(f => Array.IndexOf(WorstFirst, f.Level))
+            .Concat([.. UpkeepFindings.Of(cluster.Spec, view, limits, now), .. returned])
+            .OrderBy(f => f.Level == HealthLevel.Healthy)
+            .DistinctBy(f => f.Key)
+            .ToList();
+        return readings.Remember(new(findings.FirstOrDefault()?.Level ?? HealthLevel.Healthy, readAt, findings));
+    }
+
+    // Null if a reading is still missing, so that the previous report stays.
+    private static List<HealthFinding>? Find(Readings readings, ControlPlaneHealth masters)
+    {
+        if (masters.Outage() is { } outage)
+        {
+            var workers = readings.Spec.Workers.Select(new NodeFindings(readings, masters, null).Of).OfType<HealthFinding>();
+            return masters.PlannedCauses() is [_, ..] causes
+                ? PlannedOutage(readings, causes)
+                : [outage, .. EtcdFindings.Of(readings), .. workers];
+        }
+
+        if (masters.Probes.Any(p => p.Error is null))
+        {
+            return WhileServing(readings, masters);
+        }
+
+        // Without a worker, nobody sees that the only master is off.
+        return masters.Probes is [var only] && readings.WorkOn(only.Master, AccessKey, only.BeganAt, TimeSpan.Zero) is { MayBeOff: true }
+            ? PlannedOutage(readings, [only.Master])
+            : [NoAccess(masters.Probes)];
+    }
+
+    private static List<HealthFinding>? WhileServing(Readings readings, ControlPlaneHealth masters)
+    {
+        var view = readings.View;
+        var blind = Blindness(readings, masters);
+        List<HealthFinding> found = [.. EtcdFindings.Of(readings), .. OfNodes(readings, masters, blind is null ? view.State : null)];
+        if (blind is not null)
+        {
+            found.Add(blind);
+        }
+
+        // One bad reading suffices for an alarm, but its end needs all of them, also after a restart of the panel.
+        var isComplete =
+            view is { State: not null, Error: null, Health: not null }
+            && (view.Report.ReadAt is not null || readings.Memory.Suspicions.Count == 0);
+        return isComplete || found.Any(f => f.Level != HealthLevel.Healthy) ? found : null;
+    }
+
+    private static HealthFinding? Blindness(Readings readings, ControlPlaneHealth masters)
+    {
+        var view = readings.View;
+        if (masters.Probes.Where(p => p is { Api: ApiServerState.Unknown, Error: not null }).ToList() is [_, ..] unseen)
+        {
+            return NoAccess(unseen);
+        }
+
+        if (view.Error is { } error)
+        {
+            return readings.HasLasted(AccessKey, view.NodesBeganAt, NodesDelay) ? Unknown(HealthMessages.NodesUnread(error)) : null;
+        }
+
+        return readings.Now - view.State?.ReadAt > MaximumAge ? Unknown(HealthMessages.ReadingsOld) : null;
+    }
+
+    private static List<HealthFinding> OfNodes(Readings readings, ControlPlaneHealth masters, ClusterState? state)
+    {
+        var spec = readings.Spec;
+        List<HealthFinding> found = [];
+        if (spec.HasOwnNetwork && state?.Nodes.All(n => n.Ready != true) == true)
+        {
+            var key = NetworkFindings.KeyOf(SystemWorkloadKind.PodNetwork);
+            if (!readings.IsFromDeployment(key, readings.View.NodesBeganAt))
+            {
+                found.Add(new(key, HealthLevel.Degraded, MonitoringMessages.PodNetworkMissing(spec)));
+                state = null;
+            }
+        }
+
+        var nodes = new NodeFindings(readings, masters, state);
+        found.AddRange(spec.ControlPlane.Concat(spec.Workers).Select(nodes.Of).OfType<HealthFinding>());
+        var failed = spec.Members.IntersectBy(found.Where(f => f.Level != HealthLevel.Healthy).Select(f => f.HostId), m => m.HostId);
+        var network = new NetworkFindings(readings, failed.Concat(nodes.Restarting).Select(m => m.NodeName).ToHashSet());
+        found.AddRange([.. network.OfPods(state?.Workloads ?? []), .. network.OfBalancers(masters.Probes)]);
+        return nodes.Restarting.Count == 0 ? found : [.. found, Work(readings, HealthMessages.Restarting(nodes.Restarting))];
+    }
+
+    // What was wrong before cannot be read now, and so has not ended.
+    private static List<HealthFinding> PlannedOutage(Readings readings, IReadOnlyList<ClusterMember> causes) =>
+        [
+            .. readings.View.Report.Findings.Where(f => f.Level == HealthLevel.Degraded),
+            Work(readings, HealthMessages.PlannedOutage(causes)),
+        ];
+
+    private static HealthFinding Work(Readings readings, Message text) =>
+        new(WorkKey, HealthLevel.Healthy, text) { Remedy = Remedy.OpenDeployment, DeploymentId = readings.View.Deployment?.Deployment.Id };
+
+    private static HealthFinding NoAccess(IReadOnlyList<MasterProbe> probes) =>
+        Unknown(
+            HealthMessages.NoAccess(probes.Select(p => p.Master), probes.Any(p => p.Api == ApiServerState.Ready), probes[0].Error!.Reason)
+        ) with
+        {
+            Remedy = Remedy.CheckAccess,
+        };
+
+    private static HealthFinding Unknown(Message text) => new(AccessKey, HealthLevel.Unknown, text);
+}

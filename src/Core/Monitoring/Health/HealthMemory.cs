@@ -1,0 +1,14 @@
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>What one judgement passes on to the next.</summary>
+internal sealed class HealthMemory
+{
+    /// <summary>Since when each finding lowers the health, by key.</summary>
+    public Dictionary<string, DateTimeOffset> Alarms { get; } = [];
+
+    /// <summary>Since when the readings show each trouble that counts only if it lasts, by key.</summary>
+    public Dictionary<string, DateTimeOffset> Suspicions { get; } = [];
+
+    /// <summary>The last work on each host. The next deployment can begin before a node has recovered from it.</summary>
+    public Dictionary<Guid, PlannedWork> Work { get; } = [];
+}

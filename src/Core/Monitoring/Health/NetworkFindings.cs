@@ -1,0 +1,66 @@
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>Findings about the workers' load balancers, DNS and the pod network, unless a failed node explains them.</summary>
+/// <param name="readings">The readings.</param>
+/// <param name="failed">Names of the nodes that have failed or are restarting.</param>
+internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> failed)
+{
+    private const string BalancersKey = "load-balancers";
+    private const string StalledKey = "load-balancers/stalled";
+
+    // A load balancer skips a busy master for a moment, and needs some probes before it uses one that has returned.
+    private static readonly TimeSpan BalancerDelay = TimeSpan.FromSeconds(15);
+
+    // Pods are not ready for a while after each rollout, eviction and start of their node.
+    private static readonly TimeSpan PodDelay = TimeSpan.FromMinutes(1);
+
+    public static string KeyOf(SystemWorkloadKind kind) => $"pods/{kind}";
+
+    public IEnumerable<HealthFinding> OfBalancers(IReadOnlyList<MasterProbe> probes)
+    {
+        var seenAt = readings.HostsSeenAt;
+        var balancers = (readings.View.Health?.Balancers ?? []).Where(b => !failed.Contains(b.Worker.NodeName)).ToList();
+        var stalled = balancers.Where(b => b.HasStopped).Select(b => b.Worker).ToList();
+        if (stalled.Count > 0 && !readings.IsFromDeployment(StalledKey, seenAt))
+        {
+            yield return new(StalledKey, HealthLevel.Degraded, HealthMessages.BalancersStalled(stalled))
+            {
+                Remedy = Remedy.Diagnose,
+                HostId = stalled[0].HostId,
+            };
+        }
+
+        var cut = (
+            from balancer in balancers
+            from probe in probes
+            where !balancer.HasStopped && probe.Api == ApiServerState.Ready && seenAt - probe.Since >= BalancerDelay
+            where balancer.Masters.Any(m => m.Address == probe.Master.Address && m.State == BalancedState.Out && m.For >= BalancerDelay)
+            select (balancer.Worker, probe.Master)
+        ).ToList();
+        if (cut.Count > 0 && !readings.IsFromDeployment(BalancersKey, seenAt))
+        {
+            var text = HealthMessages.BalancersCut(cut.Select(c => c.Worker), cut.Select(c => c.Master), readings.Spec.ApiServerPort);
+            yield return new(BalancersKey, HealthLevel.Degraded, text) { Remedy = Remedy.Diagnose, HostId = cut[0].Worker.HostId };
+        }
+    }
+
+    public IEnumerable<HealthFinding> OfPods(IReadOnlyList<SystemWorkload> workloads)
+    {
+        var seenAt = readings.View.NodesBeganAt;
+        foreach (var workload in workloads.Where(w => IsShort(w) && !IsExplained(w)))
+        {
+            var key = KeyOf(workload.Kind);
+            if (!readings.IsFromDeployment(key, seenAt) && readings.HasLasted(key, seenAt, PodDelay))
+            {
+                yield return new(key, HealthLevel.Degraded, HealthMessages.PodsNotReady(workload)) { Remedy = Remedy.Diagnose };
+            }
+        }
+    }
+
+    // A DaemonSet without pods can be intended: that is how other programs replace kube-proxy.
+    private static bool IsShort(SystemWorkload workload) =>
+        workload.Ready < workload.Wanted || workload is { Kind: SystemWorkloadKind.Dns, Ready: 0 };
+
+    private bool IsExplained(SystemWorkload workload) =>
+        failed.Count > 0 && workload.Wanted > 0 && workload.FailingNodes.All(failed.Contains);
+}

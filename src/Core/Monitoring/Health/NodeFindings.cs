@@ -1,0 +1,120 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>At most one finding for each member, which names the cause and not what follows from it.</summary>
+/// <param name="readings">The readings.</param>
+/// <param name="masters">The state of the masters.</param>
+/// <param name="state">The Nodes, or null if they say nothing about their hosts.</param>
+internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters, ClusterState? state)
+{
+    private readonly ILookup<string, NodeState> _nodes = (state?.Nodes ?? []).ToLookup(n => n.Name);
+    private readonly Dictionary<Guid, NodeDrift> _drift = readings.View.Drift(readings.Spec).ToDictionary(d => d.Node.HostId);
+
+    /// <summary>The members so far whose failure a deployment explains.</summary>
+    public List<ClusterMember> Restarting { get; } = [];
+
+    public HealthFinding? Of(ClusterMember member)
+    {
+        var probe = masters.Probes.FirstOrDefault(p => p.Master.HostId == member.HostId);
+        var node = _nodes[member.NodeName].FirstOrDefault();
+        var noAccess = probe is null
+            ? readings.View.Health?.Unreachable.FirstOrDefault(u => u.Host.HostId == member.HostId).Why
+            : probe.Error?.Reason;
+        var failed = probe is not null && masters.HasFailed(probe) ? probe : null;
+        if (failed is null && node is not { Ready: not true })
+        {
+            return OfWorking(member, node) ?? (noAccess is null ? null : OfUnreachable(member, probe, noAccess));
+        }
+
+        var isDead = probe is null ? noAccess is not null : ControlPlaneHealth.IsDead(probe);
+        var seenAt = failed?.BeganAt ?? readings.View.NodesBeganAt;
+        var work = readings.WorkOn(member, Readings.KeyOf(member), seenAt, isDead ? TimeSpan.Zero : PlannedWork.Recovery);
+        if (work is not null && (work.MayBeOff || !isDead))
+        {
+            Restarting.Add(member);
+            return null;
+        }
+
+        var finding = isDead ? Degraded(member, HealthMessages.HostDead(member), WayOut(member)) : OfFailed(member, failed);
+        return finding with { Text = Message.Join(" ", [finding.Text, .. Consequences(member, failed)]) };
+    }
+
+    private static Remedy WayOut(ClusterMember member) => member.Role == NodeRole.ControlPlane ? Remedy.Replace : Remedy.Remove;
+
+    private static HealthFinding Degraded(ClusterMember member, Message text, Remedy remedy) =>
+        new(Readings.KeyOf(member), HealthLevel.Degraded, text) { Remedy = remedy, HostId = member.HostId };
+
+    private HealthFinding OfFailed(ClusterMember member, MasterProbe? failed)
+    {
+        var text =
+            failed is null ? HealthMessages.NodeNotReady(member)
+            : masters.LacksEtcd(failed) ? HealthMessages.EtcdMemberFailed(member)
+            : HealthMessages.ApiServerFailed(member, failed.Api == ApiServerState.Silent);
+        return Drift(member) is { } drift
+            ? Degraded(member, Message.Join(" ", [text, .. drift.What]), RemedyOf(drift))
+            : Degraded(member, text, Remedy.Diagnose);
+    }
+
+    private IEnumerable<Message> Consequences(ClusterMember member, MasterProbe? failed)
+    {
+        if (failed is not null && masters.HasNoSpare)
+        {
+            yield return HealthMessages.NoSpareMaster;
+        }
+
+        if (state?.Workloads?.Any(w => w is { Kind: SystemWorkloadKind.Dns, Ready: 0 } && w.FailingNodes.Contains(member.NodeName)) == true)
+        {
+            yield return HealthMessages.DnsLost;
+        }
+    }
+
+    private HealthFinding? OfWorking(ClusterMember member, NodeState? node)
+    {
+        var troubles = node?.Troubles ?? NodeTroubles.None;
+        // Calico sets this condition while its pod is replaced.
+        if (readings.IsFromDeployment(Readings.KeyOf(member), readings.View.NodesBeganAt))
+        {
+            troubles &= ~NodeTroubles.NetworkUnavailable;
+        }
+
+        if (troubles != NodeTroubles.None)
+        {
+            return Degraded(member, HealthMessages.NodeTroubled(member, troubles), Remedy.Diagnose);
+        }
+
+        if (Drift(member) is not { } drift)
+        {
+            return null;
+        }
+
+        // The cluster does not miss a host that an incomplete change has not added.
+        var isPending =
+            readings.View.Deployment is { Deployment.Status: not DeploymentStatus.Succeeded } && !readings.Existing.Contains(member);
+        var finding = Degraded(member, HealthMessages.NodeDrifted(drift), RemedyOf(drift));
+        return isPending ? finding with { Level = HealthLevel.Healthy } : finding;
+    }
+
+    // Nothing says that the node has failed. If nobody can see a master, that is a finding about the whole cluster.
+    private HealthFinding? OfUnreachable(ClusterMember member, MasterProbe? probe, Message reason) =>
+        probe?.Api == ApiServerState.Unknown
+        || readings.WorkOn(member, Readings.KeyOf(member), probe?.BeganAt ?? readings.HostsSeenAt, TimeSpan.Zero) is { MayBeOff: true }
+            ? null
+            : Degraded(member, HealthMessages.HostUnreachable(member, reason), Remedy.CheckAccess) with
+            {
+                Level = HealthLevel.Healthy,
+            };
+
+    // Drift comes from the readings of both hosts and Nodes.
+    private NodeDrift? Drift(ClusterMember member) =>
+        _drift.TryGetValue(member.HostId, out var drift)
+        && !readings.IsFromDeployment(Readings.KeyOf(member), readings.HostsSeenAt)
+        && !readings.IsFromDeployment(Readings.KeyOf(member), readings.View.NodesBeganAt)
+            ? drift
+            : null;
+
+    private static Remedy RemedyOf(NodeDrift drift) =>
+        drift.CanBeRepaired && !drift.What.Contains(MonitoringMessages.EtcdMemberMissing) ? Remedy.Repair : Remedy.Remove;
+}

@@ -1,0 +1,75 @@
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>The readings of one judgement, and what decides whether a trouble in them counts.</summary>
+internal sealed class Readings
+{
+    private readonly PlannedWork? _deployment;
+
+    public Readings(ClusterSpec spec, ClusterView view, DateTimeOffset now)
+    {
+        (Spec, View, Now, Existing) = (spec, view, now, view.Existing(spec));
+        _deployment = view.Deployment is { } current ? PlannedWork.Of(current, now) : null;
+        var work = PlannedWork.OnHosts(view.Deployment, now);
+        foreach (var id in spec.Members.Select(m => m.HostId))
+        {
+            if ((work.GetValueOrDefault(id) ?? Before.Work.GetValueOrDefault(id)) is { } last)
+            {
+                Memory.Work[id] = last;
+            }
+        }
+    }
+
+    public ClusterSpec Spec { get; }
+
+    public ClusterView View { get; }
+
+    public DateTimeOffset Now { get; }
+
+    /// <summary>The members that have joined and have not left.</summary>
+    public IReadOnlyList<ClusterMember> Existing { get; }
+
+    /// <summary>When the reading of the hosts began.</summary>
+    public DateTimeOffset HostsSeenAt => View.Health?.BeganAt ?? View.NodesBeganAt;
+
+    /// <summary>For the next judgement.</summary>
+    public HealthMemory Memory { get; } = new();
+
+    private HealthMemory Before => View.Report.Memory;
+
+    public static string KeyOf(ClusterMember member) => $"host/{member.HostId}";
+
+    /// <summary>The work on a node that explains a trouble, or null.</summary>
+    public PlannedWork? WorkOn(ClusterMember member, string key, DateTimeOffset seenAt, TimeSpan recovery) =>
+        Memory.Work.TryGetValue(member.HostId, out var work) && Explains(work, key, seenAt, recovery) ? work : null;
+
+    /// <summary>True for a trouble that any deployment can cause on any node, such as another list in a load balancer.</summary>
+    public bool IsFromDeployment(string key, DateTimeOffset seenAt) =>
+        _deployment is not null && Explains(_deployment, key, seenAt, TimeSpan.Zero);
+
+    /// <summary>Notes a trouble. True if all readings have shown it for a time.</summary>
+    public bool HasLasted(string key, DateTimeOffset seenAt, TimeSpan time)
+    {
+        var since = Memory.Suspicions[key] = Before.Suspicions.GetValueOrDefault(key, seenAt);
+        return seenAt - since >= time;
+    }
+
+    /// <summary>The report with this judgement's memory.</summary>
+    public HealthReport Remember(HealthReport report)
+    {
+        foreach (var finding in report.Findings.Where(f => f.Level != HealthLevel.Healthy))
+        {
+            Memory.Alarms[finding.Key] = Before.Alarms.GetValueOrDefault(finding.Key, Now);
+        }
+
+        return report with
+        {
+            Memory = Memory,
+        };
+    }
+
+    // An earlier alarm does not end just because its repair begins.
+    private bool Explains(PlannedWork work, string key, DateTimeOffset seenAt, TimeSpan recovery) =>
+        seenAt <= work.Until + recovery && Before.Alarms.GetValueOrDefault(key, work.From) >= work.From;
+}

@@ -1,0 +1,58 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Pki;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>Findings that stay true while the panel cannot see the cluster: certificates, and work that is left to do.</summary>
+internal static class UpkeepFindings
+{
+    public static IEnumerable<HealthFinding> Of(ClusterSpec spec, ClusterView view, CertificateLimits limits, DateTimeOffset now)
+    {
+        var ending = OnNodes(spec, view.Certificates?.All.Where(c => c.EndsSoon(now, limits.WarnDays)).OrderBy(c => c.Ends));
+        if (ending is [var first, ..])
+        {
+            var text = MonitoringMessages.CertificateExpires(first, now);
+            yield return new(
+                HealthFinding.CertificatesKey,
+                first.Ends < now ? HealthLevel.Degraded : HealthLevel.Healthy,
+                ending.Count == 1 ? text : text + " " + HealthMessages.CertificatesEnding(ending.Count)
+            )
+            {
+                Remedy = ending.Any(c => c.RenewedAs is not null) ? Remedy.RenewCertificates : null,
+            };
+        }
+        else if (OnNodes(spec, view.Certificates?.MadeForLess(spec.CertificateYears)) is [_, ..] shorter)
+        {
+            yield return new(
+                "certificates/short",
+                HealthLevel.Healthy,
+                MonitoringMessages.CertificatesShort(shorter, spec.CertificateYears)
+            )
+            {
+                Remedy = Remedy.RenewCertificates,
+            };
+        }
+
+        if (view.Deployment?.Deployment is { CanRetry: true, StartedAt: not null } stopped)
+        {
+            yield return new(HealthFinding.DeploymentKey, HealthLevel.Healthy, HealthMessages.ChangeStopped(stopped))
+            {
+                Remedy = Remedy.OpenDeployment,
+                DeploymentId = stopped.Id,
+            };
+        }
+    }
+
+    public static IEnumerable<HealthFinding> OfReturnedHosts(ClusterSpec spec, ClusterView view) =>
+        spec
+            .NotCleaned.Where(m => view.IsBack(spec, m))
+            .Select(m => new HealthFinding($"not-cleaned/{m.HostId}", HealthLevel.Healthy, MonitoringMessages.NotCleanedHostIsBack(m))
+            {
+                Remedy = Remedy.Clean,
+                HostId = m.HostId,
+            });
+
+    // Findings name nodes, and omit hosts that have left since the reading.
+    private static List<NodeCertificate> OnNodes(ClusterSpec spec, IEnumerable<NodeCertificate>? certificates) =>
+        [.. (certificates ?? []).Join(spec.Members, c => c.HostId, m => m.HostId, (c, m) => c with { HostName = m.NodeName })];
+}
