@@ -66,6 +66,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<ClusterCertificateService>()
             .AddSingleton(CertificateLimits.Default);
         Services.AddSingleton<ClusterViews>().AddSingleton<ClusterWatch>().AddLogging();
+        Services.AddSingleton<IHealthHistoryStore>(History).AddScoped<HealthHistoryService>();
         Services.AddSingleton<DeploymentFeed>();
         Authorization = AddAuthorization();
         Authorization.SetAuthorized("maria").SetRoles(nameof(Role.Administrator));
@@ -92,6 +93,8 @@ public abstract class WebTestContext : BunitContext
     protected FakeClusterStore Clusters { get; } = new();
 
     protected FakeDeploymentStore Deployments { get; }
+
+    protected FakeHealthHistory History { get; } = new();
 
     protected SampleSessions Sessions { get; }
 

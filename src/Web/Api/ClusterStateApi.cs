@@ -18,6 +18,7 @@ internal static class ClusterStateApi
     {
         group.MapGet("/{id:guid}/state", StateAsync).WithSummary("Get the cluster's nodes and what needs attention");
         group.MapGet("/{id:guid}/labels", LabelsAsync).WithSummary("Get the labels and taints of all nodes");
+        group.MapGet("/{id:guid}/history", HistoryAsync).WithSummary("List health and deployments of the last 90 days, newest first");
         group.MapGet("/{id:guid}/etcd", EtcdAsync).WithSummary("Get the etcd members");
         group.MapGet("/{id:guid}/loadbalancers", BalancersAsync).WithSummary("Get each worker's load balancer with its list of masters");
         group.MapGet("/{id:guid}/certificates", CertificatesAsync).WithSummary("Read all certificates and kubeconfigs on all nodes");
@@ -58,6 +59,19 @@ internal static class ClusterStateApi
                 .OrderBy(n => n.Key, StringComparer.Ordinal)
                 .Select(n => new LabelsAnswer(n.Key, n.Value)),
         ];
+    }
+
+    private static async Task<Page<HistoryAnswer>> HistoryAsync(
+        Guid id,
+        int? skip,
+        int? take,
+        ClusterService clusters,
+        HealthHistoryService history,
+        CancellationToken stop
+    )
+    {
+        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        return Page<HistoryAnswer>.Of(await history.ReadAsync(cluster.Id, stop), skip, take, HistoryAnswer.Of);
     }
 
     private static async Task<EtcdAnswer> EtcdAsync(Guid id, ClusterService clusters, CancellationToken stop) =>

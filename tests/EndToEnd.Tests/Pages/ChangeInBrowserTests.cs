@@ -110,7 +110,7 @@ public sealed class ChangeInBrowserTests
 
         await page.GotoAsync($"/clusters/{deployment.ClusterId}");
         await Assertions.Expect(page.GetByText("Removed, not cleaned")).ToHaveCountAsync(0);
-        await Assertions.Expect(page.GetByText("Configuration drift")).ToHaveCountAsync(0);
+        await Assertions.Expect(page.GetByText("No problems found.")).ToBeVisibleAsync();
         await browser.Link("Remove nodes").ClickAsync();
         await page.GetByLabel("Remove h5").CheckAsync();
         await page.GetByLabel("Remove h3").CheckAsync();

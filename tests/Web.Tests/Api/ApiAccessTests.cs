@@ -64,6 +64,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["GET /clusters/{id:guid}"] = Role.Viewer,
         ["DELETE /clusters/{id:guid}"] = Role.Operator,
         ["GET /clusters/{id:guid}/state"] = Role.Viewer,
+        ["GET /clusters/{id:guid}/history"] = Role.Viewer,
         ["GET /clusters/{id:guid}/labels"] = Role.Viewer,
         ["GET /clusters/{id:guid}/etcd"] = Role.Viewer,
         ["GET /clusters/{id:guid}/loadbalancers"] = Role.Viewer,

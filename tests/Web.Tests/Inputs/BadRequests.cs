@@ -5,7 +5,17 @@ namespace ClusterPanel.Web.Tests.Inputs;
 /// <summary>Errors that do not depend on the endpoint: invalid JSON, content types, paging, Idempotency-Key, paths.</summary>
 internal static class BadRequests
 {
-    private static readonly string[] Lists = ["hosts", "credentials", "packages", "clusters", "deployments", "accounts", "tokens"];
+    private static readonly string[] Lists =
+    [
+        "clusters/{prod}/history",
+        "hosts",
+        "credentials",
+        "packages",
+        "clusters",
+        "deployments",
+        "accounts",
+        "tokens",
+    ];
 
     public static IEnumerable<BadInput> Rows() => [.. Bodies(), .. Types(), .. Paging(), .. Keys(), .. Paths()];
 

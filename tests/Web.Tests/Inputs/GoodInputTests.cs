@@ -69,6 +69,7 @@ public sealed class GoodInputTests(SeededPanel panel) : IClassFixture<SeededPane
             ApiRequest.Get("/deployments/{failed}/logs?after=0&take=5000&host=half2&stage=claim-host&search=%27a%20%3Cb%3E%27"),
             200
         ),
+        ["history of a cluster"] = (ApiRequest.Get("/clusters/{prod}/history?take=500"), 200),
         ["deployments of a cluster"] = (ApiRequest.Get("/deployments?cluster={prod}&skip=2147483647&take=500"), 200),
         ["kubeconfig"] = (ApiRequest.Get("/clusters/{prod}/kubeconfig?server=10.0.0.12"), 200),
         ["read the audit log"] = (ApiRequest.Get("/audit?take=500&before=9223372036854775807&search=%D8%B9%20%3Cb%3E"), 200),

@@ -12,6 +12,9 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
     /// <summary>The key of the finding about a change that has stopped halfway.</summary>
     public const string DeploymentKey = "deployment";
 
+    /// <summary>The key of the note about nodes that a deployment restarts.</summary>
+    public const string WorkKey = "work";
+
     /// <summary>The action that helps, or null if the panel has none.</summary>
     public Remedy? Remedy { get; init; }
 

@@ -10,7 +10,6 @@ public static class HealthJudge
     public static readonly TimeSpan MaximumAge = TimeSpan.FromMinutes(3);
 
     private const string AccessKey = "access";
-    private const string WorkKey = "work";
 
     // The request for the Nodes also fails when its master does. The next one goes to another master.
     private static readonly TimeSpan NodesDelay = TimeSpan.FromSeconds(20);
@@ -138,7 +137,11 @@ public static class HealthJudge
         ];
 
     private static HealthFinding Work(Readings readings, Message text) =>
-        new(WorkKey, HealthLevel.Healthy, text) { Remedy = Remedy.OpenDeployment, DeploymentId = readings.View.Deployment?.Deployment.Id };
+        new(HealthFinding.WorkKey, HealthLevel.Healthy, text)
+        {
+            Remedy = Remedy.OpenDeployment,
+            DeploymentId = readings.View.Deployment?.Deployment.Id,
+        };
 
     private static HealthFinding NoAccess(IReadOnlyList<MasterProbe> probes) =>
         Unknown(

@@ -77,18 +77,20 @@ public sealed class HealthRecorder(IHealthHistoryStore store, ClusterViews views
     private bool Observe(DateTimeOffset now)
     {
         var before = _seen;
-        _seen = views
-            .Reports.Where(r => r.Report is not { Level: HealthLevel.Unknown, Findings: [] })
-            .ToDictionary(
-                r => r.ClusterId,
-                r =>
-                    before.TryGetValue(r.ClusterId, out var seen) && seen.Lasts(now) && seen.Describes(r.Report.Level, r.Report.Findings)
-                        ? seen with
-                        {
-                            ConfirmedAt = now,
-                        }
-                        : new HealthPeriod(r.ClusterId, r.Report.Level, r.Report.Findings, now, now) { Writer = _writer }
-            );
+        _seen = [];
+        foreach (var (id, report) in views.Reports.Where(r => r.Report.ReadAt is not null))
+        {
+            // An upgrade would otherwise add periods for each node. The time line shows the deployment itself.
+            var findings = report.Findings.Where(f => f.Key != HealthFinding.WorkKey).ToList();
+            _seen[id] =
+                before.TryGetValue(id, out var seen) && seen.Lasts(now) && seen.Describes(report.Level, findings)
+                    ? seen with
+                    {
+                        ConfirmedAt = now,
+                    }
+                    : new(id, report.Level, findings, now, now) { Writer = _writer };
+        }
+
         return _seen.Count != before.Count || _seen.Values.Any(p => p.From == now);
     }
 

@@ -7,7 +7,7 @@ namespace ClusterPanel.Web.Components.Controls;
 /// <summary>Formats numbers, times and lists.</summary>
 public static class Show
 {
-    /// <summary>"4.2 s", "3 min 05 s", "2 h 07 min".</summary>
+    /// <summary>"4.2 s", "3 min 05 s", "2 h 07 min", "3 d 4 h".</summary>
     public static string Duration(TimeSpan time) =>
         time switch
         {
@@ -15,7 +15,18 @@ public static class Show
             _ when time.TotalSeconds < 10 => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.0} s"),
             _ when time.TotalMinutes < 1 => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalSeconds} s"),
             _ when time.TotalHours < 1 => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalMinutes} min {time.Seconds:00} s"),
+            _ when time.TotalDays >= 2 => string.Create(CultureInfo.InvariantCulture, $"{time.Days} d {time.Hours} h"),
             _ => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalHours} h {time.Minutes:00} min"),
+        };
+
+    /// <summary>"4 s ago", "3 min ago", "2 h ago", "5 days ago".</summary>
+    public static string Ago(DateTimeOffset moment, TimeProvider time) =>
+        (time.GetUtcNow() - moment) switch
+        {
+            { TotalMinutes: < 1 } age => string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, age.Seconds)} s ago"),
+            { TotalHours: < 1 } age => string.Create(CultureInfo.InvariantCulture, $"{age.Minutes} min ago"),
+            { TotalDays: < 2 } age => string.Create(CultureInfo.InvariantCulture, $"{(int)age.TotalHours} h ago"),
+            var age => string.Create(CultureInfo.InvariantCulture, $"{age.Days} days ago"),
         };
 
     /// <summary>"253.1 MB".</summary>

@@ -13,6 +13,9 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
 {
     private static readonly StatusStyle NotChecked = new("Not checked", Icons.Material.Outlined.RemoveCircleOutline, Severity.Normal);
 
+    /// <summary>This state, which is neither good nor bad any more if its reading is outdated.</summary>
+    public StatusStyle Past(bool isOld) => isOld ? new($"Last seen: {Text}", Icons.Material.Outlined.History, Severity.Normal) : this;
+
     public static StatusStyle Of(DeploymentStatus status) =>
         status switch
         {
@@ -60,11 +63,21 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
 
     public static StatusStyle Of(Finding finding) => finding.IsChecked ? Of(finding.Verdict) : NotChecked;
 
-    /// <summary>An incomplete cluster has the style of its newest deployment.</summary>
-    public static StatusStyle Of(Cluster cluster, Deployment? newest) =>
+    public static StatusStyle Of(HealthLevel level) =>
+        level switch
+        {
+            HealthLevel.Healthy => new("Healthy", Icons.Material.Filled.CheckCircle, Severity.Success),
+            HealthLevel.Degraded => new("Degraded", Icons.Material.Filled.Warning, Severity.Warning),
+            HealthLevel.Down => new("Down", Icons.Material.Filled.Report, Severity.Error),
+            HealthLevel.Unknown => new("Unknown", Icons.Material.Filled.Help, Severity.Normal),
+            _ => throw new ArgumentOutOfRangeException(nameof(level)),
+        };
+
+    /// <summary>A running cluster has the style of its health, an incomplete one that of its newest deployment.</summary>
+    public static StatusStyle Of(Cluster cluster, Deployment? newest, HealthLevel health) =>
         cluster.Status switch
         {
-            ClusterStatus.Ready => new("Ready", Icons.Material.Filled.CheckCircle, Severity.Success),
+            ClusterStatus.Ready => Of(health),
             ClusterStatus.Creating when newest is { IsFinished: true } => Of(newest.Status) with { Text = "Incomplete" },
             ClusterStatus.Creating => new("Creating", Icons.Material.Outlined.PlayCircle, Severity.Info),
             ClusterStatus.Resetting when newest is { IsFinished: true } => Of(newest.Status) with { Text = "Reset incomplete" },

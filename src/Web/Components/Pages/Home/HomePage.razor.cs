@@ -2,8 +2,9 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Pki;
+using ClusterPanel.Web.Components.Pages.Clusters;
 using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Home;
@@ -16,8 +17,6 @@ public sealed partial class HomePage
     private IReadOnlyList<Cluster> _clusters = [];
     private IReadOnlyList<Cluster> _existing = [];
     private Dictionary<Guid, Deployment> _newest = [];
-    private IReadOnlyList<(Cluster Cluster, IReadOnlyList<string> What)> _concerns = [];
-    private Dictionary<Guid, DateTimeOffset> _ends = [];
     private bool _loaded;
 
     [Inject]
@@ -36,10 +35,7 @@ public sealed partial class HomePage
     public required PackageService Packages { get; init; }
 
     [Inject]
-    public required CertificateLimits Limits { get; init; }
-
-    [Inject]
-    public required TimeProvider Time { get; init; }
+    public required ClusterViews Views { get; init; }
 
     protected override Task OnInitializedAsync() => LoadAsync();
 
@@ -49,7 +45,6 @@ public sealed partial class HomePage
         _existing = [.. _clusters.Where(c => !c.IsGone)];
         var deployments = await Deployments.ListAsync(null, 200, Leaving);
         _running = [.. deployments.Where(d => !d.HasEnded)];
-        _concerns = await ConcernsAsync();
         _finished = [.. deployments.Where(d => d.HasEnded).Take(8)];
         _newest = deployments.GroupBy(d => d.ClusterId).ToDictionary(g => g.Key, g => g.First());
         if (!_loaded || _existing.Count == 0 || !_steps.All(s => s.Done))
@@ -60,30 +55,15 @@ public sealed partial class HomePage
         _loaded = true;
     }
 
-    private async Task<IReadOnlyList<(Cluster, IReadOnlyList<string>)>> ConcernsAsync()
-    {
-        var concerns = new List<(Cluster, IReadOnlyList<string>)>();
-        foreach (
-            var cluster in _clusters.Where(c =>
-                c.Status == ClusterStatus.Ready || (c.Status == ClusterStatus.Removed && c.Spec.NotCleaned.Count > 0)
-            )
-        )
-        {
-            var view = await Clusters.ViewAsync(cluster.Id, false, Leaving);
-            if (view.Certificates?.Nearest is { } nearest)
-            {
-                _ends[cluster.Id] = nearest.Ends;
-            }
+    private List<(Cluster Cluster, HealthReport Report)> Troubled() =>
+        [
+            .. _existing
+                .Select(c => (Cluster: c, Views.Of(c.Id).Report))
+                .Where(c => c.Report.Findings.Any(f => f.Key != HealthFinding.WorkKey))
+                .OrderBy(c => HealthSlice.Rank(c.Report.Level)),
+        ];
 
-            // During a deployment, differences are part of the change.
-            if (_running.All(d => d.IsFinished || d.ClusterId != cluster.Id) && view.Report.Findings is { Count: > 0 } what)
-            {
-                concerns.Add((cluster, [.. what.Select(f => f.Text.ToString())]));
-            }
-        }
-
-        return concerns;
-    }
+    private bool IsBusy(Cluster cluster) => _running.Any(d => d.ClusterId == cluster.Id && !d.IsFinished);
 
     private async Task LoadStepsAsync()
     {
@@ -105,7 +85,7 @@ public sealed partial class HomePage
                 "Add hosts",
                 "Paste a list of hosts and approve their host keys.",
                 "/hosts",
-                usable > 0,
+                usable > 0 || _existing.Count > 0,
                 $"{usable} of {hosts.Count} usable"
             ),
             new(

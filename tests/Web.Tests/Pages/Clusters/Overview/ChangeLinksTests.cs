@@ -10,7 +10,7 @@ public sealed class ChangeLinksTests : WebTestContext
     {
         var id = Guid.NewGuid();
 
-        var links = Render<ChangeLinks>(p => p.Add(c => c.Panel, typeof(HealthPanel)).Add(c => c.ClusterId, id)).FindAll("a");
+        var links = Render<ChangeLinks>(p => p.Add(c => c.Panel, typeof(EtcdPanel)).Add(c => c.ClusterId, id)).FindAll("a");
 
         Assert.Equal(
             [("Free space in etcd", $"/clusters/{id}/etcd/free-space"), ("Change etcd's quota", $"/clusters/{id}/etcd/quota")],

@@ -42,18 +42,15 @@ public sealed class NodesPanelTests : ClusterPageContext
     }
 
     [Fact]
-    public async Task Nodes_ClusterDoesNotRespond_ShowTheLastStateDimmedWithTheReason()
+    public async Task Nodes_ClusterDoesNotRespond_ShowTheLastStateAsOutdated()
     {
         var page = await OpenReadyAsync();
         await UntilAsync(() => Assert.Contains("5 of 5 ready", page.Markup, StringComparison.Ordinal));
 
         Reader.Running = null;
 
-        await UntilAsync(() =>
-            Assert.Contains("No master answers", page.Find("[role=status].notice").TextContent, StringComparison.Ordinal)
-        );
-        Assert.Equal(5, page.FindAll("table[aria-label='Nodes'] tr.dim").Count);
-        Assert.Contains("Ready", Row(page, "worker1"), StringComparison.Ordinal);
+        await UntilAsync(() => Assert.Contains("Last seen: Ready", Row(page, "worker1"), StringComparison.Ordinal));
+        Assert.DoesNotContain("5 of 5 ready", page.Markup, StringComparison.Ordinal);
     }
 
     // A host with the same name replaces a master, so both are members.

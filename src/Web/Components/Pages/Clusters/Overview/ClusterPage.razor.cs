@@ -13,6 +13,10 @@ public sealed partial class ClusterPage
 {
     private IReadOnlyList<Deployment> _deployments = [];
     private ClusterView _view = ClusterView.Nothing;
+    private IReadOnlyList<HistoryEntry> _lastDay = [];
+
+    [Inject]
+    public required HealthHistoryService History { get; init; }
 
     [Inject]
     public required DeploymentService Deployments { get; init; }
@@ -27,6 +31,16 @@ public sealed partial class ClusterPage
     public required TimeProvider Time { get; init; }
 
     private bool Busy => _deployments.Any(d => !d.IsFinished);
+
+    private bool IsUnseen => _view.Report is { Level: HealthLevel.Unknown, Findings: [_, ..] };
+
+    // A cluster that is down may still list its nodes, but they cannot report to it.
+    private bool AreNodesOld => _view.Error is not null || IsUnseen || _view.Report.Level == HealthLevel.Down;
+
+    // The masters are probed more often than the hosts are read.
+    private bool AreHostsOld =>
+        _view.Health is { } health
+        && (IsUnseen || health.IsOld(Time.GetUtcNow()) || _view.Probes.Any(p => p.Api != ApiServerState.Ready && p.Since > health.BeganAt));
 
     private IReadOnlyList<ClusterMember> Absent => [.. Cluster.Spec.Members.Except(_view.Existing(Cluster.Spec))];
 
@@ -46,6 +60,7 @@ public sealed partial class ClusterPage
     private async Task LoadAsync(bool soon)
     {
         _deployments = await Deployments.ListAsync(Id, 50, Leaving);
+        _lastDay = await History.ReadHealthAsync(Id, days: 1, Leaving);
         _view = await Clusters.ViewAsync(Id, soon, Leaving);
     }
 
@@ -53,10 +68,8 @@ public sealed partial class ClusterPage
     {
         await ReadClusterAsync();
 
-        // Requests new data while a deployment runs, or if the data is too old. Large clusters are read less often.
-        await LoadAsync(
-            soon: Busy || _view.Health?.ReadAt < Time.GetUtcNow() - TimeSpan.FromSeconds(Math.Max(10, Cluster.Spec.Members.Count))
-        );
+        // Requests new data if it is too old. Large clusters are read less often.
+        await LoadAsync(soon: _view.Health?.ReadAt < Time.GetUtcNow() - TimeSpan.FromSeconds(Math.Max(10, Cluster.Spec.Members.Count)));
     }
 
     private async Task ResumeAsync(Deployment stopped)

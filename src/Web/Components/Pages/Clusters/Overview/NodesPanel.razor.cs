@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters;
@@ -21,9 +22,12 @@ public sealed partial class NodesPanel
     [Parameter]
     public IReadOnlyList<ClusterMember> Absent { get; set; } = [];
 
-    /// <summary>Why the cluster cannot be read now, or null.</summary>
+    /// <summary>True if <see cref="State"/> is outdated, or cannot be read.</summary>
     [Parameter]
-    public string? Error { get; set; }
+    public bool IsOld { get; set; }
+
+    [Parameter]
+    public IReadOnlyList<MasterProbe> Probes { get; set; } = [];
 
     /// <summary>True if a deployment of the cluster is in progress.</summary>
     [Parameter]
@@ -35,15 +39,22 @@ public sealed partial class NodesPanel
     [Parameter]
     public EventCallback<ClusterMember> OnUncordon { get; set; }
 
-    private string Problem =>
-        State is null
-            ? "The cluster cannot be read at the moment."
-            : "The cluster cannot be read at the moment. The table shows the last known state.";
-
     private IEnumerable<NodeState> UnmanagedNodes => State!.Nodes.Where(n => Cluster.Spec.Members.All(m => m.NodeName != n.Name));
 
     private NodeState? NodeOf(ClusterMember member) =>
         State?.Nodes.FirstOrDefault(n => n.Name == member.NodeName && n.Address != Cluster.Spec.TwinOf(member)?.Address);
+
+    // Kubernetes reports a dead node as Ready for almost a minute.
+    private bool IsDead(NodeState node) =>
+        Probes.Any(p => p is { Error: not null, Api: ApiServerState.Silent } && p.Master.Address == node.Address);
+
+    private bool IsReady(NodeState node) => node.Ready == true && !IsDead(node);
+
+    private StatusStyle Style(NodeState node) =>
+        IsDead(node) ? StatusStyle.Of(HealthLevel.Down) with { Text = "Unreachable" } : StatusStyle.Of(node).Past(IsOld);
+
+    private string Details(ClusterMember member) =>
+        Cluster.Status == ClusterStatus.Ready ? $"/clusters/{Cluster.Id}/diagnosis/{member.HostId}" : $"/hosts/{member.HostId}";
 
     private bool CanReplace(ClusterMember member) => !Busy && Cluster.Status == ClusterStatus.Ready && member.Role == NodeRole.ControlPlane;
 

@@ -6,17 +6,20 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace ClusterPanel.Web.Tests.Pages;
 
-public sealed class HealthPanelTests : ClusterPageContext
+public sealed class EtcdPanelTests : ClusterPageContext
 {
     [Fact]
     public async Task Hosts_NotCheckedForLong_AreShownAsOutdated()
     {
-        var (cluster, _, _) = await AddDeploymentAsync();
-        var now = Services.GetRequiredService<TimeProvider>().GetUtcNow();
-        var health = new ClusterHealth([], null, [], [], [], [], now.AddMinutes(-1));
+        var cluster = await AddReadyClusterAsync();
+        IRenderedComponent<ClusterPage> Open(int minutes)
+        {
+            var health = new ClusterHealth([], null, [], [], [], [], Time.GetUtcNow().AddMinutes(-minutes));
+            Services.GetRequiredService<ClusterViews>().Set(cluster.Id, v => v with { Health = health });
+            return Render<ClusterPage>(p => p.Add(c => c.Id, cluster.Id));
+        }
 
-        var fresh = Render<HealthPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
-        var old = Render<HealthPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health with { ReadAt = now.AddMinutes(-3) }));
+        var (fresh, old) = (Open(1), Open(3));
 
         Assert.Empty(fresh.FindAll("section.past"));
         Assert.Equal(2, old.FindAll("section.past").Count);
@@ -39,18 +42,18 @@ public sealed class HealthPanelTests : ClusterPageContext
             Data = [new EtcdData(masters[0], 1000), new EtcdData(masters[1], null)],
         };
 
-        var waits = Render<HealthPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
-        var knows = Render<HealthPanel>(p =>
+        var waits = Render<EtcdPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
+        var knows = Render<EtcdPanel>(p =>
             p.Add(c => c.Cluster, cluster)
                 .Add(c => c.Health, health with { Data = [.. health.Data.Select(d => d with { CommitIndex = d.CommitIndex ?? 1001 })] })
         );
+        await ClickAsync(waits, "Ways to restore the quorum");
+        await ClickAsync(knows, "Ways to restore the quorum");
 
         Assert.Contains("master1", waits.Find("table.past").TextContent, StringComparison.Ordinal);
         Assert.Contains("no member responds", waits.Find("section[aria-label=etcd] [role=status]").TextContent, StringComparison.Ordinal);
         Assert.Contains($"the etcd of {masters[1].HostName} has not reported it.", waits.Markup, StringComparison.Ordinal);
-        Assert.DoesNotContain("/etcd/recover", waits.Markup, StringComparison.Ordinal);
         Assert.Contains($"Of the reachable masters, {masters[1].HostName} has the newest data.", knows.Markup, StringComparison.Ordinal);
-        Assert.Contains($"/clusters/{cluster.Id}/etcd/recover", knows.Markup, StringComparison.Ordinal);
     }
 
     // Before Kubernetes 1.25, kubelet restarts etcd on all masters while the database is full.
@@ -63,14 +66,14 @@ public sealed class HealthPanelTests : ClusterPageContext
             Data = [.. cluster.Spec.ControlPlane.Select(m => new EtcdData(m, 1000))],
         };
 
-        var panel = Render<HealthPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
+        var panel = Render<EtcdPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
+        await ClickAsync(panel, "Ways to restore the quorum");
 
-        Assert.Equal($"/clusters/{cluster.Id}/etcd/free-space", panel.Find("[role=alert] a").GetAttribute("href"));
-        Assert.DoesNotContain("/etcd/recover", panel.Markup, StringComparison.Ordinal);
+        Assert.Equal($"/clusters/{cluster.Id}/etcd/free-space", panel.Find(".disclosure-body a").GetAttribute("href"));
     }
 
     [Fact]
-    public async Task Etcd_DatabaseIsFull_ShowsAlarmSizesAndWhatToDoButNoRecovery()
+    public async Task Etcd_DatabaseIsFull_ShowsSizesAndWhatToDoButNoRecovery()
     {
         var (cluster, _, _) = await AddDeploymentAsync();
         var master = cluster.Spec.ControlPlane.First();
@@ -88,28 +91,11 @@ public sealed class HealthPanelTests : ClusterPageContext
             Services.GetRequiredService<TimeProvider>().GetUtcNow()
         );
 
-        var panel = Render<HealthPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
+        var panel = Render<EtcdPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
 
-        Assert.Contains("alarm NOSPACE", panel.Find("[role=alert]").TextContent, StringComparison.Ordinal);
         Assert.Contains("2.0 GiB of 2.0 GiB", panel.Find("table[aria-label='etcd members']").TextContent, StringComparison.Ordinal);
-        Assert.Equal($"/clusters/{cluster.Id}/etcd/free-space", panel.Find("[role=alert] a").GetAttribute("href"));
+        Assert.Equal($"/clusters/{cluster.Id}/etcd/free-space", panel.Find("a").GetAttribute("href"));
         Assert.DoesNotContain("quorum", panel.Markup, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Etcd_OfOneMasterIsNotTheClusters_IsSaidAlthoughItHasAQuorum()
-    {
-        const string Why = "The etcd of master master1 is empty.";
-        var (cluster, _, _) = await AddDeploymentAsync();
-        var member = new EtcdMember("1", "master2", "https://10.0.0.12:2380", true);
-        var health = new ClusterHealth([new EtcdMemberState(member, true, false, 1024, "3.5.30")], null, [], [], [], [], Time.GetUtcNow())
-        {
-            ForeignEtcd = Why,
-        };
-
-        var panel = Render<HealthPanel>(p => p.Add(c => c.Cluster, cluster).Add(c => c.Health, health));
-
-        Assert.Contains(Why, panel.Find("[role=alert]").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -1,0 +1,34 @@
+using ClusterPanel.Core.Monitoring;
+
+namespace ClusterPanel.Web.Components.Pages.Clusters;
+
+/// <summary>A part of a cluster's history.</summary>
+/// <param name="From">When it begins.</param>
+/// <param name="Times">How long the cluster had each health, worst first. Empty before the history begins.</param>
+internal sealed record HealthSlice(DateTimeOffset From, IReadOnlyList<(HealthLevel Level, TimeSpan Time)> Times)
+{
+    private static readonly HealthLevel[] WorstFirst = [HealthLevel.Down, HealthLevel.Degraded, HealthLevel.Unknown, HealthLevel.Healthy];
+
+    /// <summary>The worst health, however short, so that no outage disappears in a long slice.</summary>
+    public HealthLevel? Worst => Times.Count > 0 ? Times[0].Level : null;
+
+    /// <summary>Sorts levels worst first.</summary>
+    public static int Rank(HealthLevel level) => Array.IndexOf(WorstFirst, level);
+
+    public static HealthSlice Of(IReadOnlyList<HistoryEntry> history, DateTimeOffset from, DateTimeOffset to)
+    {
+        var times = history
+            .Where(e => e.Level is not null && e.From < to && (e.To ?? to) > from)
+            .GroupBy(e => e.Level!.Value, e => (e.To < to ? e.To.Value : to) - (e.From > from ? e.From : from))
+            .OrderBy(g => Rank(g.Key));
+        return new(from, [.. times.Select(g => (g.Key, TimeSpan.FromTicks(g.Sum(t => t.Ticks))))]);
+    }
+
+    /// <summary>Slices of one length, up to the present one. They begin at round times, so an open page does not flicker.</summary>
+    public static IEnumerable<HealthSlice> Row(IReadOnlyList<HistoryEntry> history, TimeSpan length, int count, DateTimeOffset now)
+    {
+        var present = now.AddTicks(-(now.Ticks % length.Ticks));
+        var starts = Enumerable.Range(1 - count, count).Select(i => present + (length * i));
+        return starts.Select(start => Of(history, start, start == present ? now : start + length));
+    }
+}
