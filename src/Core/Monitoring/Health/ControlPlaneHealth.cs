@@ -104,7 +104,7 @@ internal sealed class ControlPlaneHealth
         }
 
         return _readings.Spec.Version.Release.RestartsEtcdOnAlarm
-            ? Down(text + " " + HealthMessages.EtcdRestartsWhenFull, Remedy.FreeEtcdSpace, null)
+            ? Down(text + " " + HealthMessages.EtcdRestartsWhenFull, Remedy.FreeSpace, null)
             : Down(text, Remedy.Diagnose, failed.Find(p => p.Error is null)?.Master);
     }
 

@@ -29,7 +29,7 @@ internal static class EtcdFindings
                 }
                 : new("etcd/space", concern.Alarm is null ? HealthLevel.Degraded : HealthLevel.Down, concern.Text)
                 {
-                    Remedy = Remedy.FreeEtcdSpace,
+                    Remedy = Remedy.FreeSpace,
                 };
         }
 

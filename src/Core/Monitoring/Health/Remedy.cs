@@ -26,7 +26,7 @@ public enum Remedy
     RecoverEtcd,
 
     /// <summary>Free space in etcd's database.</summary>
-    FreeEtcdSpace,
+    FreeSpace,
 
     /// <summary>Renew certificates.</summary>
     RenewCertificates,

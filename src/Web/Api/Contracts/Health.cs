@@ -43,7 +43,7 @@ internal enum Remedy
     Diagnose,
     CheckAccess,
     RecoverEtcd,
-    FreeEtcdSpace,
+    FreeSpace,
     RenewCertificates,
     OpenDeployment,
 }

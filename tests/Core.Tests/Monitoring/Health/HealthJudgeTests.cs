@@ -180,7 +180,7 @@ public sealed class HealthJudgeTests
             "Master h1 reports too little memory (MemoryPressure), too little disk space (DiskPressure)."
         );
 
-        Assert.Equal(Remedy.FreeEtcdSpace, alarm!.Remedy);
+        Assert.Equal(Remedy.FreeSpace, alarm!.Remedy);
     }
 
     [Fact]
