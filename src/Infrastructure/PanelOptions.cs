@@ -17,7 +17,7 @@ public sealed class PanelOptions
     /// <summary>Directory for built, uploaded and downloaded packages; empty means <c>packages</c> in the data directory.</summary>
     public string PackageDirectory { get; set; } = "";
 
-    /// <summary>Package servers on the panel's own server that it may download from, such as <c>localhost:8081</c>.</summary>
+    /// <summary>Package servers and receivers of notifications on the panel's own server, such as <c>localhost:8081</c>.</summary>
     public IList<string> LocalPackageServers { get; } = [];
 
     public string EffectivePackageDirectory =>

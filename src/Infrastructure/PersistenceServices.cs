@@ -3,6 +3,7 @@ using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
@@ -44,6 +45,10 @@ public static class PersistenceServices
         services.AddSingleton<IAuditStore>(provider => provider.GetRequiredService<AuditStore>());
         services.AddSingleton<IRepeatedRequests, RepeatedRequests>();
         services.AddSingleton<ITokenStore, TokenStore>();
+        services.AddSingleton<IChannelStore, ChannelStore>();
+        services.AddSingleton<DeliveryStore>();
+        services.AddSingleton<AlarmStore>();
+        services.AddSingleton<IMuteStore>(provider => provider.GetRequiredService<AlarmStore>());
         services.AddSingleton<IHostStore, HostStore>();
         services.AddSingleton<ICredentialStore, CredentialStore>();
         services.AddSingleton<IPackageStore, PackageStore>();

@@ -5,6 +5,7 @@ using ClusterPanel.Infrastructure;
 using ClusterPanel.Infrastructure.Builds;
 using ClusterPanel.Infrastructure.Clusters;
 using ClusterPanel.Infrastructure.Identity;
+using ClusterPanel.Infrastructure.Notifications;
 using ClusterPanel.Infrastructure.Packages;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
@@ -50,6 +51,7 @@ try
     builder.Services.AddSsh();
     builder.Services.AddPackages();
     builder.Services.AddBuilds();
+    builder.Services.AddNotifications();
     builder.Services.AddClusterApi();
     builder.Services.AddDeployments(builder.Configuration);
     builder.Services.AddPanelWeb<AppUser>();

@@ -7,6 +7,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Preflight;
@@ -53,6 +54,7 @@ public abstract class WebTestContext : BunitContext
             .AddSingleton<IIncomingPackages>(Incoming)
             .AddSingleton<PackageIntake>();
         Services.AddSingleton<IBuilds>(Builds).AddSingleton<IPackageSourceStore>(Builds).AddSingleton<ISourceProbe>(Builds);
+        Services.AddSingleton<IMuteStore, FakeMuteStore>().AddScoped<MuteService>();
         Services.AddScoped<BuildService>().AddScoped<PackageSourceService>();
         Services.AddScoped<PreflightService>().AddScoped<HostFixService>().AddScoped<ClusterService>().AddScoped<DeploymentService>();
         Services

@@ -37,7 +37,8 @@ internal sealed class AddressGuard(IEnumerable<string> allowedServers)
     private static bool IsOwn(IPAddress address) =>
         NetworkInterface.GetAllNetworkInterfaces().Any(n => n.GetIPProperties().UnicastAddresses.Any(u => u.Address.Equals(address)));
 
-    public static SourceException Refusal(string host, int port) => new(BuilderMessages.AddressLocal(host, port), passes: false);
+    public static SourceException Refusal(string host, int port) =>
+        new(BuilderMessages.AddressLocal(host, port), passes: false) { IsBlocked = true };
 
     // IPv6 can contain an IPv4 address: mapped, compatible, translated (RFC 6052) or 6to4.
     private static IPAddress Inner(IPAddress address)

@@ -52,15 +52,15 @@ public sealed class SourceClient : IDisposable
                 headers.TryAddWithoutValidation("If-Range", tag);
             }
 
-            if (address.UserInfo.Length > 0)
-            {
-                headers.Authorization = new(
-                    "Basic",
-                    Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo)))
-                );
-            }
+            headers.Authorization = UserOf(address);
         }
     }
+
+    /// <summary>The header for the user and password in a URL, or null if it has none.</summary>
+    public static AuthenticationHeaderValue? UserOf(Uri address) =>
+        address.UserInfo.Length == 0
+            ? null
+            : new("Basic", Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(address.UserInfo))));
 
     internal static bool IsSameServer(Uri? one, Uri other) =>
         Uri.Compare(one, other, UriComponents.SchemeAndServer, UriFormat.Unescaped, StringComparison.OrdinalIgnoreCase) == 0;
@@ -116,19 +116,7 @@ public sealed class SourceClient : IDisposable
 
     private static HttpClient Client(SocketsHttpHandler handler, X509Certificate2Collection? authorities)
     {
-        if (authorities is { Count: > 0 })
-        {
-            using var system = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
-            var policy = new X509ChainPolicy
-            {
-                TrustMode = X509ChainTrustMode.CustomRootTrust,
-                RevocationMode = X509RevocationMode.NoCheck,
-            };
-            policy.CustomTrustStore.AddRange(system.Certificates);
-            policy.CustomTrustStore.AddRange(authorities);
-            handler.SslOptions.CertificateChainPolicy = policy;
-        }
-
+        handler.SslOptions.CertificateChainPolicy = Authorities.Policy(authorities);
         handler.AllowAutoRedirect = false;
         handler.UseCookies = false;
         handler.ConnectTimeout = ConnectTimeout;
@@ -139,7 +127,9 @@ public sealed class SourceClient : IDisposable
         return client;
     }
 
-    private async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
+    /// <summary>Sends one request, and follows no redirect.</summary>
+    /// <exception cref="SourceException">There was no response.</exception>
+    public async Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         var uri = request.RequestUri!;
         using var timeout = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -175,9 +165,13 @@ public sealed class SourceClient : IDisposable
 
     private static string Reason(HttpRequestException e) => (e.InnerException ?? e).Message.TrimEnd('.') + ".";
 
-    private async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
+    private ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken) =>
+        ConnectAsync(context.DnsEndPoint.Host, context.DnsEndPoint.Port, cancellationToken);
+
+    /// <summary>Opens a connection for any protocol, without the proxy.</summary>
+    /// <exception cref="SourceException">The address is blocked.</exception>
+    public async ValueTask<Stream> ConnectAsync(string host, int port, CancellationToken cancellationToken)
     {
-        var (host, port) = (context.DnsEndPoint.Host, context.DnsEndPoint.Port);
         var addresses = await Dns.GetHostAddressesAsync(host, cancellationToken);
         if (!_guard.IsAllowed(host, port) && addresses.Any(AddressGuard.IsClosed))
         {

@@ -15,6 +15,9 @@ public sealed class SourceException(Message message, bool passes, Exception? inn
     /// <summary>True if the source responds, but lacks the file.</summary>
     public bool IsMissing { get; init; }
 
+    /// <summary>True if the panel must not connect to the address.</summary>
+    public bool IsBlocked { get; init; }
+
     /// <summary>How long the server wants to be left alone, or null.</summary>
     public TimeSpan? RetryAfter { get; init; }
 }

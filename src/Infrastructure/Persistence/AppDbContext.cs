@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.AspNetCore.DataProtection.EntityFrameworkCore;
@@ -50,6 +51,12 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
     internal DbSet<LogLineRow> LogLines => Set<LogLineRow>();
 
     internal DbSet<StreamOffsetRow> StreamOffsets => Set<StreamOffsetRow>();
+
+    internal DbSet<ChannelRow> Channels => Set<ChannelRow>();
+
+    internal DbSet<Delivery> Deliveries => Set<Delivery>();
+
+    internal DbSet<AlarmRow> Alarms => Set<AlarmRow>();
 
     internal DbSet<ApiToken> ApiTokens => Set<ApiToken>();
 

@@ -47,6 +47,13 @@ internal abstract class SqlDialect(string now, string forUpdate, string skipLock
             WHERE "ClusterId" = {1} AND "DeploymentId" = {2} AND "Owner" = {3} AND "Token" = {4}
             """;
 
+    /// <summary>Claims a channel of notifications, unless another claim still holds. {0} claim, {1} duration, {2} channel.</summary>
+    public string ClaimChannel { get; } =
+        $$"""
+            UPDATE "Channels" SET "Claim" = {0}, "ClaimedUntil" = {{now}} + {1}
+            WHERE "Id" = {2} AND ("Claim" IS NULL OR "Claim" = {0} OR "ClaimedUntil" < {{now}})
+            """;
+
     /// <summary>Stores how far a unit's output was read. {0} deployment, {1} unit, {2} output, {3} error.</summary>
     public string SaveOffsets { get; } =
         """

@@ -74,6 +74,10 @@ internal static class StoreMessages
 
     public static Message PackageNeededByPlan(Message deployment) => Texts.Get([deployment]);
 
+    public static Message ChannelNameTaken(string name) => Texts.Get([name]);
+
+    public static Message DeliveryExpired(int days) => Texts.Get([days]);
+
     public static Message TokenNameTaken(string token) => Texts.Get([token]);
 
     public static Message TokenRevoked => Texts.Get();

@@ -13,4 +13,5 @@ internal enum SecretKind
     PackageSources,
     Setting,
     FingerprintKey,
+    Channel,
 }

@@ -48,6 +48,8 @@ internal static class ApiMessages
 
     public static Message RecoverEtcd(string survivor, Guid cluster) => Texts.Get([survivor, cluster]);
 
+    public static Message ChannelKindMissing(IEnumerable<string> kinds) => Texts.Get([kinds]);
+
     public static Message CredentialKindMissing(string kinds) => Texts.Get([kinds]);
 
     public static Message CredentialNotFound => Texts.Get();

@@ -26,6 +26,17 @@ public sealed class CanaryTests
         using var api = await scenario.ApiAsync();
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
+        await using var receiver = await WebhookReceiver.StartAsync(None);
+        var channel = new
+        {
+            name = "canary",
+            kind = "Webhook",
+            url = receiver.Url,
+            secret = Canaries.NewPassword(),
+        };
+        canaries.Add("a webhook's URL and secret", $"{WebhookReceiver.Token}\n{channel.secret}");
+        receiver.Answer = WebhookReceiver.Says(404, receiver.Url);
+        await SendAsync(api, "notifications/channels", channel);
         var deployment = await CreateAsync(api, scenario, key, passphrase);
         await browser.Page.GotoAsync($"/deployments/{deployment}");
         await scenario.EndsAsync(
@@ -51,6 +62,8 @@ public sealed class CanaryTests
         Assert.Contains(seen, p => p.Contains("kubeadm\0init\0", StringComparison.Ordinal));
         Assert.Contains(seen, p => p.Contains("kubeadm\0join\0", StringComparison.Ordinal));
         search.Processes(seen);
+        await Poll.UntilAsync(() => Task.FromResult(!receiver.Posts.IsEmpty), "a notification", TimeSpan.FromMinutes(1));
+        search.Text("the notifications", string.Concat(receiver.Posts.Select(p => p.Body)));
         search.Text("the hub's frames", followed);
         var answers = await search.ApiAsync(api);
         Assert.True(answers.Count > 15, $"only {answers.Count} addresses were asked");

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Infrastructure.Tests.Persistence;
 
 namespace ClusterPanel.Infrastructure.Tests.Secrets;
@@ -20,6 +21,7 @@ public sealed class AtRestTests(SqliteDatabases databases) : DatabaseTests(datab
             SudoPassword = Canary,
         };
         await Panel.Credentials.AddAsync(credential, secrets, TestPanel.Seeded, Stop);
+        await Panel.Get<IChannelStore>().SaveAsync(new("ops", ChannelKind.Webhook), new(Canary, Canary, Canary), TestPanel.Seeded, Stop);
         var (cluster, _) = await Panel.AddClusterAsync();
         await Panel.Clusters.SaveKubeconfigAsync(cluster.Id, Sample.Kubeconfig, Stop);
 

@@ -1,5 +1,6 @@
 using System.Xml.Linq;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Secrets;
 using ClusterPanel.Infrastructure.Tests.Persistence;
@@ -18,6 +19,8 @@ public abstract class RotationTests(IDatabases databases) : DatabaseTests(databa
     {
         await WorksAsync(Panel);
         var old = await KeyTextAsync();
+        var channel = new NotificationChannel("ops", ChannelKind.Email);
+        await Panel.Get<IChannelStore>().SaveAsync(channel, new(Password: "secret"), TestPanel.Seeded, Stop);
 
         var said = await RotateAsync(Settings.ToConfiguration());
 
@@ -26,6 +29,7 @@ public abstract class RotationTests(IDatabases databases) : DatabaseTests(databa
         await WorksAsync(Panel);
         await using var started = await TestPanel.StartAsync(Settings);
         await WorksAsync(started);
+        Assert.Equal("secret", (await started.Get<IChannelStore>().OpenAsync(channel.Id, Stop))?.Secrets.Password);
         await AllIsWrappedWithTheOnlyKeyAsync();
         var note = Assert.Single(await NotesAsync(), n => n.Action == "master-key.rotate");
         Assert.Equal(("panel", "keys wrapped again: 2"), (note.User, note.After));

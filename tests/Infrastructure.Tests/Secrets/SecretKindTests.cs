@@ -19,6 +19,7 @@ public sealed class SecretKindTests
                 "PackageSources",
                 "Setting",
                 "FingerprintKey",
+                "Channel",
             ],
             Enum.GetNames<SecretKind>()
         );

@@ -35,9 +35,22 @@ public sealed class LayerTests
             "Compatibility",
             "Preflight",
             "Monitoring",
+            "Notifications",
             "Changes",
         ],
-        ["Infrastructure"] = ["Secrets", "Packages", "Builds", "Persistence", "Identity", "Auditing", "Deployments", "Ssh", "Clusters"],
+        ["Infrastructure"] =
+        [
+            "Secrets",
+            "Packages",
+            "Builds",
+            "Persistence",
+            "Identity",
+            "Auditing",
+            "Notifications",
+            "Deployments",
+            "Ssh",
+            "Clusters",
+        ],
         ["Web"] = ["Accounts", "Feeds", "Api", "Endpoints", "Hubs", "Components", "Hosting", "Commands"],
         ["Builder"] = ["Sources", "Parts", "Archives"],
     };

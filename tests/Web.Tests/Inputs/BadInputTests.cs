@@ -35,6 +35,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         BadSettings.Rows(),
         BadDeployments.Rows(),
         BadAccounts.Rows(),
+        BadNotifications.Rows(),
         BadRequests.Rows(),
     }
         .SelectMany(r => r)

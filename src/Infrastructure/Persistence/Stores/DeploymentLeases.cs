@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Notifications;
 using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
@@ -152,6 +153,9 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
                 d => d.SetProperty(x => x.Status, status).SetProperty(x => x.Reason, reason).SetProperty(x => x.EndedAt, ended),
                 cancellationToken
             );
+        var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
+        await db.NotifyAsync(Notification.OfEnd(deployment), time, cancellationToken);
+        await db.SaveChangesAsync(cancellationToken);
         await FreeAsync(db, lease, cancellationToken);
     }
 

@@ -3,6 +3,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using ClusterPanel.Infrastructure.Secrets;
 using Microsoft.EntityFrameworkCore;
@@ -58,6 +59,11 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
                 db.ClusterHosts.AddRange(added.Select(m => new ClusterHostRow { HostId = m.HostId, ClusterId = cluster.Id }));
                 db.Deployments.Add(deployment);
                 await AddPlanAsync(db, deployment, plan, cancellationToken);
+                if (plan.Start is { NeedsApproval: true })
+                {
+                    await db.NotifyAsync(Notification.Of(deployment, EventTypes.AwaitingApproval), time, cancellationToken);
+                }
+
                 db.Note(entry, time);
                 try
                 {

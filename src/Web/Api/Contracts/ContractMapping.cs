@@ -47,6 +47,15 @@ internal static partial class ContractMapping
     [MapProperty(nameof(deployment.HasEnded), nameof(DeploymentAnswer.Finished))]
     public static partial DeploymentAnswer ToContract(this Core.Engine.Deployment deployment);
 
+    public static partial ChannelAnswer ToContract(this Core.Notifications.NotificationChannel channel, string? newSecret);
+
+    [MapNestedProperties(nameof(delivery.Notification))]
+    public static partial DeliveryAnswer ToContract(this Core.Notifications.Delivery delivery);
+
+    public static partial Core.Notifications.ChannelKind ToCore(this ChannelKind kind);
+
+    public static partial Core.Notifications.MailSecurity ToCore(this MailSecurity security);
+
     public static partial LogLine ToContract(this Core.Engine.LogLine line);
 
     public static partial StepFailure ToContract(this Core.Engine.StepFailure failure);

@@ -4,6 +4,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Notifications;
 using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Controls;
@@ -38,6 +39,16 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
             BuildStatus.Succeeded => Of(DeploymentStatus.Succeeded),
             BuildStatus.Failed => Of(DeploymentStatus.Failed),
             _ => throw new ArgumentOutOfRangeException(nameof(status)),
+        };
+
+    public static StatusStyle Of(Delivery delivery) =>
+        (delivery.Status, delivery.Problem) switch
+        {
+            (DeliveryStatus.Pending, null) => Of(DeploymentStatus.Queued),
+            (DeliveryStatus.Pending, _) => Of(DeploymentStatus.Interrupted) with { Text = "Retrying" },
+            (DeliveryStatus.Delivered, null) => Of(DeploymentStatus.Succeeded) with { Text = "Delivered" },
+            (DeliveryStatus.Delivered, _) => Of(DeploymentStatus.Interrupted) with { Text = "Partly delivered" },
+            _ => Of(DeploymentStatus.Failed),
         };
 
     public static StatusStyle Of(StepStatus status) =>

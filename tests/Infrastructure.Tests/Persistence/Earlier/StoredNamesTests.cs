@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Notifications;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
 
@@ -12,6 +13,9 @@ public sealed class StoredNamesTests
     [Theory]
     [InlineData(typeof(Role), "Viewer", "Operator", "Administrator")]
     [InlineData(typeof(CredentialKind), "Password", "PrivateKey")]
+    [InlineData(typeof(ChannelKind), "Email", "Webhook", "Slack", "DingTalk", "WeCom", "Feishu")]
+    [InlineData(typeof(MailSecurity), "StartTls", "Tls", "None")]
+    [InlineData(typeof(DeliveryStatus), "Pending", "Delivered", "Failed")]
     [InlineData(typeof(NodeRole), "ControlPlane", "Worker")]
     [InlineData(typeof(LoadBalancerKind), "Ipvs", "Nftables")]
     [InlineData(typeof(KubeProxyMode), "Iptables", "Ipvs", "Nftables")]

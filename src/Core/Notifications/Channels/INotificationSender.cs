@@ -1,0 +1,14 @@
+namespace ClusterPanel.Core.Notifications;
+
+/// <summary>Talks to receivers.</summary>
+public interface INotificationSender
+{
+    /// <summary>Makes one attempt, which has a timeout. A receiver's fault is a result without secrets, and no exception.</summary>
+    Task<SendResult> SendAsync(NotificationChannel channel, ChannelSecrets secrets, Delivery delivery, CancellationToken cancellationToken);
+}
+
+/// <summary>How an attempt ended.</summary>
+/// <param name="Status">Failed only if the receiver rejects this very message, which must not block those after it.</param>
+/// <param name="Problem">What went wrong, or null.</param>
+/// <param name="RetryAfter">How long the receiver wants no further message.</param>
+public sealed record SendResult(DeliveryStatus Status, Message? Problem = null, TimeSpan RetryAfter = default);

@@ -1,0 +1,47 @@
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Monitoring;
+
+namespace ClusterPanel.Core.Notifications;
+
+/// <summary>What the panel reports, in any channel's format.</summary>
+/// <param name="Type">One of <see cref="EventTypes"/>.</param>
+/// <param name="At">When it happened.</param>
+/// <param name="Title">The subject.</param>
+/// <param name="Lines">The details. They can quote hosts.</param>
+public sealed record Notification(string Type, DateTimeOffset At, Message Title, IReadOnlyList<Message> Lines)
+{
+    /// <summary>The cluster, or null in a test.</summary>
+    public Guid? ClusterId { get; init; }
+
+    /// <summary>Its name.</summary>
+    public string? Cluster { get; init; }
+
+    /// <summary>Its health, or null if this is about a deployment.</summary>
+    public HealthLevel? Health { get; init; }
+
+    /// <summary>The deployment, or null.</summary>
+    public Guid? DeploymentId { get; init; }
+
+    /// <summary>Reports how a deployment ended. Null if it only waits, or a user stopped it.</summary>
+    public static Notification? OfEnd(Deployment deployment) =>
+        deployment.Status switch
+        {
+            DeploymentStatus.Succeeded => Of(deployment, EventTypes.DeploymentSucceeded),
+            DeploymentStatus.Failed or DeploymentStatus.Interrupted => Of(deployment, EventTypes.DeploymentFailed),
+            _ => null,
+        };
+
+    /// <summary>Reports an event of a deployment.</summary>
+    public static Notification Of(Deployment deployment, string type) =>
+        new(
+            type,
+            deployment.EndedAt ?? deployment.CreatedAt,
+            NotificationMessages.DeploymentTitle(type, deployment),
+            [.. new[] { deployment.Reason, NotificationMessages.StartedBy(deployment.CreatedBy) }.OfType<Message>()]
+        )
+        {
+            ClusterId = deployment.ClusterId,
+            Cluster = deployment.ClusterName,
+            DeploymentId = deployment.Id,
+        };
+}

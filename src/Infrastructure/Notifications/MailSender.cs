@@ -1,0 +1,91 @@
+using System.Net.Security;
+using System.Security.Cryptography.X509Certificates;
+using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core.Notifications;
+using MailKit.Net.Smtp;
+using MailKit.Security;
+using MimeKit;
+
+namespace ClusterPanel.Infrastructure.Notifications;
+
+internal static class MailSender
+{
+    public static async Task<SendResult> SendAsync(
+        SourceClient client,
+        X509ChainPolicy? trust,
+        OutgoingMessage message,
+        CancellationToken stop
+    )
+    {
+        var (settings, server) = (message.Channel.Mail!, message.Channel.Server);
+        var security = settings.Security switch
+        {
+            MailSecurity.None => SecureSocketOptions.None,
+            MailSecurity.Tls => SecureSocketOptions.SslOnConnect,
+            _ => SecureSocketOptions.StartTls,
+        };
+        using var mail = Compose(settings, message);
+        await using var connection = await client.ConnectAsync(settings.Host, settings.EffectivePort, stop);
+        using var smtp = new Session(trust);
+        try
+        {
+            await smtp.ConnectAsync(connection, settings.Host, settings.EffectivePort, security, stop);
+            if (message.Secrets.Password is { } password)
+            {
+                await smtp.AuthenticateAsync(settings.User, password, stop);
+            }
+
+            await smtp.SendAsync(mail, stop);
+            await smtp.DisconnectAsync(quit: true, stop);
+            return new(DeliveryStatus.Delivered, smtp.Refused.Count > 0 ? DeliveryMessages.RecipientsRefused(server, smtp.Refused) : null);
+        }
+        catch (Exception e) when (e is AuthenticationException or MailKit.ServiceNotAuthenticatedException)
+        {
+            return new(DeliveryStatus.Pending, DeliveryMessages.UserRefused(server, message.Quote(e.Message)));
+        }
+        catch (SmtpCommandException e)
+        {
+            var isFinal = e.ErrorCode == SmtpErrorCode.MessageNotAccepted && (int)e.StatusCode >= 500;
+            var answer = message.Quote($"{(int)e.StatusCode} {e.Message}");
+            return new(isFinal ? DeliveryStatus.Failed : DeliveryStatus.Pending, DeliveryMessages.Refused(server, answer));
+        }
+    }
+
+    private static MimeMessage Compose(MailSettings settings, OutgoingMessage message)
+    {
+        var from = new MailboxAddress("ClusterPanel", settings.From);
+        var mail = new MimeMessage
+        {
+            From = { from },
+            Subject = message.Subject,
+            Date = message.Delivery.CreatedAt,
+            MessageId = $"{message.Delivery.Id}@{from.Domain}",
+            // RFC 3834: no out-of-office replies.
+            Headers = { { "Auto-Submitted", "auto-generated" } },
+            Body = new TextPart("plain") { Text = string.Join("\n\n", message.Lines.Append(message.Footer)) },
+        };
+        mail.To.AddRange(settings.To.Distinct(StringComparer.OrdinalIgnoreCase).Select(to => new MailboxAddress("", to)));
+        return mail;
+    }
+
+    private sealed class Session(X509ChainPolicy? trust) : SmtpClient
+    {
+        public List<string> Refused { get; } = [];
+
+        // The same checks as with HTTPS. MailKit's own need revocation lists, which a panel without internet cannot fetch.
+        protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
+            string host,
+            RemoteCertificateValidationCallback remoteCertificateValidationCallback
+        ) => new() { TargetHost = host, CertificateChainPolicy = trust };
+
+        // The closed mailbox of one colleague must not silence the channel for all others.
+        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+        {
+            Refused.Add(mailbox.Address);
+            if ((int)response.StatusCode < 500 || Refused.Count == message.To.Count)
+            {
+                base.OnRecipientNotAccepted(message, mailbox, response);
+            }
+        }
+    }
+}

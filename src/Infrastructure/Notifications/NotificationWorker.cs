@@ -1,0 +1,112 @@
+using ClusterPanel.Core.Notifications;
+using ClusterPanel.Infrastructure.Persistence;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace ClusterPanel.Infrastructure.Notifications;
+
+/// <summary>Queues the news about health, and sends deliveries. Each channel has a task of its own, so that none delays another.</summary>
+internal sealed class NotificationWorker(
+    AlarmStore alarms,
+    DeliveryStore deliveries,
+    IChannelStore channels,
+    INotificationSender sender,
+    TimeProvider time,
+    ILogger<NotificationWorker> logger
+) : BackgroundService
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    private readonly List<Task> _sending = [];
+    private DateTimeOffset _expiredAt;
+
+    /// <summary>Completes with the attempts that are running.</summary>
+    internal Task Sending => Task.WhenAll(_sending);
+
+    /// <summary>Sends a channel's deliveries until none is left, or the next one must wait.</summary>
+    internal async Task SendAsync(Guid channelId, CancellationToken stop)
+    {
+        var claim = Guid.NewGuid();
+        while (
+            await channels.OpenAsync(channelId, stop) is var (channel, secrets)
+            && await deliveries.ClaimAsync(channelId, claim, stop) is { } delivery
+        )
+        {
+            // A panel that stops completes the attempt. Otherwise the next one would send it again.
+            var result = await sender.SendAsync(channel, secrets, delivery, CancellationToken.None);
+            var now = time.GetUtcNow();
+            await deliveries.FinishAsync(
+                delivery.After(result, now),
+                claim,
+                now + Pause(result, delivery.Attempts),
+                CancellationToken.None
+            );
+            if (result.Problem is { } problem && problem != delivery.Problem)
+            {
+                Log.DeliveryProblem(logger, delivery.Id, channel.Name, problem.English);
+            }
+        }
+    }
+
+    /// <summary>Starts what is due, and does not wait for receivers.</summary>
+    internal async Task TickAsync(CancellationToken stop)
+    {
+        var due = await deliveries.ListDueAsync(stop);
+        if (due.Count == 0)
+        {
+            // Nothing counts as reported, so the first channel learns of the trouble that clusters have by then.
+            return;
+        }
+
+        if (time.GetUtcNow() - _expiredAt > TimeSpan.FromHours(1))
+        {
+            await deliveries.ExpireAsync(stop);
+            _expiredAt = time.GetUtcNow();
+        }
+
+        try
+        {
+            due = await alarms.AdvanceAsync(stop) ? await deliveries.ListDueAsync(stop) : due;
+        }
+        finally
+        {
+            _sending.RemoveAll(task => task.IsCompleted);
+            _sending.AddRange(due.Where(c => c.Value).Select(c => LoggedAsync(SendAsync(c.Key, stop), stop)));
+        }
+    }
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Interval, time);
+        try
+        {
+            while (await timer.WaitForNextTickAsync(stoppingToken))
+            {
+                await LoggedAsync(TickAsync(stoppingToken), stoppingToken);
+            }
+        }
+        finally
+        {
+            await Sending;
+        }
+    }
+
+    // From 5 seconds to 5 minutes after a failure. A receiver can ask for up to an hour.
+    private static TimeSpan Pause(SendResult result, int earlierAttempts)
+    {
+        var least = result.Status == DeliveryStatus.Pending ? Math.Min(5 * Math.Pow(2, earlierAttempts), 300) : 0;
+        return TimeSpan.FromSeconds(Math.Clamp(result.RetryAfter.TotalSeconds, least, 3600));
+    }
+
+    private async Task LoggedAsync(Task work, CancellationToken stop)
+    {
+        try
+        {
+            await work;
+        }
+        catch (Exception e) when (!stop.IsCancellationRequested)
+        {
+            Log.NotProcessed(logger, e);
+        }
+    }
+}

@@ -1,0 +1,71 @@
+using System.Text;
+using System.Text.Json;
+using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core.Notifications;
+
+namespace ClusterPanel.Infrastructure.Notifications;
+
+/// <summary>Posts a message and judges the response.</summary>
+internal static class WebhookSender
+{
+    private const int MostBytesRead = 8192;
+
+    // DingTalk and WeCom allow 20 messages a minute, and DingTalk then blocks the robot for ten minutes.
+    private static readonly TimeSpan ChatPace = TimeSpan.FromSeconds(3.1);
+
+    public static async Task<SendResult> SendAsync(SourceClient client, OutgoingMessage message, DateTimeOffset now, CancellationToken stop)
+    {
+        var (kind, server) = (message.Channel.Kind, message.Channel.Server);
+        using var request = WebhookRequests.Create(message, now);
+        using var response = await client.SendAsync(request, stop);
+        var status = (int)response.StatusCode;
+        if (response.IsSuccessStatusCode && kind == ChannelKind.Webhook)
+        {
+            return new(DeliveryStatus.Delivered);
+        }
+
+        if (status is >= 300 and < 400)
+        {
+            return new(DeliveryStatus.Pending, DeliveryMessages.Redirected(server));
+        }
+
+        var body = await ReadAsync(response, stop);
+        var code = kind == ChannelKind.Webhook ? null : Code(body, kind == ChannelKind.Feishu ? "code" : "errcode");
+        // Slack says "ok", and services that imitate its format say other things.
+        if (response.IsSuccessStatusCode && (kind == ChannelKind.Slack || code == 0))
+        {
+            return new(DeliveryStatus.Delivered, null, ChatPace);
+        }
+
+        // A bot's codes are mostly about its key or its rate, which will be fixed or pass. These of DingTalk are about the content.
+        var isFinal = code is null ? status is 400 or 413 or 422 : code is >= 430101 and <= 430104;
+        var retry = response.Headers.RetryAfter;
+        return new(
+            isFinal ? DeliveryStatus.Failed : DeliveryStatus.Pending,
+            DeliveryMessages.Refused(server, message.Quote($"HTTP {status} {body}")),
+            retry?.Delta ?? retry?.Date - now ?? TimeSpan.Zero
+        );
+    }
+
+    private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken stop)
+    {
+        var bytes = new byte[MostBytesRead];
+        await using var content = await response.Content.ReadAsStreamAsync(stop);
+        return Encoding.UTF8.GetString(bytes, 0, await content.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, stop));
+    }
+
+    private static long? Code(string body, string name)
+    {
+        try
+        {
+            // The web defaults also read a number in quotes.
+            return JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(body)?.TryGetValue(name, out var code) == true
+                ? code.Deserialize<long>(JsonSerializerOptions.Web)
+                : null;
+        }
+        catch (JsonException)
+        {
+            return null;
+        }
+    }
+}
