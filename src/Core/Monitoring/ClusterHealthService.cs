@@ -25,12 +25,26 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             spec.Members,
             MonitoringMessages.ReadNodeState,
             member => ClusterHealthScript.Node(spec, member),
-            (member, result) => Clean(spec, ClusterHealthScript.ParseNode(spec, member, result.Output), result.Redactor),
+            (member, result) => ReadNode(spec, member, result),
             cancellationToken
         );
+        return Combine(spec, last, nodes, await etcd, await reachable, time.GetUtcNow());
+    }
+
+    internal static NodeReading ReadNode(ClusterSpec spec, ClusterMember member, CommandResult result) =>
+        Clean(spec, ClusterHealthScript.ParseNode(spec, member, result.Output), result.Redactor);
+
+    /// <summary>The health that follows from the answers of all hosts.</summary>
+    internal static ClusterHealth Combine(
+        ClusterSpec spec,
+        ClusterHealth? last,
+        IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)> nodes,
+        IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,
+        IReadOnlyList<(ClusterMember Member, string? Why)> notCleaned,
+        DateTimeOffset now
+    )
+    {
         var readings = nodes.Select(n => n.Answer).OfType<NodeReading>().ToList();
-        var etcdResults = await etcd;
-        var notCleaned = await reachable;
         var (members, error) = Etcd(spec, etcdResults);
         var health = new ClusterHealth(
             members,
@@ -39,7 +53,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             [.. readings.Select(n => n.Drift).Where(d => d.What.Count > 0)],
             [.. nodes.Where(n => n.Error is not null).Select(n => (n.Member, n.Error!.Message))],
             [.. notCleaned.Where(l => l.Why is null).Select(l => l.Member.HostId)],
-            time.GetUtcNow()
+            now
         );
         var data = Data(etcdResults, last);
         var commitIndexes = new Dictionary<Guid, long>(last?.LastCommitIndex ?? new Dictionary<Guid, long>());

@@ -45,6 +45,9 @@ public sealed record ClusterView(ClusterState? State, string? Error, ClusterHeal
                 ),
             ];
 
+    /// <summary>The last probe of a master, or null.</summary>
+    public MasterProbe? ProbeOf(ClusterMember master) => Probes.FirstOrDefault(p => p.Master.HostId == master.HostId);
+
     /// <summary>Configuration drift on hosts, and members whose Node is missing.</summary>
     public IReadOnlyList<NodeDrift> Drift(ClusterSpec spec)
     {

@@ -9,6 +9,9 @@ public interface IClusterApi
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task<ClusterState> ReadAsync(Cluster cluster, CancellationToken cancellationToken);
 
+    /// <summary>Reads <see cref="ClusterState.Workloads"/>. Null if no master tells them.</summary>
+    Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken);
+
     /// <summary>Reads the current configuration.</summary>
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken);

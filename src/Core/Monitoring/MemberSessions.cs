@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 internal static class MemberSessions
 {
     // More sessions at once would be no faster, and would fill the queues of the panel and the hosts.
-    private const int Width = 50;
+    public const int Width = 50;
 
     /// <summary>The result of each host, or why there is none.</summary>
     public static async Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> ReadAllAsync<T>(

@@ -22,6 +22,7 @@ internal sealed class ClusterApi(
     IHostStore hosts,
     ICredentialStore credentials,
     IHostSessions sessions,
+    ClusterViews views,
     TimeProvider time,
     ILogger<ClusterApi> logger
 ) : IClusterApi, IAsyncDisposable
@@ -38,6 +39,22 @@ internal sealed class ClusterApi(
 
     public Task<ClusterState> ReadAsync(Cluster cluster, CancellationToken cancellationToken) =>
         RequestAsync(cluster, (connection, stop) => ListAsync(cluster.Spec, connection, stop), cancellationToken);
+
+    public async Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await RequestAsync(
+                cluster,
+                (open, stop) => SystemWorkloads.ReadAsync(cluster.Spec, open.Client, stop),
+                cancellationToken
+            );
+        }
+        catch (HostUnreachableException)
+        {
+            return null;
+        }
+    }
 
     public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken) =>
         RequestAsync(cluster, (connection, stop) => KubeadmConfig.ReadAsync(connection.Master, connection.Client, stop), cancellationToken);
@@ -140,7 +157,9 @@ internal sealed class ClusterApi(
     )
     {
         var errors = new List<Message>();
-        if (slot.Connection?.Kubeconfig != kubeconfig)
+        var probes = views.Of(cluster.Id).Probes;
+        var failing = probes.Where(p => p.Error is not null || p.Api == ApiServerState.Silent).Select(p => p.Master.HostName).ToList();
+        if (slot.Connection?.Kubeconfig != kubeconfig || failing.Contains(slot.Connection.Master))
         {
             await slot.CloseAsync();
         }
@@ -160,7 +179,7 @@ internal sealed class ClusterApi(
             }
         }
 
-        foreach (var member in cluster.Spec.ControlPlane.OrderBy(m => m.HostName == last).ToList())
+        foreach (var member in cluster.Spec.ControlPlane.OrderBy(m => (failing.Contains(m.HostName), m.HostName == last)).ToList())
         {
             try
             {

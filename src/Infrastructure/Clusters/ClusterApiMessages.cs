@@ -13,6 +13,7 @@ internal static class ClusterApiMessages
 
     public static Message NoMasterResponds(string cluster, Message errors) => Texts.Get([cluster, errors]);
 
+    public static Message EditsNotRead => Texts.Get();
     public static Message HostRemoved => Texts.Get();
 
     public static Message TimedOut(double seconds) => Texts.Get([seconds]);

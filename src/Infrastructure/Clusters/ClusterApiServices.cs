@@ -12,7 +12,10 @@ public static class ClusterApiServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<IClusterApi, ClusterApi>();
         services.AddSingleton<ClusterViews>();
+        services.AddSingleton<HostContacts>();
+        services.AddTransient<NodeConnections>();
         services.AddHostedService<ClusterWatch>();
+        services.AddHostedService<HostWatch>();
         services.AddHostedService<HealthRecording>();
         return services;
     }

@@ -130,8 +130,19 @@ internal static class NodeStates
         )
         {
             Roles = Roles(labels),
+            Troubles = (node.Status?.Conditions ?? []).Where(c => c.Status == "True").Aggregate(NodeTroubles.None, (all, c) => all | Of(c)),
         };
     }
+
+    private static NodeTroubles Of(V1NodeCondition condition) =>
+        condition.Type switch
+        {
+            "MemoryPressure" => NodeTroubles.MemoryPressure,
+            "DiskPressure" => NodeTroubles.DiskPressure,
+            "PIDPressure" => NodeTroubles.PidPressure,
+            "NetworkUnavailable" => NodeTroubles.NetworkUnavailable,
+            _ => NodeTroubles.None,
+        };
 
     // As kubectl's list of nodes shows them.
     private static string Roles(IDictionary<string, string> labels)

@@ -40,6 +40,7 @@ internal static class ShellTexts
             ["health-owner-files"] = Core.Changes.OwnerFiles.Script,
             ["health-lost-masters"] = EtcdText.Responding(["10.0.0.12", "10.0.0.13"]),
             ["health-master"] = ClusterHealthScript.Node(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
+            ["probe-master"] = ProbeScript.Own(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
             ["health-worker"] = ClusterHealthScript.Node(Samples.Spec(), Samples.Member(4, NodeRole.Worker)),
             ["etcd-disk"] = EtcdDiskScript.Command.Script,
             ["evidence"] = EvidenceScript.Text(TimeSpan.FromMinutes(5)),

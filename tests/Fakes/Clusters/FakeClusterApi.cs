@@ -78,6 +78,9 @@ public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi
         );
     }
 
+    public Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<SystemWorkload>?>([new(SystemWorkloadKind.Dns, 2, 2)]);
+
     public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)
     {
         Answer(cluster);

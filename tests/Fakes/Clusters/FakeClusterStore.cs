@@ -47,6 +47,9 @@ public sealed class FakeClusterStore : IClusterStore
         }
     }
 
+    public async Task<IReadOnlyDictionary<Guid, int>> ListVersionsAsync(CancellationToken cancellationToken) =>
+        (await ListAsync(cancellationToken)).ToDictionary(c => c.Id, c => c.Version);
+
     public Task<Cluster?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         lock (_gate)

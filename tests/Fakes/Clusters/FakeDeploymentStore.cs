@@ -253,6 +253,14 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         }
     }
 
+    public Task<IReadOnlyList<Deployment>> ListContinuingAsync(CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            return Task.FromResult<IReadOnlyList<Deployment>>([.. Deployments.Values.Where(d => !d.HasEnded).OrderBy(d => d.CreatedAt)]);
+        }
+    }
+
     public Task<IReadOnlyList<Deployment>> ListWaitingAsync(CancellationToken cancellationToken)
     {
         lock (_gate)

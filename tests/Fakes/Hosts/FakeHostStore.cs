@@ -67,6 +67,26 @@ public sealed class FakeHostStore(params IEnumerable<Host> hosts) : IHostStore
         return Task.CompletedTask;
     }
 
+    public Task NoteAnswersAsync(IReadOnlyCollection<Guid> ids, DateTimeOffset at, CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            Hosts.FindAll(h => ids.Contains(h.Id) && !(h.AnsweredAt > at)).ForEach(h => (h.AnsweredAt, h.LastError) = (at, null));
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task NoteFailureAsync(Guid id, string reason, DateTimeOffset at, CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            Hosts.FindAll(h => h.Id == id && !(h.AnsweredAt > at)).ForEach(h => h.LastError = reason);
+        }
+
+        return Task.CompletedTask;
+    }
+
     public Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -101,6 +121,6 @@ public sealed class FakeHostStore(params IEnumerable<Host> hosts) : IHostStore
         );
         (host.TrustedKey, host.SeenKey, host.Facts, host.FactsAt) = (values.TrustedKey, values.SeenKey, values.Facts, values.FactsAt);
         (host.BastionId, host.Labels) = (values.BastionId, values.Labels);
-        (host.LastError, host.Version) = (values.LastError, values.Version);
+        (host.AnsweredAt, host.LastError, host.Version) = (values.AnsweredAt, values.LastError, values.Version);
     }
 }

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Infrastructure.Clusters;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -47,6 +48,8 @@ internal sealed class ClusterApiBench : IDisposable
 
     public FakeClusterStore Clusters { get; } = new();
 
+    public ClusterViews Views { get; } = new();
+
     public FakeTimeProvider Time { get; } = new();
 
     /// <summary>The ports of the API servers, by master.</summary>
@@ -61,7 +64,7 @@ internal sealed class ClusterApiBench : IDisposable
     public void Dispose() => Authority.Dispose();
 
     public ClusterApi Reader() =>
-        new(Clusters, new FakeHostStore(_hosts), new FakeCredentialStore(Ops), Sessions, Time, NullLogger<ClusterApi>.Instance);
+        new(Clusters, new FakeHostStore(_hosts), new FakeCredentialStore(Ops), Sessions, Views, Time, NullLogger<ClusterApi>.Instance);
 
     public async Task<FakeApiServer> StartAsync(string master)
     {

@@ -14,6 +14,61 @@ public sealed class ClusterApiTests : IDisposable
     public void Dispose() => _bench.Dispose();
 
     [Fact]
+    public async Task ReadWorkloads_PodNetworkFailsOnANode_NamesOnlyMembers()
+    {
+        await using var server = await _bench.StartAsync("m1");
+        await using var reader = _bench.Reader();
+        Assert.Null(await reader.ReadWorkloadsAsync(_bench.Cluster, Token));
+        server.Lists["deployments"] = """{"spec":{"replicas":2},"status":{}}""";
+        server.Lists["daemonsets"] = """
+            {"metadata":{"name":"kube-proxy","namespace":"kube-system"},"status":{"desiredNumberScheduled":3,"numberReady":3}},
+            {"metadata":{"name":"logs","namespace":"kube-system"},"status":{"desiredNumberScheduled":3,"numberReady":0}},
+            {"metadata":{"name":"any","namespace":"own"},"status":{"desiredNumberScheduled":3,"numberReady":1},"spec":
+              {"selector":{"matchLabels":{"app":"any"}},"template":{"spec":{"volumes":[{"hostPath":{"path":"/etc/cni/net.d"}}]}}}}
+            """;
+        server.Lists["pods"] = """
+            {"spec":{"nodeName":"m1"},"status":{"conditions":[{"type":"Ready","status":"True"}]}},
+            {"spec":{"nodeName":"m2"},"status":{"conditions":[{"type":"Ready","status":"False"}]}},
+            {"spec":{"nodeName":"stranger"}}
+            """;
+
+        var workloads = await reader.ReadWorkloadsAsync(_bench.Cluster, Token);
+
+        Assert.Equal(
+            ["Dns 0/2 ", "PodNetwork 1/3 m2", "KubeProxy 3/3 "],
+            workloads!.Select(w => $"{w.Kind} {w.Ready}/{w.Wanted} {string.Join(',', w.FailingNodes)}")
+        );
+    }
+
+    [Fact]
+    public async Task Read_NodeUnderPressure_HasTheConditionsThatAreTrue()
+    {
+        await using var server = await _bench.StartAsync("m1");
+        server.Nodes = """
+            {"items":[{"metadata":{"name":"m1"},"status":{"conditions":[{"type":"MemoryPressure","status":"Unknown"},
+            {"type":"DiskPressure","status":"True"},{"type":"PIDPressure","status":"True"},{"type":"Ready","status":"True"}]}}]}
+            """;
+        await using var reader = _bench.Reader();
+
+        var state = await reader.ReadAsync(_bench.Cluster, Token);
+
+        Assert.Equal(NodeTroubles.DiskPressure | NodeTroubles.PidPressure, state.Nodes[0].Troubles);
+    }
+
+    [Fact]
+    public async Task Read_ProbeHasFoundItsMasterDead_DoesNotWaitForIt()
+    {
+        await using var first = await _bench.StartAsync("m1");
+        await using var second = await _bench.StartAsync("m2");
+        await using var reader = _bench.Reader();
+        await reader.ReadAsync(_bench.Cluster, Token);
+
+        _bench.Views.Set(_bench.Cluster.Id, v => v with { Probes = [new(_bench.Cluster.Spec.Members[0], ApiServerState.Silent, default)] });
+
+        Assert.Equal("m2", (await reader.ReadAsync(_bench.Cluster, Token)).Through);
+    }
+
+    [Fact]
     public async Task Read_Nodes_ReturnsThemInThePanelsTerms()
     {
         const string Worker =

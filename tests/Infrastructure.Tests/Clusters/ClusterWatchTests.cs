@@ -1,169 +1,247 @@
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Infrastructure.Clusters;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging.Abstractions;
-using Microsoft.Extensions.Time.Testing;
 
 namespace ClusterPanel.Infrastructure.Tests.Clusters;
 
 public sealed class ClusterWatchTests : IDisposable
 {
-    private readonly FakeTimeProvider _time = new();
-    private readonly FakeClusterStore _clusters = new();
-    private readonly FakeHostStore _hosts = new();
-    private readonly ClusterViews _views = new();
-    private readonly FakeClusterApi _api;
-    private readonly ServiceProvider _services;
-    private readonly ClusterWatch _watch;
+    private readonly WatchBench _bench = new();
 
-    public ClusterWatchTests()
-    {
-        _api = new FakeClusterApi(_time);
-        _services = new ServiceCollection()
-            .AddSingleton<TimeProvider>(_time)
-            .AddSingleton<IClusterStore>(_clusters)
-            .AddSingleton<IHostStore>(_hosts)
-            .AddSingleton<IHostSessions>(new FakeSessions())
-            .AddSingleton<IDeploymentStore>(new FakeDeploymentStore(_time))
-            .AddSingleton(_views)
-            .AddSingleton<ClusterHealthService>()
-            .AddSingleton<CertificateReader>()
-            .BuildServiceProvider();
-        _watch = new ClusterWatch(
-            _services.GetRequiredService<IServiceScopeFactory>(),
-            _api,
-            _views,
-            _time,
-            NullLogger<ClusterWatch>.Instance
-        );
-    }
+    private Cluster First => _bench.Clusters.Clusters[0];
 
-    public void Dispose()
-    {
-        _watch.Dispose();
-        _services.Dispose();
-    }
+    private ClusterMember Master => First.Spec.Members[0];
+
+    private ClusterMember Worker => First.Spec.Members[3];
+
+    private ClusterView View => _bench.Views.Of(First.Id);
+
+    private DateTimeOffset Now => _bench.Time.GetUtcNow();
+
+    public void Dispose() => _bench.Dispose();
 
     [Fact]
     public async Task ReadClusters_OneCluster_IsReadAllTheTime()
     {
-        AddClusters(1);
+        await StartAsync(1);
 
-        Assert.Equal((12, 2), await WatchAsync(TimeSpan.FromMinutes(1)));
+        Assert.Equal((4, 2), await CountReadingsAsync(60));
+        _bench.Views.Show(First.Id);
+        Assert.Equal((12, 2), await CountReadingsAsync(60));
     }
 
     [Fact]
     public async Task ReadClusters_AThousandHostsThatNobodyLooksAt_AreReadInTurnAndRarely()
     {
-        AddClusters(100);
+        await StartAsync(100);
 
-        await WatchAsync(TimeSpan.FromMinutes(5));
-        Assert.All(_clusters.Clusters, c => Assert.NotNull(_views.Of(c.Id).Health));
-        var (nodes, hosts) = await WatchAsync(TimeSpan.FromHours(1));
+        var (nodes, hosts) = await CountReadingsAsync(3600);
 
-        Assert.InRange(nodes, 7000, 7300);
+        Assert.InRange(nodes, 4700, 4900);
         Assert.InRange(hosts, 110, 130);
-        Assert.All(_clusters.Clusters, c => Assert.InRange(_time.GetUtcNow() - ReadAt(c), TimeSpan.Zero, TimeSpan.FromMinutes(52)));
+        Assert.All(_bench.Clusters.Clusters, c => Assert.InRange(Now - ReadAt(c), TimeSpan.Zero, TimeSpan.FromMinutes(52)));
+        Assert.Equal(300, _bench.Sessions.Open);
     }
 
     [Fact]
     public async Task ReadClusters_OneOfManyIsLookedAt_IsReadBeforeTheOthers()
     {
-        AddClusters(100);
-        await WatchAsync(TimeSpan.FromMinutes(10));
-        var shown = _clusters.Clusters.MaxBy(ReadAt)!;
+        await StartAsync(100);
+        var shown = _bench.Clusters.Clusters.MaxBy(ReadAt)!;
 
-        _views.Show(shown.Id);
-        await WatchAsync(TimeSpan.FromMinutes(1));
+        _bench.Views.Show(shown.Id);
+        await _bench.WatchAsync(60);
 
-        Assert.InRange(_time.GetUtcNow() - ReadAt(shown), TimeSpan.Zero, TimeSpan.FromSeconds(40));
+        Assert.InRange(Now - ReadAt(shown), TimeSpan.Zero, TimeSpan.FromSeconds(40));
+    }
+
+    // A page needs two more seconds to show it.
+    [Theory]
+    [InlineData(1, true, 13)]
+    [InlineData(1, false, 30)]
+    [InlineData(100, true, 13)]
+    [InlineData(100, false, 120)]
+    public async Task ReadClusters_MasterLosesPowerJustAfterItsProbe_IsFoundInTime(int clusters, bool isShown, int seconds)
+    {
+        await StartAsync(clusters);
+        _ = isShown ? _bench.Views.Show(First.Id) : null;
+        await NextProbeAsync();
+
+        _bench.CutPower(Master);
+        await _bench.WatchAsync(seconds - 1);
+
+        Assert.Equal((HealthLevel.Degraded, Master.HostId), (View.Report.Level, Assert.Single(View.Report.Findings).HostId));
+        Assert.Equal((ApiServerState.Silent, true), (View.ProbeOf(Master)!.Api, View.ProbeOf(Master)!.Error?.MayBeOff));
     }
 
     [Fact]
-    public async Task ReadClusters_NobodyLooks_ReadsEditsByHandAgainOnlyOnRequest()
+    public async Task ReadClusters_MasterReturns_IsReadyAgain()
     {
-        AddClusters(1);
-        var (id, start) = (_clusters.Clusters[0].Id, _time.GetUtcNow());
-        await WatchAsync(TimeSpan.FromMinutes(5));
-        Assert.True(_views.Of(id).Edits!.ReadAt < start.AddMinutes(4));
+        await StartAsync(1);
+        _bench.CutPower(Master);
+        await _bench.WatchAsync(60);
+        Assert.Equal(HostCondition.Failing, _bench.Hosts.Hosts[0].Condition);
 
-        _views.Ask(id);
-        await WatchAsync(ClusterWatch.Tick);
+        _bench.Delays.Clear();
+        _bench.ApiCodes.Clear();
+        await _bench.WatchAsync(60);
 
-        Assert.Equal(start.AddMinutes(5), _views.Of(id).Edits!.ReadAt);
+        Assert.True(View.ProbeOf(Master)!.IsGood);
+        Assert.Equal(HostCondition.Usable, _bench.Hosts.Hosts[0].Condition);
+    }
+
+    [Theory]
+    [InlineData(3, ApiServerState.Ready)]
+    [InlineData(10, ApiServerState.Unknown)]
+    public async Task ReadClusters_OnlyThePanelsAccessIsCut_DoesNotCallMastersDead(int hosts, ApiServerState seen)
+    {
+        await StartAsync(1);
+
+        First.Spec.Members.Take(hosts).ToList().ForEach(_bench.CutAccess);
+        await _bench.WatchAsync(40);
+
+        Assert.Equal([(seen, true), (seen, true), (seen, true)], View.Probes.Select(p => (p.Api, p.Error is not null)));
+        Assert.Equal(HealthLevel.Unknown, View.Report.Level);
+    }
+
+    [Fact]
+    public async Task ReadClusters_HostsAreSlow_StaysHealthy()
+    {
+        await StartAsync(1);
+
+        (_bench.Delays[Master.HostName], _bench.Delays[Worker.HostName]) = (15, 25);
+
+        await _bench.WatchAsync(120, () => Assert.Equal((HealthLevel.Healthy, 0), (View.Report.Level, View.Report.Findings.Count)));
+    }
+
+    [Fact]
+    public async Task ReadClusters_ApiServerIsNotReadyOnce_StaysHealthy()
+    {
+        await StartAsync(1);
+        await NextProbeAsync();
+
+        _bench.ApiCodes[Master.HostName] = "500";
+        await NextProbeAsync();
+        _bench.ApiCodes.Clear();
+
+        await _bench.WatchAsync(30, () => Assert.True(View.ProbeOf(Master)!.IsGood));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task ReadClusters_CheapReadingChangesAmongManyClusters_ReadsTheHosts(bool isEtcdAlarm)
+    {
+        await StartAsync(100);
+        var (cluster, start) = (_bench.Clusters.Clusters.MaxBy(ReadAt)!, Now);
+
+        _bench.EtcdCode = isEtcdAlarm ? "503" : "200";
+        _bench.Api.NotReady.Add(isEtcdAlarm ? "" : cluster.Spec.Members[5].NodeName);
+        await _bench.WatchAsync(120);
+
+        Assert.True(ReadAt(cluster) >= start);
+    }
+
+    [Fact]
+    public async Task ReadClusters_DeadMasterAndWorker_DoNotDelayTheReadingOfTheOthers()
+    {
+        _bench.AddClusters(1);
+        await _bench.WatchAsync(1);
+        _bench.CutPower(Master);
+        _bench.CutPower(Worker);
+        await _bench.WatchAsync(90);
+        var asked = Now;
+
+        _bench.Views.Ask(First.Id);
+        await _bench.WatchAsync(5);
+
+        Assert.True(View.Health!.BeganAt >= asked);
+        Assert.Equal([Master, Worker], View.Health.Unreachable.Select(u => u.Host));
+    }
+
+    [Fact]
+    public async Task ReadClusters_MasterRefusesThePassword_TriesItRarely()
+    {
+        await StartAsync(1);
+        var logins = 0;
+        _bench.Sessions.OnOpen = h => _ = h.Id == Master.HostId ? throw new HostAuthenticationException(h.Name, $"No {++logins}.") : 0;
+
+        await _bench.WatchAsync(60);
+
+        Assert.InRange(logins, 1, 2);
+    }
+
+    [Fact]
+    public async Task ReadClusters_ClusterIsRemoved_ReleasesItsConnections()
+    {
+        await StartAsync(1);
+        Assert.Equal(10, _bench.Sessions.Open);
+
+        _bench.Clusters.Clusters.Clear();
+        await _bench.WatchAsync(3);
+
+        Assert.Equal(0, _bench.Sessions.Open);
+    }
+
+    [Fact]
+    public async Task ReadClusters_AskedAgainAndAgain_ReadsEditsByHandOnce()
+    {
+        await StartAsync(1);
+        var asked = Now;
+        Assert.True(View.Edits!.ReadAt < asked.AddMinutes(-4));
+
+        _bench.Views.Ask(First.Id);
+        await _bench.WatchAsync(60, () => _bench.Views.Ask(First.Id));
+
+        Assert.Equal(asked, View.Edits!.ReadAt);
+    }
+
+    [Fact]
+    public async Task ReadClusters_ReadingOfEditsThrows_SaysThatTheyAreUnread()
+    {
+        _bench.AddClusters(1);
+        _bench.Sessions.OnOpen = _ => throw new InvalidOperationException();
+
+        await _bench.WatchAsync(1);
+
+        Assert.Contains("could not look for edits", Assert.Single(View.Edits!.Unread).English, StringComparison.Ordinal);
     }
 
     [Fact]
     public async Task ReadClusters_AfterADeployment_ReadsEditsByHandForItsVersion()
     {
-        AddClusters(1);
-        var cluster = _clusters.Clusters[0];
-        await WatchAsync(TimeSpan.FromMinutes(1));
+        await StartAsync(1);
 
-        cluster.Succeed(cluster.Spec, _time.GetUtcNow());
-        await WatchAsync(TimeSpan.FromMinutes(1));
+        First.Succeed(First.Spec, Now);
+        await _bench.WatchAsync(3);
 
-        Assert.Equal(cluster.Version, _views.Of(cluster.Id).Edits!.ClusterVersion);
+        Assert.Equal(First.Version, View.Edits!.ClusterVersion);
     }
 
-    private DateTimeOffset ReadAt(Cluster cluster) => _views.Of(cluster.Id).Health!.ReadAt;
+    private DateTimeOffset ReadAt(Cluster cluster) => _bench.Views.Of(cluster.Id).Health!.ReadAt;
+
+    private async Task StartAsync(int clusters)
+    {
+        _bench.AddClusters(clusters);
+        await _bench.WatchAsync(300);
+        Assert.Empty(View.Report.Findings);
+        Assert.All(_bench.Clusters.Clusters, c => Assert.Equal(HealthLevel.Healthy, _bench.Views.Of(c.Id).Report.Level));
+    }
+
+    // All masters of a cluster are probed in the same second.
+    private async Task NextProbeAsync()
+    {
+        for (var start = Now; View.Probes[^1].BeganAt < start; await _bench.WatchAsync(1))
+        {
+            Assert.True(Now < start.AddMinutes(2));
+        }
+    }
 
     // Returns how often the nodes of a cluster were read through its API, and its hosts over SSH.
-    private async Task<(int Nodes, int Hosts)> WatchAsync(TimeSpan duration)
+    private async Task<(int Nodes, int Hosts)> CountReadingsAsync(int seconds)
     {
-        var (before, hosts) = (_api.Reads.Count, 0);
-        for (var end = _time.GetUtcNow() + duration; _time.GetUtcNow() < end; _time.Advance(ClusterWatch.Tick))
-        {
-            await _watch.ReadClustersAsync(TestContext.Current.CancellationToken);
-            hosts += _clusters.Clusters.Count(c => _views.Of(c.Id).Health?.ReadAt == _time.GetUtcNow());
-        }
-
-        return (_api.Reads.Count - before, hosts);
-    }
-
-    // Of one master and nine workers each.
-    private void AddClusters(int count)
-    {
-        for (var i = 0; i < count; i++)
-        {
-            var name = $"c{i}";
-            List<Host> hosts =
-            [
-                .. Enumerable
-                    .Range(0, 10)
-                    .Select(n => new Host
-                    {
-                        Name = $"{name}-h{n}",
-                        Address = $"10.0.{i}.{n}",
-                        CredentialId = Guid.NewGuid(),
-                    }),
-            ];
-            _hosts.Hosts.AddRange(hosts);
-            _clusters.Add(
-                new Cluster
-                {
-                    Name = name,
-                    Status = ClusterStatus.Ready,
-                    Spec = new ClusterSpec
-                    {
-                        Name = name,
-                        PackageId = Guid.NewGuid(),
-                        Version = new KubernetesVersion(1, 20, 2),
-                        CniManifest = "conf/net/cni.yaml",
-                        Members =
-                        [
-                            .. hosts.Select(
-                                (h, n) =>
-                                    new ClusterMember(h.Id, h.Name, h.Name, h.Address, n == 0 ? NodeRole.ControlPlane : NodeRole.Worker)
-                            ),
-                        ],
-                    },
-                }
-            );
-        }
+        var (before, hosts) = (_bench.Api.Reads.Count, 0);
+        await _bench.WatchAsync(seconds, () => hosts += _bench.Clusters.Clusters.Count(c => ReadAt(c) == Now));
+        return (_bench.Api.Reads.Count - before, hosts);
     }
 }

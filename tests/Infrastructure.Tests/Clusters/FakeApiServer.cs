@@ -25,6 +25,9 @@ internal sealed class FakeApiServer : IAsyncDisposable
     /// <summary>The response to <c>GET /api/v1/nodes</c>; null for none.</summary>
     public string? Nodes { get; set; } = """{"kind":"NodeList","apiVersion":"v1","metadata":{},"items":[]}""";
 
+    /// <summary>The items of other lists, by the end of their path.</summary>
+    public Dictionary<string, string> Lists { get; } = [];
+
     public int Status { get; set; } = 200;
 
     /// <summary>The last patch of a node.</summary>
@@ -64,6 +67,11 @@ internal sealed class FakeApiServer : IAsyncDisposable
             context.Response.ContentType = "application/json";
             await context.Response.WriteAsync(nodes, context.RequestAborted);
         });
+        app.MapGet("/{**path}", (string path) =>
+            server!.Lists.TryGetValue(path.Split('/')[^1], out var items)
+                ? Results.Text($$"""{"items":[{{items}}]}""", "application/json")
+                : Results.NotFound()
+        );
         app.MapPatch("/api/v1/nodes/{name}", async context =>
         {
             using var body = new StreamReader(context.Request.Body);

@@ -79,6 +79,7 @@ public sealed class RequestsFromHostTests(SshLab lab)
             new FakeHostStore(host),
             lab.Credentials,
             sessions,
+            new ClusterViews(),
             TimeProvider.System,
             NullLogger<ClusterApi>.Instance
         );

@@ -10,6 +10,9 @@ public interface IClusterStore
     /// <summary>All clusters, sorted by name.</summary>
     Task<IReadOnlyList<Cluster>> ListAsync(CancellationToken cancellationToken);
 
+    /// <summary>The <see cref="Cluster.Version"/> of each cluster, by its ID. This is much cheaper than the clusters.</summary>
+    Task<IReadOnlyDictionary<Guid, int>> ListVersionsAsync(CancellationToken cancellationToken);
+
     /// <summary>The cluster with this ID, or null.</summary>
     Task<Cluster?> FindAsync(Guid id, CancellationToken cancellationToken);
 

@@ -49,6 +49,9 @@ public interface IDeploymentStore
     /// </exception>
     Task RequeueAsync(Guid id, IReadOnlyList<DeploymentRequest> requests, AuditEntry entry, CancellationToken cancellationToken);
 
+    /// <summary>The deployments that have not <see cref="Deployment.HasEnded">ended</see>, oldest first.</summary>
+    Task<IReadOnlyList<Deployment>> ListContinuingAsync(CancellationToken cancellationToken);
+
     /// <summary>The deployments that wait for an approval or their maintenance window, oldest first.</summary>
     Task<IReadOnlyList<Deployment>> ListWaitingAsync(CancellationToken cancellationToken);
 

@@ -14,9 +14,14 @@ public sealed class WaitingDeployments(IDeploymentStore store, TimeProvider time
     /// <summary>Checks all waiting deployments once.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
-        // At once, and not when they would start: a user can plan them again in time.
-        await store.StopOutdatedAsync(cancellationToken);
         var waiting = await store.ListWaitingAsync(cancellationToken);
+        if (waiting.Count > 0)
+        {
+            // At once, and not when they would start: a user can plan them again in time.
+            await store.StopOutdatedAsync(cancellationToken);
+            waiting = await store.ListWaitingAsync(cancellationToken);
+        }
+
         foreach (var ended in _starts.Keys.Except(waiting.Select(d => d.Id)).ToList())
         {
             _starts.Remove(ended);

@@ -39,6 +39,9 @@ public sealed class Host
     /// <summary>When <see cref="Facts"/> were read.</summary>
     public DateTimeOffset? FactsAt { get; set; }
 
+    /// <summary>When the host last let the panel log in or run a command, or null.</summary>
+    public DateTimeOffset? AnsweredAt { get; set; }
+
     /// <summary>Why the last connection failed, as a sentence. Null if it succeeded.</summary>
     public string? LastError { get; set; }
 

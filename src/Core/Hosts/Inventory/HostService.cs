@@ -305,7 +305,7 @@ public sealed class HostService(
                 OldSshAlgorithms = session.OldAlgorithms,
                 ForbidsForwarding = !await session.AllowsForwardingAsync(cancellationToken),
             };
-            host.FactsAt = time.GetUtcNow();
+            host.AnsweredAt = host.FactsAt = time.GetUtcNow();
             host.LastError = null;
         }
         catch (HostException e)

@@ -22,6 +22,12 @@ public interface IHostStore
     /// <exception cref="ConflictException">Somebody else changed the host in the meantime, or another one has this name.</exception>
     Task UpdateAsync(Host host, AuditEntry? entry, CancellationToken cancellationToken);
 
+    /// <summary>Stores that hosts have answered, and deletes their errors. Versions stay, so that no user's change conflicts.</summary>
+    Task NoteAnswersAsync(IReadOnlyCollection<Guid> ids, DateTimeOffset at, CancellationToken cancellationToken);
+
+    /// <summary>Stores a host's <see cref="Host.LastError"/>, unless it has answered since. Its version stays.</summary>
+    Task NoteFailureAsync(Guid id, string reason, DateTimeOffset at, CancellationToken cancellationToken);
+
     /// <summary>Deletes a host from the inventory.</summary>
     /// <exception cref="ConflictException">The host is a node of a cluster.</exception>
     Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken);

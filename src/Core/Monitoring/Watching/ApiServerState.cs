@@ -3,7 +3,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <summary>How an API server responds to a request for <c>/readyz</c>.</summary>
 public enum ApiServerState
 {
-    /// <summary>The panel reaches no host that could send the request.</summary>
+    /// <summary>No host that the panel reaches could send the request.</summary>
     Unknown,
 
     /// <summary>It is ready.</summary>

@@ -15,11 +15,14 @@ public sealed record MasterProbe(ClusterMember Master, ApiServerState Api, DateT
     /// <summary>True if the API server names etcd as a reason why it is not ready.</summary>
     public bool LacksEtcd { get; init; }
 
-    /// <summary>False if its etcd is silent, has no quorum or has an alarm. Null if unknown.</summary>
+    /// <summary>False if its etcd has no quorum or has an alarm. Null if it does not say.</summary>
     public bool? IsEtcdHealthy { get; init; }
 
     /// <summary>When the panel first had this result. A reading that began earlier may describe the time before.</summary>
     public DateTimeOffset Since { get; init; } = BeganAt;
+
+    /// <summary>True if it found nothing wrong.</summary>
+    public bool IsGood => Api == ApiServerState.Ready && Error is null && IsEtcdHealthy != false;
 
     /// <summary>True if another probe had the same result.</summary>
     public bool Agrees(MasterProbe? other) =>

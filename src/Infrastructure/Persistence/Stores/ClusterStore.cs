@@ -28,6 +28,12 @@ internal sealed class ClusterStore(
         return [.. clusters.OrderBy(c => c.Name, Names.Order).ThenBy(c => c.IsGone)];
     }
 
+    public async Task<IReadOnlyDictionary<Guid, int>> ListVersionsAsync(CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        return await db.Clusters.Select(c => new { c.Id, c.Version }).ToDictionaryAsync(c => c.Id, c => c.Version, cancellationToken);
+    }
+
     public async Task<Cluster?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

@@ -149,6 +149,12 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         );
     }
 
+    public async Task<IReadOnlyList<Deployment>> ListContinuingAsync(CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        return await db.Deployments.AsNoTracking().WhereContinuing().OrderBy(d => d.CreatedAt).ToListAsync(cancellationToken);
+    }
+
     public async Task<IReadOnlyList<Deployment>> ListWaitingAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

@@ -45,6 +45,22 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
         }
     }
 
+    public async Task NoteAnswersAsync(IReadOnlyCollection<Guid> ids, DateTimeOffset at, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        await db
+            .Hosts.Where(h => ids.Contains(h.Id) && (h.AnsweredAt == null || h.AnsweredAt <= at))
+            .ExecuteUpdateAsync(s => s.SetProperty(h => h.AnsweredAt, at).SetProperty(h => h.LastError, (string?)null), cancellationToken);
+    }
+
+    public async Task NoteFailureAsync(Guid id, string reason, DateTimeOffset at, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        await db
+            .Hosts.Where(h => h.Id == id && (h.AnsweredAt == null || h.AnsweredAt <= at))
+            .ExecuteUpdateAsync(s => s.SetProperty(h => h.LastError, reason), cancellationToken);
+    }
+
     public async Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

@@ -14,6 +14,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="OperatingSystem">Operating system, once the host's facts are read.</param>
 /// <param name="Cpus">Number of CPUs, once the host's facts are read.</param>
 /// <param name="FactsAt">When the panel last read its facts.</param>
+/// <param name="AnsweredAt">When it last answered the panel, or null.</param>
 /// <param name="OldSshAlgorithms">SHA-1 algorithms that its SSH server requires; empty for current servers.</param>
 /// <param name="BastionId">ID of the host through which the panel reaches it, or null.</param>
 /// <param name="Labels">Its labels, in alphabetical order.</param>
@@ -31,6 +32,7 @@ internal sealed record HostAnswer(
     string? OperatingSystem,
     int? Cpus,
     DateTimeOffset? FactsAt,
+    DateTimeOffset? AnsweredAt,
     IReadOnlyList<string> OldSshAlgorithms,
     Guid? BastionId,
     IReadOnlyList<string> Labels
@@ -51,6 +53,7 @@ internal sealed record HostAnswer(
             host.Facts?.OperatingSystem,
             host.Facts?.Cpus,
             host.FactsAt,
+            host.AnsweredAt,
             host.Facts?.OldSshAlgorithms ?? [],
             host.BastionId,
             Core.Hosts.HostLabels.Read(host.Labels)

@@ -57,6 +57,8 @@ internal sealed class PanelBackend : IAsyncDisposable
 
     public IClusterStore ClusterStore => _services.GetRequiredService<IClusterStore>();
 
+    public IHealthHistoryStore History => _services.GetRequiredService<IHealthHistoryStore>();
+
     public ILogLineStore Log => _services.GetRequiredService<ILogLineStore>();
 
     public static async Task<PanelBackend> OpenAsync(string dataDirectory, string? connectionString)

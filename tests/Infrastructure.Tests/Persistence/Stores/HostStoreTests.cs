@@ -26,6 +26,22 @@ public abstract class HostStoreTests(IDatabases databases) : DatabaseTests(datab
     }
 
     [Fact]
+    public async Task Note_AnswersAndFailures_KeepsTheLatestAndTheVersion()
+    {
+        var host = Sample.Host((await Panel.AddCredentialAsync()).Id);
+        await Panel.Hosts.AddAsync([host], TestPanel.Seeded, Stop);
+
+        await Panel.Hosts.NoteFailureAsync(host.Id, "off\0", Sample.Noon.AddMinutes(-2), Stop);
+        Assert.StartsWith("off", (await Panel.Hosts.FindAsync(host.Id, Stop))!.LastError, StringComparison.Ordinal);
+        await Panel.Hosts.NoteAnswersAsync([host.Id, Guid.NewGuid()], Sample.Noon, Stop);
+        await Panel.Hosts.NoteAnswersAsync([host.Id], Sample.Noon.AddMinutes(-1), Stop);
+        await Panel.Hosts.NoteFailureAsync(host.Id, "late", Sample.Noon.AddMinutes(-1), Stop);
+
+        var found = (await Panel.Hosts.FindAsync(host.Id, Stop))!;
+        Assert.Equal((Sample.Noon, null, host.Version), (found.AnsweredAt, found.LastError, found.Version));
+    }
+
+    [Fact]
     public async Task List_Several_IsOrderedByNameIgnoringCase()
     {
         var credential = await Panel.AddCredentialAsync();

@@ -334,6 +334,9 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                         .IsRequired()
                         .HasColumnType("text");
 
+                    b.Property<long?>("AnsweredAt")
+                        .HasColumnType("bigint");
+
                     b.Property<Guid?>("BastionId")
                         .HasColumnType("uuid");
 

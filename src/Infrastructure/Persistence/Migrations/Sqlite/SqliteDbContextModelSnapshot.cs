@@ -325,6 +325,9 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                         .IsRequired()
                         .HasColumnType("TEXT");
 
+                    b.Property<long?>("AnsweredAt")
+                        .HasColumnType("INTEGER");
+
                     b.Property<Guid?>("BastionId")
                         .HasColumnType("TEXT");
 

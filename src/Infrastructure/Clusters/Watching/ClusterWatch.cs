@@ -1,0 +1,193 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Monitoring;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace ClusterPanel.Infrastructure.Clusters;
+
+/// <summary>Keeps <see cref="ClusterViews"/> current: decides when each reading of each <see cref="WatchedCluster"/> begins.</summary>
+public sealed class ClusterWatch(
+    IServiceProvider services,
+    IClusterStore clusters,
+    IDeploymentStore deployments,
+    ClusterViews views,
+    TimeProvider time,
+    ILogger<ClusterWatch> logger
+) : BackgroundService
+{
+    /// <summary>How often it checks what to read.</summary>
+    internal static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
+
+    // With more nodes, only connections to masters stay open. Each has a thread and buffers.
+    private const int MostConnectedNodes = 200;
+
+    // A large deployment has thousands of attempts.
+    private const int AttemptsPerTick = 500;
+
+    private static readonly TimeSpan Catalog = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan Hosts = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Certificates = TimeSpan.FromDays(1);
+    private static readonly TimeSpan UnwatchedEdits = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan QuietJudgement = TimeSpan.FromSeconds(10);
+
+    // A kubelet that starts again registers its Node within a second or two, tainted until its network is ready.
+    private static readonly TimeSpan NodesWhileOneMayReturn = TimeSpan.FromSeconds(2);
+
+    private readonly Attention _shown = Attention.Shown();
+    private readonly Attention _unsettled = Attention.Unsettled();
+    private readonly Attention _quiet = Attention.Quiet();
+    private readonly ReadingPace _outdatedHosts = new(TimeSpan.FromSeconds(0.1));
+    private readonly ReadingPace _connectedHosts = new(TimeSpan.FromSeconds(0.25));
+    private readonly ClusterCatalog _catalog = new(clusters, deployments);
+    private readonly PeriodicReading _listing = new(logger);
+    private readonly Dictionary<Guid, WatchedCluster> _watched = [];
+    private IReadOnlyList<(Cluster Cluster, string Activity)>? _listed;
+    private bool _keepsWorkers;
+
+    /// <inheritdoc/>
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Tick, time);
+        do
+        {
+            try
+            {
+                await ReadClustersAsync(stoppingToken);
+            }
+            catch (Exception e) when (e is not OperationCanceledException)
+            {
+                Log.WatchFailed(logger, e);
+            }
+        } while (await timer.WaitForNextTickAsync(stoppingToken));
+    }
+
+    /// <summary>Starts all readings that are due. It waits for none, so that health becomes unknown while the database is down.</summary>
+    internal async Task ReadClustersAsync(CancellationToken stop)
+    {
+        var now = time.GetUtcNow();
+        if (_listing.IsDue(now, Catalog))
+        {
+            _listing.Begin(now, _catalog.RefreshAsync, stop);
+        }
+
+        await FollowCatalogAsync();
+        foreach (var watched in _watched.Values)
+        {
+            watched.TakeRequests(now);
+            BeginDeploymentAndJudgement(watched, now, stop);
+        }
+
+        // Those that were not read for the longest time come first, so that each has its turn.
+        foreach (var watched in _watched.Values.Where(w => w.IsReady).OrderBy(w => w.Probes.Began))
+        {
+            var attention = AttentionFor(watched, now);
+            if (watched.Probes.IsDue(now, attention.Probes, attention.ProbePace, watched.MasterCount))
+            {
+                watched.Probes.Begin(now, watched.StartProbesAsync, stop);
+            }
+        }
+
+        foreach (var watched in _watched.Values.Where(w => w.IsReady).OrderBy(w => w.Nodes.Began))
+        {
+            var attention = AttentionFor(watched, now);
+            var mayReturn = watched.Cluster.Spec.NotCleaned.Count > 0;
+            if (
+                mayReturn ? watched.Nodes.IsDue(now, NodesWhileOneMayReturn) : watched.Nodes.IsDue(now, attention.Nodes, attention.NodePace)
+            )
+            {
+                watched.Nodes.Begin(now, watched.ReadNodesAsync, stop);
+            }
+        }
+
+        foreach (var watched in _watched.Values.OrderBy(w => w.Hosts.Began))
+        {
+            BeginHosts(watched, now, stop);
+        }
+    }
+
+    private Attention AttentionFor(WatchedCluster watched, DateTimeOffset now) =>
+        watched.IsShown(now) ? _shown
+        : watched.IsUnsettled(now) ? _unsettled
+        : _quiet;
+
+    private async Task FollowCatalogAsync()
+    {
+        if (_listed == _catalog.Watched)
+        {
+            return;
+        }
+
+        _listed = _catalog.Watched;
+        var ids = _listed.Select(c => c.Cluster.Id).ToHashSet();
+        views.Keep(ids);
+        foreach (var (id, removed) in _watched.Where(w => !ids.Contains(w.Key)).ToList())
+        {
+            _watched.Remove(id);
+            await removed.EndAsync();
+        }
+
+        var atStart = _watched.Count == 0;
+        _keepsWorkers = _listed.Sum(c => c.Cluster.Spec.Members.Count) <= MostConnectedNodes;
+        foreach (var (cluster, activity) in _listed)
+        {
+            if (!_watched.TryGetValue(cluster.Id, out var watched))
+            {
+                _watched[cluster.Id] = watched = ActivatorUtilities.CreateInstance<WatchedCluster>(services, cluster);
+
+                // A new cluster is read at once. Those that exist when the panel starts may be many.
+                if (!atStart)
+                {
+                    views.Ask(cluster.Id);
+                }
+            }
+
+            await watched.FollowAsync(cluster, activity, _keepsWorkers);
+        }
+    }
+
+    private void BeginDeploymentAndJudgement(WatchedCluster watched, DateTimeOffset now, CancellationToken stop)
+    {
+        var every =
+            watched.View.Deployment is { Deployment.IsFinished: false } running ? Tick * (1 + running.Attempts.Count / AttemptsPerTick)
+            : watched.IsUnsettled(now) ? Hosts
+            : CurrentDeployment.Recent;
+        if (watched.Deployment.IsDue(now, every))
+        {
+            watched.Deployment.Begin(now, watched.ReadDeploymentAsync, stop);
+        }
+
+        if (watched.Judgement.IsDue(now, ReferenceEquals(AttentionFor(watched, now), _quiet) ? QuietJudgement : Tick))
+        {
+            watched.Judgement.Begin(now, watched.JudgeAsync, stop);
+        }
+    }
+
+    private void BeginHosts(WatchedCluster watched, DateTimeOffset now, CancellationToken stop)
+    {
+        var spec = watched.Cluster.Spec;
+        var pace =
+            watched.Hosts.IsOutdated ? _outdatedHosts
+            : watched.View.Health is null || watched.IsShown(now) ? _shown.LoginPace
+            : _keepsWorkers ? _connectedHosts
+            : AttentionFor(watched, now).LoginPace;
+        var begins = watched.Hosts.IsDue(now, Hosts, pace, spec.Members.Count + spec.NotCleaned.Count);
+        if (begins)
+        {
+            watched.Hosts.Begin(now, watched.ReadHostsAsync, stop);
+        }
+
+        // The other two use the same logins.
+        if (watched.IsReady && begins && watched.Certificates.IsDue(now, Certificates))
+        {
+            watched.Certificates.Begin(now, watched.ReadCertificatesAsync, stop);
+        }
+
+        var edits = watched.IsShown(now) ? Hosts : UnwatchedEdits;
+        if (watched.IsReady && watched.Edits.IsDue(now, begins ? edits : TimeSpan.MaxValue))
+        {
+            watched.Edits.Begin(now, watched.ReadEditsAsync, stop);
+        }
+    }
+}

@@ -1,0 +1,93 @@
+using System.Collections.Concurrent;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace ClusterPanel.Infrastructure.Clusters;
+
+/// <summary>
+/// Stores when hosts last answered, and visits those that <see cref="ClusterWatch"/> does not read. A visit is a whole login, because
+/// fail2ban and sshd can take connections without one for an attack.
+/// </summary>
+internal sealed class HostWatch(
+    IHostStore hosts,
+    IClusterStore clusters,
+    IHostSessions sessions,
+    HostContacts contacts,
+    TimeProvider time,
+    ILogger<HostWatch> logger
+) : BackgroundService
+{
+    internal static readonly TimeSpan Tick = TimeSpan.FromSeconds(10);
+
+    private const int VisitsPerTick = 3;
+    private static readonly TimeSpan Round = TimeSpan.FromMinutes(1);
+    private readonly ConcurrentDictionary<Guid, bool> _refusing = new();
+    private Dictionary<Guid, PeriodicReading> _visits = [];
+    private DateTimeOffset _listedAt = time.GetUtcNow();
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        using var timer = new PeriodicTimer(Tick, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            try
+            {
+                await CheckAsync(stoppingToken);
+            }
+            catch (Exception e) when (e is not OperationCanceledException)
+            {
+                Log.WatchFailed(logger, e);
+            }
+        }
+    }
+
+    internal async Task CheckAsync(CancellationToken stop)
+    {
+        await contacts.SaveAsync(stop);
+        var now = time.GetUtcNow();
+        if (now - _listedAt >= Round)
+        {
+            _listedAt = now;
+            var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched);
+
+            // Only hosts with facts: the first login is up to a user.
+            _visits = (await hosts.ListAsync(stop))
+                .Where(h => h is { Facts: not null, Condition: HostCondition.Usable or HostCondition.Failing })
+                .Select(h => h.Id)
+                .Except(watched.SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned)).Select(m => m.HostId))
+                .ToDictionary(id => id, id => _visits.GetValueOrDefault(id) ?? new(logger));
+        }
+
+        foreach (var (id, visit) in _visits.Where(v => v.Value.IsDue(now, Round)).OrderBy(v => v.Value.Began).Take(VisitsPerTick))
+        {
+            visit.Begin(now, token => VisitAsync(id, token), stop);
+        }
+    }
+
+    private async Task VisitAsync(Guid id, CancellationToken stop)
+    {
+        // Refused logins could lock the account, so the next one is up to a user as well.
+        if (await hosts.FindAsync(id, stop) is not { } host || (host.LastError is not null && _refusing.ContainsKey(id)))
+        {
+            return;
+        }
+
+        _refusing.TryRemove(id, out _);
+        try
+        {
+            await using var session = await sessions.OpenAsync(host, stop);
+            contacts.Answered(id);
+        }
+        catch (HostException e)
+        {
+            contacts.Failed(id, e);
+            if (e.Kind == FailureKind.Authentication)
+            {
+                _refusing[id] = true;
+            }
+        }
+    }
+}

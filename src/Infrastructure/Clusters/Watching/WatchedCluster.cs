@@ -1,0 +1,316 @@
+using System.Text.Json;
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Pki;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace ClusterPanel.Infrastructure.Clusters;
+
+/// <summary>
+/// The readings of one cluster. If a cheap one finds a change, it outdates the expensive ones. Also cordons a Node that registers under the
+/// name of a removed host that was not cleaned, and updates the load balancers of workers that were unreachable while the masters changed.
+/// </summary>
+internal sealed class WatchedCluster(
+    Cluster listed,
+    IServiceScopeFactory scopes,
+    IClusterStore clusters,
+    IDeploymentStore deployments,
+    IClusterApi api,
+    NodeConnections connections,
+    HostContacts contacts,
+    CertificateReader certificates,
+    CertificateLimits limits,
+    ClusterViews views,
+    TimeProvider time,
+    ILogger<ClusterWatch> logger
+)
+{
+    // Pages refresh every few seconds.
+    private static readonly TimeSpan LookDuration = TimeSpan.FromMinutes(1);
+
+    // One change is often followed by others.
+    private static readonly TimeSpan Settling = TimeSpan.FromMinutes(2);
+
+    // The API waits for edits that are older than two minutes.
+    private static readonly TimeSpan AskedEdits = TimeSpan.FromSeconds(90);
+
+    private readonly ReturnedWorkers _returned = new();
+    private readonly EditWatch _edits = new();
+    private Dictionary<Guid, PeriodicReading> _masters = [];
+    private HostsReader? _hosts;
+    private (int Version, int Members, string Activity, bool KeepsWorkers)? _followed;
+    private DateTimeOffset _shownAt;
+    private DateTimeOffset _changedAt;
+    private volatile bool _hasEnded;
+
+    // The record that belongs to the view's deployment. Without that deployment, a member that is about to join would be an alarm.
+    private Cluster _judged = listed;
+
+    public Cluster Cluster { get; private set; } = listed;
+
+    public ClusterView View => views.Of(Cluster.Id);
+
+    public bool IsReady => Cluster.Status == ClusterStatus.Ready;
+
+    public int MasterCount => _masters.Count;
+
+    public PeriodicReading Probes { get; } = new(logger);
+
+    public PeriodicReading Nodes { get; } = new(logger);
+
+    public PeriodicReading Hosts { get; } = new(logger);
+
+    public PeriodicReading Certificates { get; } = new(logger);
+
+    public PeriodicReading Edits { get; } = new(logger);
+
+    public PeriodicReading Deployment { get; } = new(logger);
+
+    public PeriodicReading Judgement { get; } = new(logger);
+
+    public bool IsShown(DateTimeOffset now) => now - _shownAt < LookDuration;
+
+    // Hosts that return may need a change at once: see ReturnedWorkers.
+    public bool IsUnsettled(DateTimeOffset now) =>
+        now - _changedAt < Settling
+        || Cluster.Spec.NotCleaned.Count > 0
+        || View is { Report.Level: not HealthLevel.Healthy } or { Health.Unreachable.Count: > 0 };
+
+    /// <summary>Takes over the cluster's current record. After a change, all readings describe the time before it.</summary>
+    public async Task FollowAsync(Cluster cluster, string activity, bool keepsWorkers)
+    {
+        var before = _followed;
+        (Cluster, _followed) = (cluster, (cluster.Version, cluster.Spec.Members.Count, activity, keepsWorkers));
+        if (before == _followed)
+        {
+            return;
+        }
+
+        _masters = cluster.Spec.ControlPlane.ToDictionary(m => m.HostId, m => _masters.GetValueOrDefault(m.HostId) ?? new(logger));
+        await connections.KeepAsync(cluster.Spec.Members, keepsWorkers);
+        if (before is { } last && (last.Version, last.Activity) != (cluster.Version, activity))
+        {
+            _changedAt = time.GetUtcNow();
+            views.Ask(cluster.Id);
+            Deployment.Request();
+            Edits.Request();
+            if (last.Members != cluster.Spec.Members.Count)
+            {
+                Certificates.Request();
+            }
+        }
+    }
+
+    /// <summary>Releases the connections. Readings that still run no longer change the view.</summary>
+    public Task EndAsync()
+    {
+        _hasEnded = true;
+        return connections.KeepAsync([], withWorkers: false);
+    }
+
+    public void TakeRequests(DateTimeOffset now)
+    {
+        if (views.TakeShown(Cluster.Id))
+        {
+            _shownAt = now;
+        }
+
+        if (views.TakeAsked(Cluster.Id))
+        {
+            Probes.Outdate();
+            Nodes.Request();
+            Hosts.Request();
+            if (now - Edits.Began >= AskedEdits)
+            {
+                Edits.Request();
+            }
+        }
+    }
+
+    /// <summary>Health also changes without a reading: when the last one grows old, and when a fault has lasted.</summary>
+    public Task JudgeAsync(CancellationToken stop)
+    {
+        stop.ThrowIfCancellationRequested();
+        Set(v => v);
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Does not wait for them, so that a silent master delays only its own next probe.</summary>
+    public Task StartProbesAsync(CancellationToken stop)
+    {
+        var (spec, now) = (Cluster.Spec, time.GetUtcNow());
+        var prober = new MasterProber(connections, () => View, Report, time);
+        foreach (var master in spec.ControlPlane)
+        {
+            if (_masters.TryGetValue(master.HostId, out var probe) && probe.IsDue(now, TimeSpan.Zero))
+            {
+                probe.Begin(now, token => prober.ProbeAsync(spec, master, token), stop);
+            }
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public async Task ReadNodesAsync(CancellationToken stop)
+    {
+        var (cluster, before, began) = (Cluster, View, time.GetUtcNow());
+        try
+        {
+            var state = await api.ReadAsync(cluster, stop);
+            foreach (var node in state.Nodes.Where(n => n.Schedulable && IsLeft(cluster.Spec, n)).ToList())
+            {
+                await api.SetSchedulableAsync(cluster, node.Name, false, stop);
+                Log.Cordoned(logger, cluster.Name, node.Name);
+                state = state with { Nodes = [.. state.Nodes.Select(n => n == node ? n with { Schedulable = false } : n)] };
+            }
+
+            state = state with { Workloads = await api.ReadWorkloadsAsync(cluster, stop) };
+            Set(v => v with { State = state, Error = null, NodesBeganAt = began });
+        }
+        catch (HostException e)
+        {
+            Set(v => v with { Error = e.Message, NodesBeganAt = began });
+        }
+
+        if (before.NodesBeganAt != default && !Readiness(before).SequenceEqual(Readiness(View)))
+        {
+            Changed(Probes, Hosts);
+        }
+        else if (View.State?.Workloads?.Any(w => w.Ready < w.Wanted) == true)
+        {
+            Changed();
+        }
+    }
+
+    public async Task ReadHostsAsync(CancellationToken stop)
+    {
+        var (cluster, before) = (Cluster, View.Health);
+        _hosts ??= new HostsReader(connections, views, contacts, () => Changed(Hosts), time);
+        var health = await _hosts.ReadAsync(cluster, stop);
+        Set(v => v with { Health = health });
+        if (before is not null && Faults(before) != Faults(health))
+        {
+            Changed(Probes, Nodes);
+        }
+
+        await using var scope = scopes.CreateAsyncScope();
+        var queue = scope.ServiceProvider.GetRequiredService<QueueingService>();
+        if (await _returned.StartRepairAsync(cluster, health, queue, stop) is { } deployment)
+        {
+            Log.ListsSet(logger, cluster.Name, deployment.Id);
+        }
+    }
+
+    public async Task ReadEditsAsync(CancellationToken stop)
+    {
+        var (version, now) = (Cluster.Version, time.GetUtcNow());
+        HandEdits edits = new(View.Edits?.All ?? [], [ClusterApiMessages.EditsNotRead], now);
+        try
+        {
+            await using var scope = scopes.CreateAsyncScope();
+            var health = scope.ServiceProvider.GetRequiredService<ClusterHealthService>();
+            // What a deployment changes would look like edits, also beside the spec from just before its end.
+            edits = await deployments.FindCurrentAsync(Cluster.Id, stop) is { IsFinished: false } current
+                ? edits with
+                {
+                    Unread = [current.InTheWay],
+                }
+                : await _edits.ReadAsync(await clusters.FindAsync(Cluster.Id, stop) ?? Cluster, health, clusters, now, stop);
+        }
+        finally
+        {
+            // Also after an error, because callers of the API wait for it.
+            Set(v => v with { Edits = edits with { ClusterVersion = version } });
+        }
+    }
+
+    public async Task ReadCertificatesAsync(CancellationToken stop)
+    {
+        await certificates.ReadAsync(Cluster, stop);
+        await JudgeAsync(stop);
+    }
+
+    public async Task ReadDeploymentAsync(CancellationToken stop)
+    {
+        var cluster = Cluster;
+        CurrentDeployment? current = null;
+        if (await deployments.FindCurrentAsync(Cluster.Id, stop) is { } found)
+        {
+            var isOld = found.IsFinished && time.GetUtcNow() - found.EndedAt > CurrentDeployment.Recent;
+            var plan = isOld ? null : await ReadPlanAsync(found.Id, stop);
+            current = new(found, plan, plan is null ? [] : await deployments.ListAttemptsAsync(found.Id, stop));
+        }
+
+        Set(v => v with { Deployment = current });
+        _judged = cluster;
+    }
+
+    private static bool IsLeft(ClusterSpec spec, NodeState node) =>
+        spec.NotCleaned.Any(m => m.NodeName == node.Name) && spec.Members.All(m => m.NodeName != node.Name);
+
+    private static IEnumerable<(string, bool?)> Readiness(ClusterView view) =>
+        view is { Error: null, State: { } state } ? state.Nodes.Select(n => (n.Name, n.Ready)) : [];
+
+    private static (int, int, int) Faults(ClusterHealth health) => (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters);
+
+    private async Task<Plan?> ReadPlanAsync(Guid id, CancellationToken stop)
+    {
+        try
+        {
+            return View.Deployment is { Plan: { } plan } last && last.Deployment.Id == id
+                ? plan
+                : await deployments.ReadPlanAsync(id, stop);
+        }
+        catch (Exception e) when (e is JsonException or KeyNotFoundException)
+        {
+            // Another version's plan.
+            return null;
+        }
+    }
+
+    private void Report(MasterProbe probe)
+    {
+        var (id, last) = (probe.Master.HostId, View.ProbeOf(probe.Master));
+        var dated = probe with { Since = probe.Agrees(last) ? last!.Since : time.GetUtcNow() };
+        Set(v =>
+            v with
+            {
+                Probes = [.. Cluster.Spec.ControlPlane.Select(m => m.HostId == id ? dated : v.ProbeOf(m)).OfType<MasterProbe>()],
+            }
+        );
+        if (probe.Error is { } error)
+        {
+            contacts.Failed(id, error);
+        }
+
+        if (last is null ? !probe.IsGood : !probe.Agrees(last))
+        {
+            // The other masters may have lost their quorum with it.
+            Changed(Probes, Nodes, Hosts);
+        }
+    }
+
+    private void Changed(params ReadOnlySpan<PeriodicReading> outdated)
+    {
+        _changedAt = time.GetUtcNow();
+        foreach (var reading in outdated)
+        {
+            reading.Outdate();
+        }
+    }
+
+    private void Set(Func<ClusterView, ClusterView> change)
+    {
+        if (!_hasEnded)
+        {
+            views.Set(Cluster.Id, v => Judged(change(v)));
+        }
+    }
+
+    private ClusterView Judged(ClusterView view) => view with { Report = HealthJudge.Judge(_judged, view, limits, time.GetUtcNow()) };
+}
