@@ -57,6 +57,7 @@ public static class DeploymentServices
         services.AddScoped<PackageService>();
         services.AddScoped<PreflightService>();
         services.AddScoped<HostFixService>();
+        services.AddScoped<DiagnosisService>();
         services.AddScoped<ClusterService>();
         services.AddScoped<HealthHistoryService>();
         services.AddScoped<AuditService>();

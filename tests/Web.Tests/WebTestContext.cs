@@ -62,6 +62,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<ClusterChangeService>()
             .AddScoped<ClusterResolver>()
             .AddScoped<UpgradeService>()
+            .AddScoped<DiagnosisService>()
             .AddScoped<HostLeftovers>()
             .AddScoped<ClusterHealthService>()
             .AddSingleton<CertificateReader>()

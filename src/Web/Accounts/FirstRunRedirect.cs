@@ -17,6 +17,7 @@ internal sealed class FirstRunRedirect(RequestDelegate next, FirstRun firstRun)
                 && !path.StartsWithSegments("/healthz")
                 && !path.StartsWithSegments("/_blazor")
                 && !path.StartsWithSegments("/api")
+                && !path.StartsWithSegments("/metrics")
             );
         if (isPage && await firstRun.IsOpenAsync(context.RequestAborted) != isSetup)
         {

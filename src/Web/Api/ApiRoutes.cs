@@ -10,10 +10,15 @@ internal static class ApiRoutes
     /// <summary>Prefix of all paths.</summary>
     public const string Root = "/api/v1";
 
+    /// <summary>Where Prometheus expects metrics. Tokens and errors are those of the API.</summary>
+    public const string Metrics = "/metrics";
+
     /// <summary>Maximum size of a request's body.</summary>
     public const int MaximumBody = 1024 * 1024;
 
-    public static bool IsApi(HttpContext context) => context.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase);
+    public static bool IsApi(HttpContext context) =>
+        context.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase)
+        || context.Request.Path.StartsWithSegments(Metrics, StringComparison.OrdinalIgnoreCase);
 
     public static void MapApi(this IEndpointRouteBuilder endpoints)
     {
@@ -36,6 +41,7 @@ internal static class ApiRoutes
             ((ChangeApi)Activator.CreateInstance(change)!).Map(cluster);
         }
 
+        DiagnosisApi.Map(api.MapGroup("/clusters/{id:guid}").WithTags("Diagnosis"));
         DeploymentsApi.Map(api.MapGroup("/deployments").WithTags("Deployments"));
         NotificationsApi.Map(api);
         AccountsApi.Map(api.MapGroup("/accounts").WithTags("Accounts").WithMetadata(new NeedsRole(Role.Administrator)));

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
 using Microsoft.AspNetCore.Http.HttpResults;
 
 namespace ClusterPanel.Web.Api;
@@ -22,20 +23,25 @@ internal static class NodesApi
 
     private static async Task<NoContent> UncordonAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
     {
-        await clusters.UncordonAsync(id, await NodeNameAsync(id, name, clusters, stop), stop);
+        await clusters.UncordonAsync(id, (await RequireAsync(id, name, clusters, stop)).Node.NodeName, stop);
         return TypedResults.NoContent();
     }
 
     private static async Task<NoContent> CordonAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
     {
-        await clusters.CordonAsync(id, await NodeNameAsync(id, name, clusters, stop), stop);
+        await clusters.CordonAsync(id, (await RequireAsync(id, name, clusters, stop)).Node.NodeName, stop);
         return TypedResults.NoContent();
     }
 
-    private static async Task<string> NodeNameAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
+    public static async Task<(Cluster Cluster, ClusterMember Node)> RequireAsync(
+        Guid id,
+        string name,
+        ClusterService clusters,
+        CancellationToken stop
+    )
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
         var host = NamedHosts.Members([name], cluster, "name")[0];
-        return cluster.Spec.Members.Single(m => m.HostId == host).NodeName;
+        return (cluster, cluster.Spec.Members.Single(m => m.HostId == host));
     }
 }

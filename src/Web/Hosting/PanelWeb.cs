@@ -140,6 +140,7 @@ internal static class PanelWeb
         app.MapApi();
         app.MapOpenApi("/openapi/{documentName}.json");
         app.MapHub<DeploymentHub>(TokenAuthentication.HubPath);
+        app.MapMetrics();
         app.MapLogDownload();
         app.MapPackageDownload();
         app.MapAuditDownload();

@@ -65,7 +65,7 @@ public sealed class CanaryTests
         await Poll.UntilAsync(() => Task.FromResult(!receiver.Posts.IsEmpty), "a notification", TimeSpan.FromMinutes(1));
         search.Text("the notifications", string.Concat(receiver.Posts.Select(p => p.Body)));
         search.Text("the hub's frames", followed);
-        var answers = await search.ApiAsync(api);
+        var answers = await search.ApiAsync(api, "h1");
         Assert.True(answers.Count > 15, $"only {answers.Count} addresses were asked");
         // A credential with a password has no public key, and the simulator was not built.
         Assert.All(answers, a =>

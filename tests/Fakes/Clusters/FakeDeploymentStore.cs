@@ -190,6 +190,10 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
     public async Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken) =>
         Deployment.Current(await ListAsync(clusterId, int.MaxValue, cancellationToken));
 
+    public async Task<IReadOnlyDictionary<(Guid ClusterId, DeploymentStatus Status), int>> CountAsync(
+        CancellationToken cancellationToken
+    ) => (await ListAsync(null, int.MaxValue, cancellationToken)).CountBy(d => (d.ClusterId, d.Status)).ToDictionary();
+
     public Task<Deployment?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         lock (_gate)

@@ -27,6 +27,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
     {
         BadHosts.Rows(),
         BadCredentials.Rows(),
+        BadDiagnosis.Rows(),
         BadPackages.Rows(),
         BadBuilds.Rows(),
         BadClusters.Rows(),

@@ -33,6 +33,9 @@ public interface IDeploymentStore
     /// <summary>Deployments of one cluster or of all clusters, newest first.</summary>
     Task<IReadOnlyList<Deployment>> ListAsync(Guid? clusterId, int take, CancellationToken cancellationToken);
 
+    /// <summary>The number of deployments by cluster and status, where it is not 0.</summary>
+    Task<IReadOnlyDictionary<(Guid ClusterId, DeploymentStatus Status), int>> CountAsync(CancellationToken cancellationToken);
+
     /// <summary>The deployment with this ID, or null.</summary>
     Task<Deployment?> FindAsync(Guid id, CancellationToken cancellationToken);
 

@@ -93,6 +93,15 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
             .ToListAsync(cancellationToken);
     }
 
+    public async Task<IReadOnlyDictionary<(Guid ClusterId, DeploymentStatus Status), int>> CountAsync(CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        return await db
+            .Deployments.GroupBy(d => new { d.ClusterId, d.Status })
+            .Select(g => new { g.Key, Count = g.Count() })
+            .ToDictionaryAsync(g => (g.Key.ClusterId, g.Key.Status), g => g.Count, cancellationToken);
+    }
+
     public async Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

@@ -56,6 +56,14 @@ internal static partial class ContractMapping
 
     public static partial Core.Notifications.MailSecurity ToCore(this MailSecurity security);
 
+    public static partial UsageAnswer ToContract(this Core.Monitoring.NodeUsage usage);
+
+    public static partial ConditionAnswer ToContract(this Core.Monitoring.NodeCondition condition);
+
+    public static partial EventAnswer ToContract(this Core.Monitoring.WarningEvent warning);
+
+    public static partial PodAnswer ToContract(this Core.Monitoring.PodState pod);
+
     public static partial LogLine ToContract(this Core.Engine.LogLine line);
 
     public static partial StepFailure ToContract(this Core.Engine.StepFailure failure);

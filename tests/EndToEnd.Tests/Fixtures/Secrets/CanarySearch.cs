@@ -96,8 +96,9 @@ internal sealed class CanarySearch(Canaries canaries)
     /// Every GET in the API's document, for all objects. Only the response to the request for the kubeconfig may contain the kubeconfig.
     /// </summary>
     /// <param name="api">A client of an administrator.</param>
+    /// <param name="node">The node to diagnose. Null skips the diagnosis, which would wait for each dead master.</param>
     /// <returns>The addresses and their status codes.</returns>
-    public async Task<IReadOnlyList<(string Path, HttpStatusCode Status)>> ApiAsync(HttpClient api)
+    public async Task<IReadOnlyList<(string Path, HttpStatusCode Status)>> ApiAsync(HttpClient api, string? node = null)
     {
         using var document = JsonDocument.Parse(await api.GetStringAsync("openapi/v1.json"));
         var package = await ListAsync("api/v1/packages") is [var first, ..] ? first : $"{Guid.Empty}";
@@ -106,8 +107,9 @@ internal sealed class CanarySearch(Canaries canaries)
             var path in document
                 .RootElement.GetProperty("paths")
                 .EnumerateObject()
-                .Where(p => p.Value.TryGetProperty("get", out _))
-                .Select(p => p.Name)
+                .Where(p => p.Value.TryGetProperty("get", out var get) && (node is not null || get.GetProperty("tags")[0].GetString() != "Diagnosis"))
+.Select(p => p.Name.Replace("{namespace}/{name}", "kube-system/etcd-h1", StringComparison.Ordinal).Replace("{name}", node, StringComparison.Ordinal).Replace("{log}", "kubelet", StringComparison.Ordinal))
+.Append("/metrics")
                 .Where(p => !p.EndsWith("/kubeconfig", StringComparison.Ordinal))
                 // A package is compressed, and too large for a text.
                 .Where(p => !p.EndsWith("/file", StringComparison.Ordinal))

@@ -13,6 +13,7 @@ public abstract class DeploymentStoreTests(IDatabases databases) : DatabaseTests
 
         Assert.Equivalent(deployment, await Panel.Deployments.FindAsync(deployment.Id, Stop), strict: true);
         Assert.Equal(Sample.Plan(cluster).Hash(), (await Panel.Deployments.ReadPlanAsync(deployment.Id, Stop)).Hash());
+        Assert.Equal(new((cluster.Id, DeploymentStatus.Queued), 1), Assert.Single(await Panel.Deployments.CountAsync(Stop)));
     }
 
     [Fact]

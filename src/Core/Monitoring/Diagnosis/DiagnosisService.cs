@@ -1,0 +1,194 @@
+using System.Text;
+using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>
+/// Reads on demand what explains a cluster's trouble. Each method has one source, a node's host or the cluster's API, and throws a
+/// <see cref="HostException"/> if that does not respond.
+/// </summary>
+/// <remarks>It uses kubectl on a master. On the connection of <see cref="IClusterApi"/>, a slow log would delay the health.</remarks>
+public sealed class DiagnosisService(
+    IAccess access,
+    IHostSessions sessions,
+    IHostStore hosts,
+    ICredentialStore credentials,
+    IClusterStore clusters,
+    ClusterViews views,
+    TimeProvider time
+)
+{
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(25);
+
+    /// <summary>The names of a node's logs: its systemd units, kubelet first, and a master's static pods.</summary>
+    public static IReadOnlyList<string> LogsOf(ClusterSpec spec, ClusterMember node) => DiagnosisScripts.Logs(spec, node);
+
+    /// <summary>CPU, memory, disks and units, from the node's host.</summary>
+    public async Task<NodeUsage> ReadUsageAsync(Cluster cluster, ClusterMember node, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        var parser = await ParserAsync(cluster, cancellationToken);
+        return await ReadAsync(node, DiagnosisScripts.Usage(cluster.Spec, node), parser.Usage, cancellationToken);
+    }
+
+    /// <summary>The end of one of <see cref="LogsOf"/>, from the node's host.</summary>
+    public async Task<IReadOnlyList<string>> ReadNodeLogAsync(
+        Cluster cluster,
+        ClusterMember node,
+        string log,
+        CancellationToken cancellationToken
+    )
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        if (LogsOf(cluster.Spec, node) is var logs && !logs.Contains(log))
+        {
+            throw new InvalidInputException([new FieldError("log", DiagnosisMessages.LogUnknown(logs))]);
+        }
+
+        var parser = await ParserAsync(cluster, cancellationToken);
+        return await ReadAsync(node, DiagnosisScripts.NodeLog(log), parser.Log, cancellationToken);
+    }
+
+    /// <summary>The conditions of a Node. Empty if it is not registered.</summary>
+    public async Task<IReadOnlyList<NodeCondition>> ReadConditionsAsync(
+        Cluster cluster,
+        ClusterMember node,
+        CancellationToken cancellationToken
+    )
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        var parser = await ParserAsync(cluster, cancellationToken);
+        return (await QueryAsync(cluster, DiagnosisScripts.Conditions(node), parser.Conditions, cancellationToken)).Answer;
+    }
+
+    /// <summary>The pods of a node, failing ones first.</summary>
+    public async Task<IReadOnlyList<PodState>> ReadPodsAsync(Cluster cluster, ClusterMember node, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        var parser = await ParserAsync(cluster, cancellationToken);
+        return (await QueryAsync(cluster, DiagnosisScripts.PodsOf(node), parser.Pods, cancellationToken)).Answer;
+    }
+
+    /// <summary>The latest warning events of all namespaces, newest first.</summary>
+    public async Task<IReadOnlyList<WarningEvent>> ReadWarningsAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        var parser = await ParserAsync(cluster, cancellationToken);
+        return (await QueryAsync(cluster, DiagnosisScripts.Warnings, parser.Warnings, cancellationToken)).Answer;
+    }
+
+    /// <summary>The failing pods of Kubernetes itself and of the pod network, crashed ones first.</summary>
+    public async Task<IReadOnlyList<PodState>> ReadFailingPodsAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        var parser = await ParserAsync(cluster, cancellationToken);
+        return [.. (await QueryAsync(cluster, DiagnosisScripts.SystemPods, parser.Pods, cancellationToken)).Answer.Where(p => p.Failing)];
+    }
+
+    /// <summary>The end of the log of a system pod's <see cref="PodState.Container"/>. After a crash, the lines before it.</summary>
+    /// <exception cref="NotFoundException">The pod does not exist.</exception>
+    public async Task<IReadOnlyList<string>> ReadPodLogAsync(
+        Cluster cluster,
+        string space,
+        string name,
+        CancellationToken cancellationToken
+    )
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        if (!DiagnosisScripts.SystemNamespaces.Contains(space))
+        {
+            throw new InvalidInputException([new("namespace", DiagnosisMessages.NamespaceNotOfSystem(DiagnosisScripts.SystemNamespaces))]);
+        }
+
+        if (
+            name is not ({ Length: <= 253 } and [not '-', ..])
+            || !name.All(c => c is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-' or '.')
+        )
+        {
+            throw new InvalidInputException([new FieldError("name", DiagnosisMessages.PodNameInvalid)]);
+        }
+
+        var parser = await ParserAsync(cluster, cancellationToken);
+        var (master, pods) = await QueryAsync(cluster, DiagnosisScripts.Pod(space, name), parser.Pods, cancellationToken);
+        var pod = pods is [var found] ? found : throw new NotFoundException(DiagnosisMessages.PodNotFound(name));
+        if (pod.Container is not { HasLog: true })
+        {
+            return [];
+        }
+
+        try
+        {
+            return await ReadAsync(master, DiagnosisScripts.PodLog(space, name, pod.Container), parser.Log, cancellationToken);
+        }
+        catch (CommandFailedException e)
+        {
+            throw new HostUnreachableException(pod.Node, DiagnosisMessages.LogUnreadable(pod.Node, parser.Clean(e.LastLines[^1])), e);
+        }
+    }
+
+    private async Task<(ClusterMember Master, T Answer)> QueryAsync<T>(
+        Cluster cluster,
+        string script,
+        Func<string, T> parse,
+        CancellationToken cancellationToken
+    )
+    {
+        List<Message> errors = [];
+        var responded = views.Of(cluster.Id).State?.Through;
+        foreach (var master in cluster.Spec.ControlPlane.OrderBy(m => m.HostName != responded))
+        {
+            try
+            {
+                return (master, await ReadAsync(master, script, parse, cancellationToken));
+            }
+            catch (HostException e)
+            {
+                errors.Add(e is CommandFailedException { LastLines: [.., var line] } ? $"{master.HostName}: {line}" : e.Reason);
+            }
+        }
+
+        throw new HostUnreachableException(cluster.Name, DiagnosisMessages.NoMasterResponds(Message.Join(" ", errors)));
+    }
+
+    private async Task<T> ReadAsync<T>(ClusterMember member, string script, Func<string, T> parse, CancellationToken cancellationToken)
+    {
+        // The command's own timeout does not include the login.
+        using var timeout = new CancellationTokenSource(Timeout, time);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        try
+        {
+            var host = await hosts.FindAsync(member.HostId, cancellationToken)
+                ?? throw new HostUnreachableException(member.HostName, MonitoringMessages.HostNotInInventory);
+            await using var session = await sessions.ConnectAsync(host, stop.Token);
+            var result = await session.RunAsync(new HostCommand(DiagnosisMessages.Read, script, Timeout), stop.Token);
+            return result.Succeeded
+                ? HostAnswer.Read(member.HostName, DiagnosisMessages.Answer, result.Output, parse)
+                : throw new CommandFailedException(member.HostName, DiagnosisMessages.Read, result.ExitCode, [result.LastLine]);
+        }
+        catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new HostUnreachableException(member.HostName, DiagnosisMessages.TimedOut(member.HostName, Timeout.TotalSeconds), e);
+        }
+    }
+
+    // With the secrets of all members, because a master passes on what each of them reports.
+    private async Task<DiagnosisParser> ParserAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        var redactor = new Redactor();
+        var members = (await hosts.ListAsync(cancellationToken)).Where(h => cluster.Spec.Holds(h.Id));
+        foreach (var id in members.Select(h => h.CredentialId).Distinct())
+        {
+            redactor.Add((await credentials.OpenAsync(id, cancellationToken)).Secrets.All());
+        }
+
+        foreach (var secret in SettingSecrets.In(cluster.Spec))
+        {
+            redactor.AddContent(Encoding.UTF8.GetString(await clusters.OpenSecretAsync(cluster.Id, secret.Id, cancellationToken) ?? []));
+        }
+
+        return new DiagnosisParser(redactor, time.GetUtcNow());
+    }
+}

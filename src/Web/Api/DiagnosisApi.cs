@@ -1,0 +1,99 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Web.Api.Contracts;
+using Role = ClusterPanel.Core.Access.Role;
+
+namespace ClusterPanel.Web.Api;
+
+/// <summary>What explains a cluster's trouble. Each route has one source, so that a dead one does not hide the others.</summary>
+internal static class DiagnosisApi
+{
+    public static void Map(RouteGroupBuilder group)
+    {
+        group.MapGet("/warnings", WarningsAsync).WithSummary("Read the latest warning events");
+        group.MapGet("/failing-pods", FailingPodsAsync).WithSummary("Read the failing system pods");
+        group.MapGet("/nodes/{name}/usage", UsageAsync).WithSummary("Read a node's CPU, memory, disks and units");
+        group.MapGet("/nodes/{name}/conditions", ConditionsAsync).WithSummary("Read a node's conditions");
+        group.MapGet("/nodes/{name}/pods", PodsAsync).WithSummary("Read a node's pods");
+        group
+            .MapGet("/nodes/{name}/logs/{log}", NodeLogAsync)
+            .WithSummary("Read the last lines of a node's unit or static pod, such as kubelet or etcd")
+            .WithMetadata(new NeedsRole(Role.Operator));
+        group
+            .MapGet("/pods/{namespace}/{name}/log", PodLogAsync)
+            .WithSummary("Read the last lines of a system pod's failing container")
+            .WithMetadata(new NeedsRole(Role.Operator));
+    }
+
+    private static async Task<IEnumerable<EventAnswer>> WarningsAsync(
+        Guid id,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    ) => (await diagnosis.ReadWarningsAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop)).Select(e => e.ToContract());
+
+    private static async Task<IEnumerable<PodAnswer>> FailingPodsAsync(
+        Guid id,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    ) => (await diagnosis.ReadFailingPodsAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop)).Select(p => p.ToContract());
+
+    private static async Task<LastLinesAnswer> PodLogAsync(
+        Guid id,
+        string @namespace,
+        string name,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    ) => new(await diagnosis.ReadPodLogAsync(await ClustersApi.RequireAsync(id, clusters, stop), @namespace, name, stop));
+
+    private static async Task<UsageAnswer> UsageAsync(
+        Guid id,
+        string name,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    )
+    {
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
+        return (await diagnosis.ReadUsageAsync(cluster, node, stop)).ToContract();
+    }
+
+    private static async Task<IEnumerable<ConditionAnswer>> ConditionsAsync(
+        Guid id,
+        string name,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    )
+    {
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
+        return (await diagnosis.ReadConditionsAsync(cluster, node, stop)).Select(c => c.ToContract());
+    }
+
+    private static async Task<IEnumerable<PodAnswer>> PodsAsync(
+        Guid id,
+        string name,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    )
+    {
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
+        return (await diagnosis.ReadPodsAsync(cluster, node, stop)).Select(p => p.ToContract());
+    }
+
+    private static async Task<LastLinesAnswer> NodeLogAsync(
+        Guid id,
+        string name,
+        string log,
+        ClusterService clusters,
+        DiagnosisService diagnosis,
+        CancellationToken stop
+    )
+    {
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
+        return new(await diagnosis.ReadNodeLogAsync(cluster, node, log, stop));
+    }
+}
