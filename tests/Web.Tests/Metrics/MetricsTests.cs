@@ -17,6 +17,7 @@ public sealed partial class MetricsTests(ScrapedPanel panel) : IClassFixture<Scr
     [InlineData("""etcd_size_bytes{cluster="prod",node="master1"} 900""")]
     [InlineData("""certificate_expiry_timestamp_seconds{cluster="prod",node="master1"} 4000000000""")]
     [InlineData("""deployments{cluster="prod",status="Succeeded"} 1""")]
+    [InlineData("""deliveries{channel="值班 \"ops\"",status="Pending"} 1""")]
     public async Task Scrape_ByAViewer_HasTheSeries(string series) =>
         Assert.Contains($"clusterpanel_{series}", (await panel.ScrapeAsync()).Split('\n'));
 

@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Web.Tests.Inputs;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -28,6 +29,11 @@ public sealed class ScrapedPanel : InputPanel
         var owner = (await Services.GetRequiredService<IAccountStore>().ListAsync(Stop)).Single(a => a.Name == User);
         var (actor, tokens) = (new Actor(owner.Id, owner.Name, owner.Role, null, null), Services.GetRequiredService<ITokenStore>());
         (_, Token) = await TokenService.IssueAsync(actor, "prometheus", Role.Viewer, 1, false, tokens, TimeProvider.System, Stop);
+
+        var (channels, now) = (Services.GetRequiredService<IChannelStore>(), TimeProvider.System.GetUtcNow());
+        var channel = new NotificationChannel("值班 \"ops\"", ChannelKind.Webhook);
+        await channels.SaveAsync(channel, new(), Fakes.Samples.Seeded, Stop);
+        await channels.AddTestAsync(new(channel.Id, new("test", now, "Test", []), now), Fakes.Samples.Seeded, Stop);
     }
 
     /// <summary>Scrapes after a reading that has just ended, or after a changed one.</summary>

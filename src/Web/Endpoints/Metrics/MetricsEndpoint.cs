@@ -2,6 +2,7 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Notifications;
 using ClusterPanel.Web.Api;
 
 namespace ClusterPanel.Web.Endpoints;
@@ -17,6 +18,7 @@ internal static class MetricsEndpoint
         ClusterService clusters,
         ClusterViews views,
         IDeploymentStore deployments,
+        IChannelStore channels,
         TimeProvider time,
         CancellationToken stop
     )
@@ -27,6 +29,16 @@ internal static class MetricsEndpoint
         foreach (var cluster in (await clusters.ListAsync(stop)).Where(c => c.Status != ClusterStatus.Removed))
         {
             new ClusterMetrics(gauges, cluster, views.Of(cluster.Id), time.GetUtcNow()).Add(s => counts.GetValueOrDefault((cluster.Id, s)));
+        }
+
+        foreach (var deliveries in await channels.CountDeliveriesAsync(stop))
+        {
+            const string Help = "Stored notifications that have this status now.";
+            var channel = ("channel", deliveries.Channel);
+            gauges.Add("deliveries", Help, deliveries.Pending, channel, ("status", DeliveryStatus.Pending));
+            gauges.Add("deliveries", Help, deliveries.Delivered, channel, ("status", DeliveryStatus.Delivered));
+            gauges.Add("deliveries", Help, deliveries.Failed, channel, ("status", DeliveryStatus.Failed));
+            gauges.Add("oldest_pending_delivery", "Since when a notification has been pending.", deliveries.OldestPending, channel);
         }
 
         await gauges.WriteAsync(context);

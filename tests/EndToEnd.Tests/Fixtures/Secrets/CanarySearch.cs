@@ -107,9 +107,16 @@ internal sealed class CanarySearch(Canaries canaries)
             var path in document
                 .RootElement.GetProperty("paths")
                 .EnumerateObject()
-                .Where(p => p.Value.TryGetProperty("get", out var get) && (node is not null || get.GetProperty("tags")[0].GetString() != "Diagnosis"))
-.Select(p => p.Name.Replace("{namespace}/{name}", "kube-system/etcd-h1", StringComparison.Ordinal).Replace("{name}", node, StringComparison.Ordinal).Replace("{log}", "kubelet", StringComparison.Ordinal))
-.Append("/metrics")
+                .Where(p =>
+                    p.Value.TryGetProperty("get", out var get)
+                    && (node is not null || get.GetProperty("tags")[0].GetString() != "Diagnosis")
+                )
+                .Select(p =>
+                    p.Name.Replace("{namespace}/{name}", "kube-system/etcd-h1", StringComparison.Ordinal)
+                        .Replace("{name}", node, StringComparison.Ordinal)
+                        .Replace("{log}", "kubelet", StringComparison.Ordinal)
+                )
+                .Append("/metrics")
                 .Where(p => !p.EndsWith("/kubeconfig", StringComparison.Ordinal))
                 // A package is compressed, and too large for a text.
                 .Where(p => !p.EndsWith("/file", StringComparison.Ordinal))
