@@ -54,6 +54,7 @@ public sealed class ContainerdTests : IDisposable
     [InlineData("echo 'GLIBC_2.34 not found' >&2; exit 1", "exit 0", "GLIBC_2.34 not found")]
     [InlineData("echo containerd x v1.6.4", "echo 'undefined symbol' >&2; exit 127", "undefined symbol")]
     [InlineData("echo containerd x v2.0.4", "exit 0", "cannot use the package's containerd v2.0.4")]
+    [InlineData("[ $1 = --version ] && echo containerd x v1.6.4", "exit 0", "config.toml, which has your own settings")]
     [InlineData("echo containerd x v1.6.4", "exit 0", "")]
     public async Task Install_OnANode_ReplacesItsProgramsOnlyIfTheNewOnesRun(string containerd, string runc, string error)
     {
@@ -70,8 +71,25 @@ public sealed class ContainerdTests : IDisposable
         Assert.Equal(error.Length == 0 ? 0 : 1, result.ExitCode);
         Assert.Contains(error, result.Error, StringComparison.Ordinal);
         Assert.All(programs, p => Assert.Equal(error.Length > 0, _box.Folder.Read(p) == "old"));
-        var copies = Directory.GetFiles(_box.Folder["var/lib/clusterpanel"], "containerd-*.toml");
-        Assert.Equal(error.Length == 0 ? ["own"] : [], copies.Select(File.ReadAllText));
+        Assert.Equal("own", _box.Folder.Read("etc/containerd/config.toml"));
+    }
+
+    [Theory]
+    [InlineData("root = 'a'", false)]
+    [InlineData("root = 'b'", true)]
+    public async Task Install_OnANode_KeepsTheUnitAndEditedSettings(string line, bool isKept)
+    {
+        await MakeBundleAsync("#!/bin/sh\n");
+        _box.Containerd("root = 'a'\nsandbox = 'default'\n");
+        _box.Folder.Write("etc/kubernetes/kubelet.conf", "");
+        _box.Folder.Write("etc/systemd/system/containerd.service", "own");
+        var text = $"{line}\nsandbox = 'earlier'\nSystemdCgroup = true\n";
+        _box.Folder.Write("etc/containerd/config.toml", text);
+
+        var result = await _box.RunPlannedAsync("container-runtime", "h1", "install-runtime");
+
+        Assert.Equal((0, isKept), (result.ExitCode, _box.Folder.Read("etc/containerd/config.toml") == text));
+        Assert.Equal("own", _box.Folder.Read("etc/systemd/system/containerd.service"));
     }
 
     [Fact]
