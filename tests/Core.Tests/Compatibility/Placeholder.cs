@@ -1,8 +1,8 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Compatibility;
 
@@ -18,12 +18,7 @@ internal static class Placeholder
 
     private static CommandResult Run(string script)
     {
-        var start = new ProcessStartInfo("/bin/sh", ["-ec", $"exec < /dev/null; {script}"])
-        {
-            RedirectStandardOutput = true,
-            RedirectStandardError = true,
-        };
-        using var shell = Process.Start(start)!;
+        using var shell = Tool.Start("/bin/sh", ["-ec", $"exec < /dev/null; {script}"]);
         shell.WaitForExit();
         return FakeSessions.Result(shell.ExitCode, shell.StandardOutput.ReadToEnd(), shell.StandardError.ReadToEnd());
     }
