@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -11,6 +12,9 @@ internal sealed record PreflightReading(Host Host)
 
     /// <summary>What a master lacks of the paths that the user's own kubeadm configuration mounts.</summary>
     public IReadOnlyList<string> MissingPaths { get; init; } = [];
+
+    /// <summary>Why the host cannot get the cluster's registries, or null.</summary>
+    public RegistryConflict? Registries { get; init; }
 
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();

@@ -5,6 +5,7 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -76,6 +77,8 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             ]
             : [];
 
+        var registries = package is null ? null : RegistriesCommand(request, package, errors);
+
         // Reports invalid fields before it connects to a host.
         InvalidInputException.ThrowIfAny(errors);
         var inventory = (await hosts.ListAsync(cancellationToken)).Where(h => ids.Contains(h.Id)).ToList();
@@ -91,7 +94,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 await window.WaitAsync(cancellationToken);
                 try
                 {
-                    var reading = await ReadAsync(hostId, request, mounted, inventory, cancellationToken);
+                    var reading = await ReadAsync(hostId, request, mounted, registries, inventory, cancellationToken);
                     onRow?.Invoke(Judge(reading, package!, request, inventory, []));
                     return reading;
                 }
@@ -111,6 +114,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         Guid hostId,
         ClusterRequest request,
         IReadOnlyList<string> mounted,
+        HostCommand? registries,
         List<Host> all,
         CancellationToken cancellationToken
     )
@@ -139,6 +143,12 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 }
             }
 
+            if (registries is not null)
+            {
+                var result = await session.RunAsync(registries, cancellationToken);
+                reading = reading with { Registries = RegistryConflict.Parse((result with { Error = "" }).LastLine) };
+            }
+
             if (NetworkCommand(request, host, all) is { } network)
             {
                 if (answer is null || network.Script != expected?.Script)
@@ -155,6 +165,14 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         }
 
         return reading;
+    }
+
+    // Null without registries, and after errors, because the script contains them.
+    private static HostCommand? RegistriesCommand(ClusterRequest request, OfflinePackage package, List<FieldError> errors)
+    {
+        var (registries, runtime) = (request.Settings.Registries ?? [], ContainerRuntimes.Of(package.Manifest.Runtime).Registries);
+        errors.AddRange(RegistryRules.Check(registries, runtime));
+        return registries.Count > 0 && errors.Count == 0 ? RegistryConflict.Command(runtime, registries) : null;
     }
 
     // Null if the host has no known address for other nodes.
@@ -191,6 +209,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         {
             EtcdDiskSync = reading.EtcdDiskSync,
             MissingPaths = reading.MissingPaths,
+            Registries = reading.Registries,
             Network = reading.Network,
             Networks = networks,
         };

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -26,6 +27,9 @@ public sealed record PreflightSubject(
 
     /// <summary>What a master lacks of the paths that the user's own kubeadm configuration mounts.</summary>
     public IReadOnlyList<string> MissingPaths { get; init; } = [];
+
+    /// <summary>Why the host cannot get the cluster's registries, or null.</summary>
+    internal RegistryConflict? Registries { get; init; }
 
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();

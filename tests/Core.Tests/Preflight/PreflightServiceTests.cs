@@ -3,6 +3,8 @@ using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
+using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Tests.Runtime;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ClusterPanel.Core.Tests.Preflight;
@@ -220,6 +222,32 @@ public sealed class PreflightServiceTests
         var e = await Assert.ThrowsAsync<InvalidInputException>(() => _service.RunAsync(_request, null, Stop));
 
         Assert.Equal("package", Assert.Single(e.Errors).Field);
+        Assert.Empty(_sessions.Ran);
+    }
+
+    [Fact]
+    public async Task RunAsync_RegistryConflictsWithAFileOfOneHost_FailsThatHost()
+    {
+        _request.Settings = _request.Settings with { Registries = [RegistrySamples.Hub] };
+        var others = _sessions.Respond;
+        _sessions.Respond = (host, command, stop) =>
+            command.Summary == RegistryMessages.Compare
+                ? Task.FromResult(FakeSessions.Ok(host.Name == "h2" ? "owned /a\n" : "differs\n"))
+                : others(host, command, stop);
+
+        var row = Assert.Single((await _service.RunAsync(_request, null, Stop)).Rows, r => r["runtime"].Blocks);
+
+        Assert.Equal(("h2", RegistryMessages.OwnedByOthers("/a")), (row.HostName, row["runtime"].Fix));
+    }
+
+    [Fact]
+    public async Task RunAsync_RegistryIsInvalid_ReachesNoHost()
+    {
+        _request.Settings = _request.Settings with { Registries = [RegistrySamples.Hub with { Host = "a b" }] };
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => _service.RunAsync(_request, null, Stop));
+
+        Assert.Equal("registries", Assert.Single(e.Errors).Field);
         Assert.Empty(_sessions.Ran);
     }
 

@@ -15,6 +15,11 @@ internal sealed record RuntimeCheck() : PreflightCheck("runtime")
     public override Finding Judge(PreflightSubject subject)
     {
         var runtime = ContainerRuntimes.Of(subject.Package.Manifest.Runtime);
+        if (subject.Registries is { IsOfRuntime: false } conflict)
+        {
+            return Found(RegistryMessages.Conflict).Fails(conflict.Text);
+        }
+
         if (subject.Facts.Runtimes.FirstOrDefault(r => r.Program == runtime.Program) is { } installed)
         {
             return JudgeInstalled(subject, runtime, installed);
@@ -40,6 +45,13 @@ internal sealed record RuntimeCheck() : PreflightCheck("runtime")
         var replacement = JudgePackaged(subject, runtime).Blocks ? null : runtime.SetAside;
         if (runtime.WhyUnfit(installed, package.Version, driver) is not { } why)
         {
+            if (subject.Registries is { } conflict)
+            {
+                return Found(RegistryMessages.Conflict)
+                    .Fails(conflict.Text)
+                    .Offers(Possible([package.Runtime == RuntimeKind.Docker ? null : runtime.Adapt(installed, driver), replacement]));
+            }
+
             var measured = $"{runtime.Name} {installed.Version}".TrimEnd();
             return package.Runtime == RuntimeKind.Docker
                 ? Found(measured).Warns(PreflightMessages.UnusedImagesDeleted)

@@ -33,4 +33,8 @@ internal static class RegistryMessages
     public static Message OwnedByOthers(string what) => Texts.Get([what[..Math.Min(what.Length, 2000)]]);
 
     public static Message RuntimeForeign(string what) => Texts.Get([what[..Math.Min(what.Length, 2000)]]);
+
+    public static Message HidesDefault(string folder) => Texts.Get([folder]);
+
+    public static Message Conflict => Texts.Get();
 }

@@ -15,14 +15,15 @@ internal static partial class RegistryRules
 
     private const string Authority = "[a-z0-9][a-z0-9.-]{0,200}(?::[1-9][0-9]{0,4})?";
 
-    public static IEnumerable<FieldError> Check(ClusterSpec spec)
+    public static IEnumerable<FieldError> Check(ClusterSpec spec) => Check(spec.Registries ?? [], ContainerRuntimes.Of(spec).Registries);
+
+    public static IEnumerable<FieldError> Check(IReadOnlyList<Registry> all, IRegistryConfiguration runtime)
     {
-        var all = spec.Registries ?? [];
         List<Message> errors =
             all.Count > MostRegistries || all.Any(r => r.Mirrors.Count > MostMirrors)
                 ? [RegistryMessages.TooMany(MostRegistries, MostMirrors)]
                 : [.. all.SelectMany(r => Check(r, all)).Distinct()];
-        return (errors.Count > 0 ? errors : ContainerRuntimes.Of(spec).Registries.Check(all)).Select(e => new FieldError("registries", e));
+        return (errors.Count > 0 ? errors : runtime.Check(all)).Select(e => new FieldError("registries", e));
     }
 
     /// <summary>The certificates in a text, as PEM without indentation and comments. Empty if it has none, or a damaged one.</summary>

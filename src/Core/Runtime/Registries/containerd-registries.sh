@@ -4,7 +4,7 @@ file=/etc/containerd/config.toml
 activate() { systemctl reset-failed containerd || :; systemctl restart containerd; }
 is_up() { timeout 10 crictl ps -q >/dev/null 2>&1; }
 # Others can need the settings of a containerd that the panel has neither installed nor reconfigured.
-may_change() { [ -e @MARK@ ] || [ -d /etc/containerd/before-clusterpanel ]; }
+may_change() { [ -e @MARK@ ] || [ -d /etc/containerd/before-clusterpanel ] || ! command -v containerd > /dev/null; }
 edit() { text=$(printf '%s\n' "$text" | "$@"); }
 others() { printf '%s\n' "$text" | sed '/^# clusterpanel begin/,/^# clusterpanel end/d; s/#.*//' | tr -d "\"' \t\r"; }
 table() {
@@ -12,6 +12,8 @@ table() {
   if others | grep -qxF "$header"; then
     ! may_change || refuse owned "$file: [$registry.$1]"
     line=$(printf %s "$2" | tr -d '" ')
+    ## Preflight has no passwords.
+    [ "$line" != auth=unknown ] || return 0
     ## Not with grep, whose command line would show a login.
     case $(others | awk -v header="$header" '/^\[/ { ours = $0 == header } ours { printf "%s;", $0 }') in
       *";$line;"*) return 0 ;;
@@ -49,6 +51,7 @@ hosts() {
   for own in "$folder/$1/"*.crt "$folder/$1/"*.cert "$folder/$(echo "$1" | tr : _)_"; do
     [ -e "$folder/$1/hosts.toml" ] || [ ! -e "$own" ] || refuse owned "$own"
   done
+  [ -d "$folder/$1" ] || [ ! -e "$folder/_default/hosts.toml" ] || refuse hides "$folder/$1"
   put "$folder/$1/hosts.toml" "$2"
 }
 # It came with 1.5, and containerd refuses it together with the earlier tables.

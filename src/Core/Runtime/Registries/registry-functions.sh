@@ -1,4 +1,5 @@
 ## For "configure", which only compares unless $writes is set. Standard input has a line "SERVER BASE64" for each login.
+. within-function.sh
 logins=$(cat)
 state=/var/lib/clusterpanel/registries
 # Cleaning removes what this list names.
@@ -43,13 +44,6 @@ remove_others() {
     mv -f "$made.new" "$made"
   done < "$state/files"
 }
-soon() {
-  end=$(($(cut -d . -f 1 /proc/uptime) + 60))
-  until "$@"; do
-    [ "$(cut -d . -f 1 /proc/uptime)" -lt "$end" ] || return 1
-    sleep 0.5
-  done
-}
 # "switch UNIT FILE TEXT" replaces the runtime's own configuration, with "activate" and "is_up". A copy stays until that has worked.
 switch() {
   [ -e "$state/previous" ] || [ "$3" != "$(cat "$2" 2>/dev/null)" ] || return 0
@@ -62,7 +56,7 @@ switch() {
   sync
   if [ -e "$state/previous" ]; then rm "$state/copy"; else mv "$state/copy" "$state/previous"; fi
   mv -f "$real.clusterpanel" "$real"
-  if activate && soon is_up; then rm "$state/previous"; return; fi
+  if activate && within 60 is_up; then rm "$state/previous"; return; fi
   # Without lines that can quote a login.
   said=$(journalctl -u "$1" -n 200 -o cat --no-pager | grep -iE 'invalid|fatal|level=error|failed to' | grep -vi auth | tail -n 3)
   cp -p "$state/previous" "$real.clusterpanel"

@@ -36,15 +36,15 @@ internal sealed class ConfigureRegistries : IStep
     public async Task RunAsync(StepContext context)
     {
         var logins = await LoginsAsync(context);
-        switch ((await context.ReadAsync(State, input: logins))?.Split(' ', 2))
+        if (await context.ReadAsync(State, input: logins) is not { } found)
         {
-            case null:
-                await context.SayAsync(HostStepMessages.AlreadyUpToDate);
-                return;
-            case ["owned", var what]:
-                throw context.Failure(Title, RegistryMessages.OwnedByOthers(what), FailureKind.Configuration);
-            case ["foreign", var what]:
-                throw context.Failure(Title, RegistryMessages.RuntimeForeign(what), FailureKind.Configuration);
+            await context.SayAsync(HostStepMessages.AlreadyUpToDate);
+            return;
+        }
+
+        if (RegistryConflict.Parse(found) is { } conflict)
+        {
+            throw context.Failure(Title, conflict.Text, FailureKind.Configuration);
         }
 
         await context.RunInBackgroundAsync(Write, logins);

@@ -178,6 +178,16 @@ public sealed class ConfigureRegistriesTests : IDisposable
     }
 
     [Fact]
+    public async Task State_OwnersDefaultWouldBeHidden_NeedsTheFolderAsConsent()
+    {
+        _box.Folder.Write("etc/containerd/certs.d/_default/hosts.toml", "own");
+        Assert.Equal("hides /etc/containerd/certs.d/docker.io", await StateAsync(Hub));
+
+        Directory.CreateDirectory(_box.Folder["etc/containerd/certs.d/docker.io"]);
+        await WriteAsync(Hub);
+    }
+
+    [Fact]
     public void Run_OwnersFile_FailsBeforeAnyChange()
     {
         var bench = new StepBench("registries", "h1").On("h1", "registries", "owned /a");
