@@ -45,6 +45,25 @@ public sealed record Message : IFormattable
         return new(null, parts.Any(p => p.Code is not null) ? parts : [], string.Concat(parts.Select(p => p.English)));
     }
 
+    /// <summary>The messages that were joined with a line feed, or else only this one.</summary>
+    public IReadOnlyList<Message> Lines()
+    {
+        List<Message> lines = [""];
+        foreach (var part in Key is null ? Arguments : [])
+        {
+            if (part.English == "\n")
+            {
+                lines.Add("");
+            }
+            else
+            {
+                lines[^1] += part;
+            }
+        }
+
+        return lines.Count > 1 ? lines : [this];
+    }
+
     /// <summary>
     /// This message after its text was redacted or shortened. If that changed it, the arguments go, because they contain what was removed.
     /// </summary>

@@ -278,7 +278,7 @@ internal static class ChangesMessages
 
     private static Message Name(NodeRole role) => role == NodeRole.ControlPlane ? Texts.Variant("Master") : Texts.Variant("Worker");
 
-    /// <summary>The sentences that are not null, or null if all are.</summary>
+    /// <summary>The warnings that are not null as <see cref="Message.Lines"/>, or null if all are.</summary>
     public static Message? Together(params Message?[] sentences) =>
-        sentences.Any(s => s is not null) ? Message.Join(" ", sentences.OfType<Message>()) : null;
+        sentences.Any(s => s is not null) ? Message.Join("\n", sentences.OfType<Message>()) : null;
 }

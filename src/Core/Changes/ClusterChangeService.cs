@@ -57,11 +57,15 @@ public sealed class ClusterChangeService
         await _access.RequireAsync(Role.Operator, cancellationToken);
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
         // These warnings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
-        var drain = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
+        var (drain, risks) = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
             ? await _services.Health.CheckDrainAsync(cluster.Spec, nodes, cancellationToken)
-            : null;
+            : (null, []);
         var files = await OwnerFiles.WarningAsync(preview.Plan, _services.Health, cancellationToken);
-        return preview with { Warnings = [.. preview.Warnings, .. new[] { drain, files }.OfType<Message>()] };
+        return preview with
+        {
+            Warnings = [.. preview.Warnings, .. new[] { drain, files }.SelectMany(w => w?.Lines() ?? [])],
+            Risks = risks,
+        };
     }
 
     /// <summary>Stores a deployment. A panel process starts to run it within two seconds.</summary>
@@ -164,7 +168,7 @@ public sealed class ClusterChangeService
             cluster,
             new PlanPreview(plan)
             {
-                Warnings = [.. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.OfType<Message>()],
+                Warnings = [.. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.SelectMany(w => w?.Lines() ?? [])],
                 ClaimedAddresses = MemberRules.ClaimedAddresses(added, inventory),
             }
         );

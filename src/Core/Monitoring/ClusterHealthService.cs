@@ -98,8 +98,12 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
         return results[0].Answer ?? [];
     }
 
-    /// <summary>What would stop or delay the drains of these nodes, as the first responding master finds it. Null if nothing.</summary>
-    internal async Task<Message?> CheckDrainAsync(ClusterSpec spec, IReadOnlyList<ClusterMember> nodes, CancellationToken cancellationToken)
+    /// <summary>What would stop or delay the drains of these nodes, as the first responding master finds it.</summary>
+    internal async Task<(Message? Warning, IReadOnlyList<Risk> Risks)> CheckDrainAsync(
+        ClusterSpec spec,
+        IReadOnlyList<ClusterMember> nodes,
+        CancellationToken cancellationToken
+    )
     {
         var command = DrainCheck.Plan(nodes, spec.Version.Minor, isUpgrade: false);
         Message? warning = null;
@@ -108,13 +112,13 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
             var (_, found, error) = (await sessions.ReadAllAsync(hosts, [master], ReadAsync, cancellationToken))[0];
             if (found is not null)
             {
-                return found.Fix is null ? null : UpgradesMessages.Finding(found with { Risks = [] });
+                return (found.Fix is null ? null : UpgradesMessages.Finding(found with { Risks = [] }), found.Risks);
             }
 
             warning ??= DrainMessages.NotChecked(error!.Reason);
         }
 
-        return warning;
+        return (warning, []);
 
         async Task<Finding> ReadAsync(ClusterMember master, IHostSession session)
         {

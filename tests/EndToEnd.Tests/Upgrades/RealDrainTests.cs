@@ -13,6 +13,10 @@ public sealed class RealDrainTests
     private const string OnWorker = "nodeSelector: {kubernetes.io/hostname: h2}";
     private const string DnsData = $"{KubeSystem} get configmap coredns -o 'jsonpath={{.data}}'";
 
+    private const string RunBare = $$$"""
+        {{{Kubectl}}} run bare --image lab.local/hostgw:1.0 --overrides '{"spec": {"nodeName": "h2"}}' --command sleep 100000
+        """;
+
     private const string TwoBudgets = """
         apiVersion: policy/v1
         kind: PodDisruptionBudget
@@ -64,7 +68,7 @@ public sealed class RealDrainTests
             "h1",
             $$$"""
             set -e
-            {{{Kubectl}}} run bare --image lab.local/hostgw:1.0 --overrides '{"spec": {"nodeName": "h2"}}' --command sleep 100000
+            {{{RunBare}}}
             {{{KubeSystem}}} get configmap coredns -o yaml |
               sed 's/^\( *\)ready$/&\n\1template ANY ANY invalid {\n\1   rcode NXDOMAIN\n\1}/; s/^data:/&\n  notes: mine/' |
               {{{Kubectl}}} replace -f -
@@ -116,12 +120,17 @@ public sealed class RealDrainTests
         const string Release = "-p 'metadata: {finalizers: null}'";
         await scenario.Lab.ApplyAsync("h1", TwoBudgets);
         await scenario.Lab.RunAsync("h1", $"{Kubectl} cordon h1 && {KubeSystem} delete pod -l k8s-app=kube-dns --wait=false");
-        await scenario.Lab.RunAsync("h1", $"{Kubectl} delete deployment tolerant");
+        await scenario.Lab.RunAsync("h1", $"{Kubectl} delete deployment tolerant && {RunBare}");
         await UntilPodsRunAsync(scenario);
         var pod = (await scenario.Lab.RunAsync("h1", $"{Kubectl} get pod -l app=guarded -o name")).Trim();
         await scenario.Lab.RunAsync("h1", $"{Kubectl} patch {pod} node/h2 {Hold}");
 
         var preview = await scenario.Backend.Changes.PreviewAsync(change, None);
+        Assert.Contains(preview.Risks, r => r.Name == "pod:default/bare");
+        var patient = await scenario.StartAsync(change with { Drain = new DrainOptions(Minutes: 60) });
+        Assert.Matches("accept pod:default/bare", (await scenario.EndsAsync(patient, DeploymentStatus.Failed, Limit)).Reason);
+
+        change = change with { Accepted = ["pod:default/bare"] };
         var failed = await scenario.EndsAsync(await scenario.StartAsync(change), DeploymentStatus.Failed, Limit);
 
         Assert.Contains(preview.Warnings, w => w.English.Contains("default/first, default/second", StringComparison.Ordinal));

@@ -11,6 +11,7 @@ internal static class BadMaintenance
 
     public static IEnumerable<BadInput> Rows() =>
         [
+            Maintain.With("accept", "[null]").Bad("maintenance: null to accept", "accept"),
             Maintain.With("hosts", "[]").Bad("maintained: none", "hosts"),
             Maintain.Without("hosts").Bad("maintained: missing", "hosts"),
             Maintain.With("hosts", "[null]").Bad("maintained: a null in it", "hosts"),

@@ -105,6 +105,7 @@ internal static class BadNodes
             Remove.With("workers", "[\"left1\"]").Bad("removed workers: one that has left", "workers"),
             Remove.With("poweredOff", "[\"h9\"]").Bad("powered off: an unknown name", "poweredOff"),
             Remove.With("poweredOff", "[\"master1\"]").Bad("powered off: one that stays", "poweredOff"),
+            Remove.With("accept", "[\"etcd-members\"]").Bad("removal, accepted: the quorum", "accept"),
             Remove.With("poweredOff", "true").Bad("powered off: a truth value", "poweredOff"),
             .. new[] { "0", "-5", "121", "2147483647" }.Select(m =>
                 Remove.With("drainMinutes", m).Bad($"drain minutes: {m}", "drainMinutes")

@@ -8,6 +8,9 @@ public sealed record PlanPreview(Plan Plan, string Hash)
     /// <summary>Warnings for the user.</summary>
     public IReadOnlyList<Message> Warnings { get; init; } = [];
 
+    /// <summary>What would stop its drains. Users must accept each; API clients can start the plan without that.</summary>
+    public IReadOnlyList<Risk> Risks { get; init; } = [];
+
     /// <summary>A sentence for each address that only the host itself claims. Users must confirm them, API clients get a warning.</summary>
     public IReadOnlyList<Message> ClaimedAddresses { get; init; } = [];
 

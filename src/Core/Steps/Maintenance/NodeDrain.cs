@@ -42,10 +42,10 @@ internal sealed class NodeDrain(StepContext context, ClusterMember master)
             return _tries.Count == 0 && await TryEvictAsync([]) is { } failure ? string.Join(' ', failure.LastLines.TakeLast(2)) : null;
         }
 
-        // Like kubectl, it then evicts no other pod either.
+        // Like kubectl, it then fails at once, and evicts no other pod either.
         if (left.FindAll(WouldBeLost) is [_, ..] lost)
         {
-            return Describe(lost, p => DrainMessages.Alone(p.Name));
+            throw context.Failure(MaintenanceStepMessages.DrainNodeTitle, Describe(lost, p => DrainMessages.Alone(p.Name)));
         }
 
         var now = context.Time.GetUtcNow();

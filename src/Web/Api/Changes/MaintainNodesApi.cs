@@ -24,6 +24,7 @@ namespace ClusterPanel.Web.Api.Changes;
 /// </param>
 /// <param name="Window">When the deployment works on hosts. Default: always.</param>
 /// <param name="Approval">True if another user must approve the deployment before it starts.</param>
+/// <param name="Accept">Names of the risks of the plan that you accept, also in the dry run.</param>
 internal sealed record Maintenance(
     string? PlanHash,
     IReadOnlyList<string>? Hosts,
@@ -36,7 +37,8 @@ internal sealed record Maintenance(
     int? WorkersAtOnce,
     int? MaxUnavailable,
     WindowBody? Window,
-    bool Approval
+    bool Approval,
+    IReadOnlyList<string>? Accept
 ) : IChangeBody;
 
 internal sealed class MaintainNodesApi()
@@ -58,6 +60,7 @@ internal sealed class MaintainNodesApi()
         )
         {
             Start = WindowBody.StartOf(body.Window, body.Approval),
+            Accepted = body.Accept ?? [],
         };
     }
 }

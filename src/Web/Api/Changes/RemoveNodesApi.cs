@@ -10,13 +10,15 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="PoweredOff">Nodes among them that are unreachable and known to be powered off.</param>
 /// <param name="DrainMinutes">Drain timeout in minutes. Until then, PodDisruptionBudgets are respected.</param>
 /// <param name="Force">True to ignore PodDisruptionBudgets.</param>
+/// <param name="Accept">Names of the risks of the plan that you accept, also in the dry run.</param>
 internal sealed record Remove(
     string? PlanHash,
     IReadOnlyList<string>? Masters,
     IReadOnlyList<string>? Workers,
     IReadOnlyList<string>? PoweredOff,
     int? DrainMinutes,
-    bool Force
+    bool Force,
+    IReadOnlyList<string>? Accept
 ) : IChangeBody;
 
 internal sealed class RemoveNodesApi() : ChangeApi<Remove>("/nodes/remove", "Remove masters and workers")
@@ -28,5 +30,8 @@ internal sealed class RemoveNodesApi() : ChangeApi<Remove>("/nodes/remove", "Rem
             NamedHosts.Members(body.Workers, cluster, "workers"),
             NamedHosts.Members(body.PoweredOff, cluster, "poweredOff"),
             Drain(body.DrainMinutes, body.Force)
-        );
+        )
+        {
+            Accepted = body.Accept ?? [],
+        };
 }

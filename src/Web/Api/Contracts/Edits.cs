@@ -14,7 +14,7 @@ internal sealed record EditsAnswer(IReadOnlyList<EditAnswer> All, IReadOnlyList<
 /// <param name="Actual">The present value, or null if it is removed.</param>
 /// <param name="Nodes">Names of the nodes that have it. Empty for an object in the cluster.</param>
 /// <param name="WhyNotKept">Why it cannot become a setting, or null if it can.</param>
-/// <param name="CanRevert">False for encryption keys that stored data may need, and for units of systemd.</param>
+/// <param name="CanRevert">False for encryption keys that stored data may need, units of systemd, and a deleted manifest of etcd.</param>
 /// <param name="Text">All of it in one line.</param>
 internal sealed record EditAnswer(
     string Id,

@@ -5,6 +5,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="ClusterId">ID of the cluster. To create it, send this ID back with the hash.</param>
 /// <param name="Title">Title.</param>
 /// <param name="Warnings">Warnings to read before you start it.</param>
+/// <param name="Risks">What would stop the drains of a removal, replacement or maintenance. Fix each, or send its name in accept.</param>
 /// <param name="KubeadmDiff">
 /// Generated kubeadm configuration, with + before the lines of your own. Empty if there is none.
 /// </param>
@@ -16,6 +17,7 @@ internal sealed record PlanAnswer(
     Guid ClusterId,
     string Title,
     IReadOnlyList<string> Warnings,
+    IReadOnlyList<RiskAnswer> Risks,
     string KubeadmDiff,
     string Difference,
     IReadOnlyList<string> Restarts,
@@ -28,6 +30,7 @@ internal sealed record PlanAnswer(
             clusterId,
             preview.Plan.Title.English,
             [.. preview.Warnings.Select(m => m.English), .. preview.ClaimedAddresses.Select(m => m.English)],
+            [.. preview.Risks.Select(r => new RiskAnswer(r.Name, r.What.English))],
             preview.KubeadmDiff,
             preview.Plan.Difference ?? "",
             [.. (preview.Plan.Restarts ?? []).Select(m => m.English)],

@@ -46,12 +46,12 @@ public sealed class OwnerFilesTests
         var preview = await bench.PreviewAsync(new ResetCluster(Samples.ClusterId, [Samples.HostId(5)]));
 
         Assert.Equal(
-            ChangesMessages.Together(
+            [
                 OwnerFilesMessages.OwnerFilesDeleted(hosts.Take(2), "/a b, ?"),
                 OwnerFilesMessages.OwnerFilesRestored([hosts[2]], "/c"),
-                OwnerFilesMessages.OwnerFilesUnknown([hosts[3]])
-            ),
-            Assert.Single(preview.Warnings)
+                OwnerFilesMessages.OwnerFilesUnknown([hosts[3]]),
+            ],
+            preview.Warnings
         );
     }
 }

@@ -120,16 +120,25 @@ public sealed class DrainNodeTests
         Assert.DoesNotContain("budget", e.Message, StringComparison.OrdinalIgnoreCase);
     }
 
-    [Theory]
-    [InlineData("pod:default/shell", "default/shell 3\ndefault/web-0 1\n")]
-    [InlineData("pod:default/other", "")]
-    public void RunAsync_PodWithoutController_IsEvictedOnlyIfAccepted(string accepted, string evicted)
+    [Fact]
+    public void RunAsync_PodWithoutController_FailsAtOnceAndEvictsNothing()
     {
-        _bench.Accepted.Add(accepted);
+        _bench.Accepted.Add("pod:default/other");
+
+        var e = _bench.On("h1", "drained-pods", Web + Bare, "").RunFails();
+
+        Assert.Contains("accept pod:default/shell", e.Message, StringComparison.Ordinal);
+        Assert.Equal(["h1 cordon"], _bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_PodWithoutControllerIsAccepted_EvictsIt()
+    {
+        _bench.Accepted.Add("pod:default/shell");
 
         _bench.On("h1", "drained-pods", Web + Bare, "").Run();
 
-        Assert.Equal(evicted, _bench.Inputs["drain"]);
+        Assert.Equal("default/shell 3\ndefault/web-0 1\n", _bench.Inputs["drain"]);
     }
 
     [Fact]

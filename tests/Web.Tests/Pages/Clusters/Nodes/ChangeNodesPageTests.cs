@@ -322,6 +322,35 @@ public sealed class ChangeNodesPageTests : WebTestContext
         );
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Remove_PodWouldStopTheDrain_StartsOnceItIsAcceptedOrGone(bool accepts)
+    {
+        var cluster = await AddReadyClusterAsync();
+        var others = Sessions.Respond;
+        Sessions.Respond = (host, command, stop) =>
+            command.Summary.Code == "Upgrades.ReadImmovablePods"
+                ? Task.FromResult(FakeSessions.Ok("alone shop/shell\n"))
+                : others(host, command, stop);
+        var change = new RemoveNodes(cluster.Id, [], [cluster.Spec.Workers.First().HostId], [], new());
+        var page = Render<ConfirmPlan>(p => p.Add(c => c.Change, change).Add(c => c.Action, "Remove nodes"));
+        await UntilAsync(() => Assert.True(Button(page, "Remove nodes").HasAttribute("disabled")));
+
+        if (accepts)
+        {
+            await page.InvokeAsync(() => page.Find("[aria-label=Risks] input").Change(true));
+        }
+        else
+        {
+            Sessions.Respond = others;
+            await page.InvokeAsync(() => Button(page, "Check again").Click());
+        }
+
+        await UntilAsync(() => Assert.False(Button(page, "Remove nodes").HasAttribute("disabled")));
+        Assert.Equal(accepts ? 1 : 0, page.FindAll("[aria-label=Risks]").Count);
+    }
+
     [Fact]
     public async Task Remove_MinutesAreNotANumber_IsReportedAtTheField()
     {
