@@ -11,6 +11,9 @@ public sealed record SettingsChange(ClusterSpec Before, ClusterSpec After)
     /// <summary>The masters that must learn to decrypt Secrets before any master encrypts them.</summary>
     public IReadOnlyList<ClusterMember> WithoutKey { get; init; } = [];
 
+    /// <summary>True if an upgrade has stopped before all masters had the new version.</summary>
+    public bool IsUpgrading { get; init; }
+
     /// <summary>True if the API servers can store Secrets in another way afterwards.</summary>
     public bool RewritesSecrets { get; init; }
 }

@@ -24,7 +24,9 @@ internal sealed class ClusterComparison(ClusterSpec spec, IReadOnlyList<NodeComp
     /// <summary>True if later nodes should get it too: most nodes respond, and all of those have it.</summary>
     public bool IsEverywhere(Difference edit)
     {
-        var concerned = (edit.Target == KubeadmPatches.Kubelet ? spec.Members : spec.ControlPlane).ToList();
+        // A master without the manifest gets what the others have when that is reverted.
+        var without = nodes.Where(n => n.Differences.Any(d => d.Target == edit.Target && d.IsDeletedManifest)).Select(n => n.Node);
+        var concerned = (edit.Target == KubeadmPatches.Kubelet ? spec.Members : spec.ControlPlane.Except(without)).ToList();
         var all = nodes.Where(n => n.Problem is null || n.Differences.Count > 0).Select(n => n.Node).Intersect(concerned).ToList();
         var words = edit.ActualMeaning.Split(['[', ']', '(', ')', '/', ':', ',', '=']);
         return edit.Node is not { } node
@@ -50,7 +52,7 @@ internal sealed class ClusterComparison(ClusterSpec spec, IReadOnlyList<NodeComp
     public HandEdit Describe(Difference edit) =>
         ShownValues.Describe([.. ById[edit.Id]]) with
         {
-            CanRevert = !HoldsKeys(edit) && edit.Target != Difference.Unit,
+            CanRevert = !HoldsKeys(edit) && edit.WhyNotReverted is null,
         };
 
     /// <param name="refused">Why edits cannot be kept, by their IDs.</param>

@@ -62,6 +62,14 @@ internal sealed record Difference(
     /// <summary>True for a stray file that describes one of kubeadm's static pods.</summary>
     public bool IsCopy => Target == Manifests && Actual?.Value == Copy;
 
+    public bool IsDeletedManifest => this is { Path: [], Actual: null } && KubeadmPatches.StaticPods.Contains(Target);
+
+    /// <summary>Why only its owner can undo it, or null.</summary>
+    public Message? WhyNotReverted =>
+        Target == Unit ? EditMessages.InUnit
+        : IsDeletedManifest && Target == ChangedComponents.Etcd ? EditMessages.EtcdDeleted
+        : null;
+
     public KubeadmAddOn? AddOn => KubeadmAddOn.All.FirstOrDefault(a => Target.StartsWith(a.Prefix, StringComparison.Ordinal));
 
     /// <summary>The part of a path for the component's own container.</summary>
@@ -83,6 +91,9 @@ internal sealed record Difference(
             ),
             _ => null,
         };
+
+    /// <summary>True if both are about the same value, or one is about a part of the other's.</summary>
+    public bool Overlaps(Difference other) => Target == other.Target && Path.Zip(other.Path).All(p => p.First == p.Second);
 
     private Difference InClusterMap(params string[] parents) =>
         this with

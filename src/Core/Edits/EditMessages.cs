@@ -89,4 +89,10 @@ internal static class EditMessages
     public static Message FileNames => Texts.Get();
 
     public static Message MoveAside => Texts.Get();
+
+    public static Message ManifestDeleted(string where) => Texts.Get([where]);
+
+    public static Message ManifestNeeded => Texts.Get();
+
+    public static Message EtcdDeleted => Texts.Get();
 }

@@ -19,6 +19,6 @@ public sealed record HandEdit(string Id, string Target, string Field, Message Te
     /// <summary>Why it cannot become a setting, or null if it can.</summary>
     public Message? WhyNotKept { get; init; }
 
-    /// <summary>False if stored data may need its encryption keys, or if it is in kubelet's unit.</summary>
+    /// <summary>False for encryption keys that stored data may need, kubelet's unit, and a deleted manifest of etcd.</summary>
     public bool CanRevert { get; init; } = true;
 }

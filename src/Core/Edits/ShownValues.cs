@@ -20,6 +20,7 @@ internal static partial class ShownValues
         var text =
             edit.Target == Difference.Manifests ? EditMessages.Stray(where, field)
             : edit.Target == Difference.File ? EditMessages.OtherContent(where, field)
+            : edit.IsDeletedManifest ? EditMessages.ManifestDeleted(where)
             : edit.Path.Count == 0 && actual is null ? EditMessages.Deleted(expected ?? where)
             : actual is null ? EditMessages.Removed(where, field, expected ?? "")
             : expected is null ? EditMessages.Added(where, field, actual)

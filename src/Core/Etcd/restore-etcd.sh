@@ -3,6 +3,7 @@
 . stop-container-function.sh
 . commit-all-function.sh
 . peer-members-function.sh
+. within-function.sh
 manifest=/etc/kubernetes/manifests/etcd.yaml
 data=/var/lib/etcd
 db=$data/member/snap/db
@@ -12,13 +13,6 @@ mkdir -p "$work"
 chmod 700 "$work"
 umask 077
 limit=2s
-within() {
-  end=$(($(date +%s) + $1))
-  until "$2"; do
-    [ "$(date +%s)" -lt "$end" ] || return 1
-    sleep 1
-  done
-}
 start() {
   # An earlier version of the panel may have left this flag. With it, etcd removes its other members at every start.
   sed '/--force-new-cluster/d' "$work/etcd.yaml" > /etc/kubernetes/etcd.clusterpanel

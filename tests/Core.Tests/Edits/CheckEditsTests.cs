@@ -26,6 +26,32 @@ public sealed class CheckEditsTests
         Assert.Null(Record.Exception(Bench(isUpgrade: true, map, version).Run));
 
     [Theory]
+    [InlineData("--a --v=7", false)]
+    [InlineData("--a --v=7 --later", false)]
+    [InlineData("--a --v=5", true)]
+    public void Node_HalfChanged_IsEditedOnlyWhereItHasNeitherSettings(string wanted, bool stops)
+    {
+        var bench = Bench(isUpgrade: false, "", Samples.OldVersion)
+            .With(
+                new CheckEdits(),
+                new KnownEdits(Samples.Spec(), [], false) { Wanted = Samples.Spec() with { Patches = [new("kube-apiserver", "a: b")] } }
+            )
+            .On("h1", "render-wanted", Server(wanted));
+
+        Assert.Equal(stops ? typeof(CommandFailedException) : null, Record.Exception(bench.Run)?.GetType());
+    }
+
+    [Fact]
+    public void Master_InterruptedWithoutItsApiServer_PassesSoThatItCanGoBack()
+    {
+        var bench = Bench(isUpgrade: false, "", Samples.OldVersion).On("h1", "files", Files(Section("interrupted", "")));
+
+        bench.Run();
+
+        Assert.Equal(["h1 files", "h1 render"], bench.Did);
+    }
+
+    [Theory]
     [InlineData("--a", "/keys", true)]
     [InlineData("--encryption-provider-config=/keys/a", "/other", true)]
     [InlineData("--encryption-provider-config=/keys/a", "/keys", false)]

@@ -188,6 +188,39 @@ public sealed class EditPlanningTests
     }
 
     [Fact]
+    public async Task Manifest_Deleted_IsRevertedWithTheEditsOfTheOtherMasters()
+    {
+        _hosts.Flags.Remove("h2");
+        _hosts.AddEverywhere("--profiling=false");
+        var edit = (await ReadAsync()).All.Single(e => e.Field.Length == 0);
+
+        var preview = await _bench.PreviewAsync(Keep with { Revert = [edit.Id] });
+
+        Assert.Equal((EditMessages.ManifestDeleted("kube-apiserver (h2)"), EditMessages.ManifestNeeded), (edit.Text, edit.WhyNotKept));
+        Assert.Equal(["h2"], Restarted(preview.Plan));
+        Assert.Contains("profiling", preview.Plan.Spec.KubeadmConfiguration, StringComparison.Ordinal);
+        Assert.Equal(["Edit.Kept", "Edit.Undone"], preview.Warnings.Select(w => w.Code));
+    }
+
+    [Fact]
+    public async Task NewSetting_UpgradeIsHalfDone_ReachesAllMasters()
+    {
+        _bench.UpgradeAllBut("h2");
+
+        Assert.Equal(["h1", "h2", "h3"], Restarted(await _bench.PlanAsync(Set("scheduler"))));
+    }
+
+    [Fact]
+    public async Task NewSetting_MasterHasNotJoined_IsRefused()
+    {
+        _bench.Etcd = Steps.Etcdctl.Members("h1", "h2");
+
+        var e = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Set("scheduler")));
+
+        Assert.Equal("ChangeSettings.MasterAbsent", e.Reason.Code);
+    }
+
+    [Fact]
     public async Task Join_AllMastersLackAFlagOfKubeadm_NeedsAcceptance()
     {
         _hosts.Flags["h1"] = _hosts.Flags["h2"] = _hosts.Flags["h3"] = "--v=1";

@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using static ClusterPanel.EndToEnd.Tests.Fixtures.OwnersEdits;
@@ -21,13 +22,24 @@ public sealed class HandEditsTests
         {{InKubeSystem}} label service kube-dns team=dns
         {{InKubeSystem}} delete rolebinding kube-proxy
         cp {{Scheduler}} {{Scheduler}}.bak
+        rm /etc/kubernetes/manifests/kube-controller-manager.yaml
+        """;
+
+    // From 1.26 on, an upgrade replaces a containerd that reports this version.
+    private const string EditContainerd = """
+        set -e
+        sed -i 's/max_concurrent_downloads = .*/max_concurrent_downloads = 7/' /etc/containerd/config.toml
+        cd /usr/local/bin
+        mv containerd containerd.real
+        printf '#!/bin/sh\n[ "$1" != --version ] || exec echo containerd x v1.5.0 x\nexec containerd.real "$@"\n' > containerd
+        chmod +x containerd
         """;
 
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
     [Fact]
-    public Task OneMaster_EditedByHand_LosesNothing() => RunAsync(1, "1.33", "1.34");
+    public Task OneMaster_EditedByHand_LosesNothing() => RunAsync(1, "1.33", "1.34", "--containerd-2");
 
     [Fact]
     public Task ThreeMasters_EditedByHand_LoseNothing() => RunAsync(3, "1.33", "1.34");
@@ -50,10 +62,10 @@ public sealed class HandEditsTests
         await AreNoneAsync(scenario, await UpgradeLab.CreateAsync(scenario, [.. hosts], 1, package));
     }
 
-    private static async Task RunAsync(int count, string from, string to)
+    private static async Task RunAsync(int count, string from, string to, params string[] options)
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        var (first, second) = (await RealPackage.OfAsync(from), await RealPackage.OfAsync(to));
+        var (first, second) = (await RealPackage.OfAsync(from), await RealPackage.OfAsync(to, options));
         await using var scenario = await Scenario.BeginAsync(count + 2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var (masters, worker) = (hosts.Take(count).Select(h => h.Name).ToList(), hosts[count].Name);
@@ -84,7 +96,7 @@ public sealed class HandEditsTests
         await scenario.Lab.RunAsync(worker, "echo 'podPidsLimit: 999' >> /var/lib/kubelet/config.yaml");
         var edits = await ReadAsync(scenario, id);
         var kept = edits.Where(e => e.Field.Split('.')[^1] is "cpu" or "strictARP" or "tolerations").ToList();
-        Assert.True((edits.Count, kept.Count) == (9, 3), string.Join('\n', edits.Select(e => e.Text)));
+        Assert.True((edits.Count, kept.Count) == (10, 3), string.Join('\n', edits.Select(e => e.Text)));
 
         await ChangeAsync(scenario, id, [.. edits.Except(kept).Select(e => e.Id)]);
 
@@ -105,14 +117,66 @@ public sealed class HandEditsTests
         await Assert.ThrowsAsync<ConflictException>(() => scenario.StartAsync(change));
         Assert.True(check.Risks.Count == 1, named);
 
-        var upgrade = await scenario.StartAsync(change with { Accepted = [check.Risks[0].Name] });
-        await scenario.UntilAsync(upgrade, (d, attempts) => d.IsFinished || attempts.Any(a => a.Stage == "configure-upgrade"), Limit);
-        await scenario.Lab.RunAsync(worker, "echo 'podPidsLimit: 4321' >> /var/lib/kubelet/config.yaml");
-        Assert.Contains("4321", (await scenario.EndsAsync(upgrade, DeploymentStatus.Failed, Limit)).Reason, StringComparison.Ordinal);
+        await scenario.Lab.RunAsync(worker, EditContainerd);
+        change = change with { Accepted = [check.Risks[0].Name] };
+        var master = await EditWhileStoppedAsync(scenario, await scenario.StartAsync(change));
+        await ChangeHalfUpgradedAsync(scenario, id, master, worker);
+        await scenario.Lab.RunAsync(master, $"grep 'kube-scheduler:{next.Manifest.Version}' {Scheduler}");
 
+        await SettlesAsync(scenario, master);
         await scenario.DoAsync(change, Limit);
-        await scenario.Lab.RunAsync(worker, "grep 'podPidsLimit: 4321' /var/lib/kubelet/config.yaml");
+        await scenario.Lab.RunAsync(master, $"grep 'podPidsLimit: 4321' /var/lib/kubelet/config.yaml && grep 'half: done' {Scheduler}");
+        await scenario.Lab.RunAsync(worker, "containerd config dump | grep 'max_concurrent_downloads = 7'");
+        Assert.Equal(next.Manifest.Version.Minor < 26, (await scenario.Lab.RunAsync(worker, "containerd --version")).Contains("v1.5.0"));
         await UpgradeLab.RunsAsync(scenario, id, next, scenario.Lab.Hosts.Count - 1);
+    }
+
+    // Returns the master that has the new static pods and the old kubelet.
+    private static async Task<string> EditWhileStoppedAsync(Scenario scenario, Deployment upgrade)
+    {
+        const string Stage = "upgrade-control-plane-";
+        string? master = null;
+        await scenario.UntilAsync(
+            upgrade,
+            (current, attempts) =>
+            {
+                Assert.False(current.HasEnded, current.Reason);
+                master = attempts.FirstOrDefault(a => a.Stage.StartsWith(Stage, StringComparison.Ordinal))?.Stage[Stage.Length..];
+                return master is not null;
+            },
+            Limit
+        );
+        await scenario.Backend.Deployments.CancelAsync(upgrade.Id, None);
+        await scenario.EndsAsync(upgrade, DeploymentStatus.Canceled, Limit);
+        await scenario.Lab.RunAsync(master!, "echo 'podPidsLimit: 4321' >> /var/lib/kubelet/config.yaml");
+
+        await scenario.Backend.Deployments.RetryAsync(upgrade.Id, null, None);
+
+        Assert.Matches(@"lose them: [^;]*4321\. ", (await scenario.EndsAsync(upgrade, DeploymentStatus.Failed, Limit)).Reason);
+        return master!;
+    }
+
+    // The change fails at the worker. After that, the masters have a part of the new settings, which is no edit.
+    private static async Task ChangeHalfUpgradedAsync(Scenario scenario, Guid id, string master, string worker)
+    {
+        const string Flags = "/var/lib/kubelet/kubeadm-flags.env",
+            Label = "metadata: {labels: {half: done}}";
+        var spec = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec;
+        KubeadmPatch[] patches =
+        [
+            .. spec.Patches ?? [],
+            new("kube-scheduler", Label),
+            new("corednsdeployment", Label),
+            new("kubeletconfiguration", "registryBurst: 11") { Nodes = [master, worker] },
+        ];
+        await scenario.Lab.RunAsync(worker, $"mv {Flags} {Flags}.away");
+        var change = await scenario.StartAsync(new ChangeSettings(id, spec with { Patches = patches }));
+        Assert.Contains(Flags, (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason, StringComparison.Ordinal);
+        await scenario.Lab.RunAsync(worker, $"mv {Flags}.away {Flags}");
+
+        await scenario.Backend.Deployments.RetryAsync(change.Id, null, None);
+
+        await scenario.EndsAsync(change, DeploymentStatus.Succeeded, Limit);
     }
 
     private static async Task ChangeAsync(Scenario scenario, Guid id, params string[] revert) =>

@@ -90,7 +90,7 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
         if (edits.FirstOrDefault(cluster.HoldsKeys) is { } edit)
         {
             var why = _refused.GetValueOrDefault(edit.Id);
-            throw new ConflictException(ChangesMessages.Together(EditMessages.KeyNeeded(cluster.Describe(edit).Text), why)!);
+            throw new ConflictException(EditMessages.KeyNeeded(cluster.Describe(edit).Text) + (why is null ? null : " " + why));
         }
     }
 

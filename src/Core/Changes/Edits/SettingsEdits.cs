@@ -49,9 +49,9 @@ internal static class SettingsEdits
     {
         var unknown = ids.Except(cluster.Edits.Select(d => d.Id)).Take(1);
         InvalidInputException.ThrowIfAny([.. unknown.Select(id => new FieldError("revert", EditMessages.Unknown(InputText.Shown(id))))]);
-        if (ids.Any(id => cluster.ById[id].First().Target == Difference.Unit))
+        if (ids.Select(id => cluster.ById[id].First().WhyNotReverted).OfType<Message>().FirstOrDefault() is { } why)
         {
-            throw new InvalidInputException("revert", EditMessages.InUnit);
+            throw new InvalidInputException("revert", why);
         }
 
         var origins = ids.Select(id => cluster.Origin(cluster.ById[id].First()).Id).ToHashSet();

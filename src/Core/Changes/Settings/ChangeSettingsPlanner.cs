@@ -21,8 +21,6 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         }
 
         var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        // Each master writes its manifests with its own kubeadm, and from the version in the ConfigMap.
-        RunningCluster.ThrowIfUpgrading(cluster, stored, [], await services.Running.ReadStateAsync(cluster, cancellationToken));
         var wanted = Wanted(stored, change.Settings);
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
@@ -35,6 +33,8 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         );
         await NewPaths.CheckAsync(settings, services.Health, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
+        var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
+        settings = settings with { IsUpgrading = UpgradePath.IsIncomplete(stored.ControlPlane, stored, state.Nodes) };
         var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
         return plan with { Warning = ChangesMessages.Together(plan.Warning, ignored) };

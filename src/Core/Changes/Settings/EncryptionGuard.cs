@@ -109,7 +109,7 @@ internal sealed class EncryptionGuard(ClusterHealthService health, SettingSecret
             : EncryptionKeys.Read(Encoding.UTF8.GetString(content ?? []))
                 ?? throw new ConflictException(FileMessages.EncryptionFileUnreadable(master.HostName, path));
 
-    // The file of each master that responds, and why another does not.
+    // The file of each master that has an API server, and why one does not respond.
     private async Task<(Dictionary<ClusterMember, string?> Paths, HostException? Error)> ReadPathsAsync(
         ClusterSpec spec,
         CancellationToken cancellationToken
@@ -119,10 +119,10 @@ internal sealed class EncryptionGuard(ClusterHealthService health, SettingSecret
             spec.ControlPlane,
             FileMessages.ReadEncryption,
             _ => ManifestScript,
-            (master, result) => ParseManifest(master.HostName, result.Output),
+            (master, result) => result.Output.Trim() == "absent" ? [] : new[] { ParseManifest(master.HostName, result.Output) },
             cancellationToken
         );
-        var paths = read.Where(r => r.Error is null).ToDictionary(r => r.Member, r => EncryptionSettings.PathIn(r.Answer!));
+        var paths = read.Where(r => r.Answer is [_]).ToDictionary(r => r.Member, r => EncryptionSettings.PathIn(r.Answer![0]));
         return (paths, read.Select(r => r.Error).FirstOrDefault(e => e is not null));
     }
 

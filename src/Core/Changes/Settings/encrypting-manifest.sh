@@ -5,3 +5,4 @@ if pgrep -f '^kube-apiserver .*--encryption-provider-config' > /dev/null; then s
 for manifest; do
   if grep -qs '^[^#]*--encryption-provider-config' "$manifest"; then exec cat "$manifest"; fi
 done
+[ -e "$1" ] || pgrep -x kube-apiserver > /dev/null || echo absent

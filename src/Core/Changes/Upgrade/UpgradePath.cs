@@ -151,8 +151,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     private static bool MayRepeat(ClusterSpec spec, IReadOnlyList<NodeState> nodes, IReadOnlyList<OfflinePackage> own) =>
         IsIncomplete(spec.Members, spec, nodes) || own.Any(p => p.Id == spec.PackageId && p.Manifest.Version < spec.Version);
 
-    // After an upgrade that was stopped, or that has skipped a worker.
-    private static bool IsIncomplete(IEnumerable<ClusterMember> members, ClusterSpec spec, IReadOnlyList<NodeState> nodes) =>
+    /// <summary>True after an upgrade that was stopped, or that has skipped a worker.</summary>
+    public static bool IsIncomplete(IEnumerable<ClusterMember> members, ClusterSpec spec, IReadOnlyList<NodeState> nodes) =>
         members.Any(m =>
             nodes.Any(n => n.Name == m.NodeName && KubernetesVersion.TryParse(n.Version, out var version) && version < spec.Version)
         );

@@ -41,7 +41,8 @@ internal sealed class EditFold
         edit switch
         {
             { IsCopy: true } => EditMessages.HidesManifest,
-            { Target: Difference.Unit } => EditMessages.InUnit,
+            { WhyNotReverted: { } why } => why,
+            { IsDeletedManifest: true } => EditMessages.ManifestNeeded,
             { IsImage: true } => EditMessages.IsImage,
             { Target: Difference.File } => _cluster.IsEverywhere(edit) ? null : EditMessages.FilesDiffer,
             { Target: Difference.Manifests } or { IsOfMap: true, HasSecret: true } => KeepInPlace(edit),

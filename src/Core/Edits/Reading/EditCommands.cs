@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Edits;
 
@@ -18,18 +19,24 @@ internal static class EditCommands
     /// <summary>Runs one of them on a host, with a text on standard input.</summary>
     public delegate Task<CommandResult> Runner(ReadCommand command, string input);
 
-    public static IReadOnlyList<PlannedCommand> Plan(ClusterSpec spec, ClusterMember node)
-    {
-        var patches = KubeadmPatches.Write(spec, node, "patches") + KubeadmPatches.Function(spec, node);
-        return
+    public static IReadOnlyList<PlannedCommand> Plan(ClusterSpec spec, ClusterMember node) =>
         [
-            Files.Plan(EditMessages.ReadHost, ShellScript.Text("read-node-files"), minutes: 0.5),
+            Files.Plan(EditMessages.ReadHost, ShellScript.Text("read-node-files", ("KUBECTL", KubeadmText.Kubectl)), minutes: 0.5),
             Objects
                 .Plan(EditMessages.ReadObjects, ShellScript.Text("read-kubeadm-objects", ("KUBECTL", KubeadmText.Kubectl)))
                 .OnAnyMaster(),
-            Render.Plan(EditMessages.Render, ShellScript.Text("render-settings", ("PATCHES", patches))),
+            PlanRender(Render, spec, node),
         ];
-    }
+
+    public static PlannedCommand PlanRender(ReadCommand command, ClusterSpec spec, ClusterMember node) =>
+        command.Plan(
+            EditMessages.Render,
+            ShellScript.Text(
+                "render-settings",
+                ("PATCHES", KubeadmPatches.Write(spec, node, "patches") + KubeadmPatches.Function(spec, node)),
+                ("IS_MASTER", node.Role == NodeRole.ControlPlane ? "yes" : "")
+            )
+        );
 
     /// <summary>Parses the lines of <c>section-function.sh</c>.</summary>
     public static ILookup<string, string> Sections(string output) =>

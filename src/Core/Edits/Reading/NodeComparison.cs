@@ -57,6 +57,11 @@ internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Differen
             let parts = flag.Split('=', 2)
             select new Difference(Difference.Unit, [parts[0]], null, ConfigurationNode.Text(parts.ElementAtOrDefault(1) ?? ""), files.Node)
         );
+        found.AddRange(
+            from pod in KubeadmPatches.StaticPods
+            where files.Node.Role == NodeRole.ControlPlane && written.Contains(pod) && !files.Sections.Contains(pod)
+            select new Difference(pod, [], null, null, files.Node)
+        );
         Message? problem = null;
         foreach (var target in KubeadmPatches.StaticPods.Append(KubeadmPatches.Kubelet))
         {

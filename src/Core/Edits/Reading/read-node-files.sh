@@ -7,6 +7,9 @@ for programs in /usr/bin /var/lib/clusterpanel/package/*/kube/bin; do
   if version=$("$programs/kubelet" --version 2> /dev/null); then printf %s "${version##* } $programs/kubeadm" | section kubeadm; fi
 done
 [ ! -e /var/lib/clusterpanel/kubeadm/upgraded ] || echo | section upgraded
+if [ -d /var/lib/clusterpanel/settings/previous ] || [ -e /var/lib/clusterpanel/kubeadm/upgrading ]; then
+  timeout 10 @KUBECTL@ get --raw /readyz > /dev/null 2>&1 < /dev/null || echo | section interrupted
+fi
 # The flags in the unit that the panel has not written.
 grep -hsE '^ *(Environment=|ExecStart=|--)' /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/10-kubeadm.conf |
   grep -oE -e '--[a-z][^ "]*' | grep -vE '^--((bootstrap-)?kubeconfig|config|cgroup-driver)=' | section unit

@@ -15,12 +15,11 @@ for name in $(env | cut -d = -f 1 | grep -ix '[a-z_]*_proxy'); do unset "$name";
 sed '/^patches:/,/directory:/d' > kubeadm.yaml
 @PATCHES@
 fail() { grep -v '^To see the stack trace' said | tail -n 1 >&2; exit 1; }
-# kubeadm writes to fixed folders. It gets another one, which no other process sees there, and no network.
-# shellcheck disable=SC2016
-with_folder() { unshare -m -n sh -ec 'mount --make-rprivate /; mount -n --bind "$1" "$2"; shift 2; exec "$@"' sh "$@" > said 2>&1; }
+offline() { folder=$1 path=$2; shift 2; with_folder "$folder" "$path" unshare -n "$@" > said 2>&1; }
 mkdir pods etc objects
 
-if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then
+is_master='@IS_MASTER@'
+if [ "$is_master" ] && [ -d /etc/kubernetes/manifests ]; then
   set -- --config kubeadm.yaml
   if [ -d patches ]; then
     case $("$kubeadm" init phase etcd local --help) in
@@ -30,9 +29,9 @@ if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then
       *' --experimental-patches '*) set -- "$@" --experimental-patches patches ;;
     esac
   fi
-  with_folder pods /etc/kubernetes/manifests "$kubeadm" init phase control-plane all "$@" || fail
+  offline pods /etc/kubernetes/manifests "$kubeadm" init phase control-plane all "$@" || fail
   # This phase would create the folder of an etcd that has lost it.
-  [ ! -d /var/lib/etcd ] || with_folder pods /etc/kubernetes/manifests "$kubeadm" init phase etcd local "$@" || fail
+  [ ! -d /var/lib/etcd ] || offline pods /etc/kubernetes/manifests "$kubeadm" init phase etcd local "$@" || fail
   for file in pods/*.yaml; do target=$(basename "$file" .yaml); section "$target" < "$file"; done
 fi
 
@@ -43,7 +42,7 @@ contexts: [{name: none, context: {cluster: none}}]
 clusters: [{name: none, cluster: {server: "https://127.0.0.1:1"}}]
 KUBECONFIG
 others=$("$kubeadm" init --help | sed -n '/^preflight/,/^Usage/s/^\([a-z][a-z-]*\) .*/\1/p' | grep -vx upload-config | tr '\n' ,)
-with_folder etc /etc/kubernetes env KUBEADM_INIT_DRYRUN_DIR=/etc/kubernetes \
+offline etc /etc/kubernetes env KUBEADM_INIT_DRYRUN_DIR=/etc/kubernetes \
   "$kubeadm" init --dry-run --skip-phases "${others:?}wait-control-plane" --config kubeadm.yaml || :
 document() { awk -v key="  $1: |" '{ sub(/^\t/, "") } inside && $0 && !sub(/^    /, "") { exit } inside; $0 == key { inside = 1 }' said; }
 document kubelet > kubelet.yaml

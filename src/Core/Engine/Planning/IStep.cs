@@ -18,6 +18,12 @@ public interface IStep
     StageEffect Effect => StageEffect.None;
 
     /// <summary>
+    /// Key of a check that this step relies on, or null. Hosts can change during a failure, stop or pause, so the host's last stage with
+    /// that check then runs again first.
+    /// </summary>
+    string? ReliesOn => null;
+
+    /// <summary>
     /// Computes the commands for one host without connecting to it. The plan shows them, and <see cref="RunAsync"/> can run no others.
     /// </summary>
     IReadOnlyList<PlannedCommand> Commands(PlanInput input, Clusters.ClusterMember target);

@@ -20,6 +20,11 @@ internal sealed class DeploymentRun
     /// <summary>The input of the plan's last stages.</summary>
     public required PlanInput Input { get; init; }
 
+    public IReadOnlyList<Stage> Stages { get; init; } = [];
+
+    /// <summary>IDs of the attempts that had ended before this run.</summary>
+    public HashSet<Guid> Earlier { get; init; } = [];
+
     public IReadOnlyList<string> Accepted { get; init; } = [];
 
     /// <summary>The inputs of stages that lead to a milestone, by their keys.</summary>

@@ -100,6 +100,8 @@ public sealed class DeploymentRunner(
         {
             Lease = lease,
             Input = parts[^1].Input,
+            Stages = plan.Stages,
+            Earlier = [.. attempts.Where(a => a.Status != StepStatus.Running).Select(a => a.Id)],
             Accepted = plan.Accepted ?? [],
             EarlierInputs = parts
                 .SkipLast(1)

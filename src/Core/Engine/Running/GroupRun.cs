@@ -142,6 +142,11 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
                 return false;
             }
 
+            if (!await CheckAgainAsync(window, host, last, running.Token))
+            {
+                return false;
+            }
+
             var attempt = await new AttemptRunner(run, window.Stage, host, steps, undoes).RunAsync(last, running.Token);
             if (attempt.Status == StepStatus.Failed && window.Stage.Optional)
             {
@@ -165,5 +170,35 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
         {
             window.Leave();
         }
+    }
+
+    // False if the check that the stage relies on is outdated, and no longer passes.
+    private async Task<bool> CheckAgainAsync(StageWindow window, StageHost host, Attempt? last, CancellationToken stop)
+    {
+        // The commands of an interrupted attempt can still run.
+        if (last?.Status == StepStatus.Running || steps.CheckOf(window.Stage.Step) is not { } step)
+        {
+            return true;
+        }
+
+        var id = host.Member.HostId;
+        var check = run.Stages.TakeWhile(s => s.Key != window.Stage.Key).LastOrDefault(s => s.Step == step && s.Includes(host.Member));
+        if (check is null || run.LastAttempt(check.Key, id) is not { } attempt)
+        {
+            return true;
+        }
+
+        if (!HasFailed(attempt) && (last is not null || attempt.Status == StepStatus.Failed || run.Earlier.Contains(attempt.Id)))
+        {
+            var commands = check.Hosts.Single(h => h.Member.HostId == id);
+            attempt = await new AttemptRunner(run, check, commands, steps, undoes).RunAsync(attempt, stop);
+        }
+
+        if (attempt.Status == StepStatus.Failed)
+        {
+            window.Fail(id, EngineMessages.StepFailedOnHost(check, host, attempt));
+        }
+
+        return attempt.Status is StepStatus.Succeeded or StepStatus.Skipped && run.Requests.CanceledBy is null;
     }
 }

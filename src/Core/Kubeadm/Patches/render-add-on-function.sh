@@ -1,5 +1,6 @@
 ## "render_add_on KUBEADM NAME CONFIGURATION FOLDER" writes the objects that kubeadm creates for an add-on, without the API server. Each
 ## file is named for its target of patches, such as corednsservice.yaml.
+. with-folder-function.sh
 render_add_on() {
   mkdir -p "$4" && grep -v '^  disabled: true' "$3" > "$4/.configuration" || return
   if "$1" init phase addon "$2" --help | grep print-manifest > /dev/null; then
@@ -10,8 +11,8 @@ render_add_on() {
     skipped=$skipped,bootstrap-token$("$1" init --help | sed -n 's/^\(kubelet-finalize\) .*/,\1/p')
     if [ "$2" = coredns ]; then skipped=$skipped,addon/kube-proxy; else skipped=$skipped,addon/coredns; fi
     # A dry run leaves files in this directory. It fails after the add-on, when it wants to print the command for joins.
-    # shellcheck disable=SC2016
-    unshare -m sh -ec 'mount --make-rprivate /; mount -n -t tmpfs tmpfs /etc/kubernetes/; exec "$@"' sh \
+    mkdir -p "$4/.etc"
+    with_folder "$4/.etc" /etc/kubernetes/ \
       "$1" init --dry-run --skip-phases "$skipped" --config "$4/.configuration" > "$4/.said" 2> "$4/.errors" ||
       grep -q '^.addons. Applied' "$4/.said" || { cat "$4/.errors" >&2; return 1; }
     awk '/^\[/ { attached = /Attached object/; print "---" } attached && sub(/^\t/, "")' "$4/.said" > "$4/.objects"

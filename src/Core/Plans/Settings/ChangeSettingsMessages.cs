@@ -18,4 +18,6 @@ internal static class ChangeSettingsMessages
     public static Message NameNeedsCertificates(string name) => Texts.Get([name]);
 
     public static Message ChangedMeanwhile => Texts.Get();
+
+    public static Message MasterAbsent(string host) => Texts.Get([host]);
 }

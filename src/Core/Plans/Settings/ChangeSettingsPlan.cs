@@ -32,6 +32,11 @@ public static class ChangeSettingsPlan
             throw new ConflictException(PlanMessages.EtcdMemberUnhealthy(unhealthy.Member));
         }
 
+        if (etcd.Count > 0 && masters.Find(m => change.Rewrites(m) && !etcd.Any(e => e.Member.Serves(m.Address))) is { } absent)
+        {
+            throw new ConflictException(ChangeSettingsMessages.MasterAbsent(absent.HostName));
+        }
+
         var plan = new PlanBuilder(new PlanInput(clusterId, change.After, null));
         plan.ChangeRegistries(change);
         plan.Then().CheckEdits(edits, change.After.Members.Where(change.Rewrites).Union([masters[0]]));
@@ -59,7 +64,7 @@ public static class ChangeSettingsPlan
             .ToList();
         return plan.Build(ChangeSettingsMessages.Title(change.After)) with
         {
-            Warning = warnings.Count > 0 ? Message.Join(" ", warnings) : null,
+            Warning = warnings.Count > 0 ? Message.Join("\n", warnings) : null,
         };
     }
 

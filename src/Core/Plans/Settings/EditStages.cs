@@ -23,7 +23,10 @@ internal static class EditStages
     {
         var (spec, hosts) = (edits?.Spec ?? plan.Input.Spec, nodes.ToList());
         var places = (edits?.Known ?? []).Where(d => d.Node is null || hosts.Contains(d.Node)).Select(d => d.Place);
-        var known = new KnownEdits(spec with { Members = [], Patches = null }, [.. places], isUpgrade);
+        var known = new KnownEdits(spec with { Members = [], Patches = null }, [.. places], isUpgrade)
+        {
+            Wanted = isUpgrade ? null : plan.Input.Spec with { Members = [] },
+        };
         return plan.For(new PlanInput(plan.Input.ClusterId, spec, null))
             .Run(new CheckEdits(), known)
             .On(hosts)

@@ -40,6 +40,7 @@ internal static class KubeadmAddOnStages
                         Targets = targets,
                         Before = change.Before.KubeadmConfiguration,
                         Waits = true,
+                        IsUpgrade = change.IsUpgrading,
                     }
                 );
             if (had && has && targets.Intersect([map, addOn.Prefix + addOn.Workload]).Any())

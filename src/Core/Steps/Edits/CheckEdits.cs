@@ -10,18 +10,27 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Fails if a node or an add-on was edited after the planning, because the following steps would lose that.</summary>
 internal sealed class CheckEdits : IStep<KnownEdits>
 {
+    public const string Name = "check-edits";
+
     private const int MostNamed = 20;
 
+    private static readonly ReadCommand RenderWanted = new("render-wanted");
     private static readonly Wait ForObjects = new(EditMessages.ToBeReadable, TimeSpan.FromMinutes(3), EditMessages.ApiSilent);
 
-    public string Key => "check-edits";
+    public string Key => Name;
 
     public Message Title => EditMessages.CheckTitle;
 
     public KnownEdits DefaultArguments(PlanInput input) => new(input.Spec, [], IsUpgrade: false);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, KnownEdits arguments) =>
-        [ApiReady.Plan(input.Spec).OnAnyMaster(), .. EditCommands.Plan(input.Spec, target)];
+        [
+            ApiReady.Plan(input.Spec).OnAnyMaster(),
+            .. EditCommands.Plan(input.Spec, target),
+            .. arguments.Wanted is { } wanted
+                ? [EditCommands.PlanRender(RenderWanted, wanted with { Members = input.Spec.Members }, target)]
+                : Array.Empty<PlannedCommand>(),
+        ];
 
     public async Task RunAsync(StepContext context)
     {
@@ -34,7 +43,8 @@ internal sealed class CheckEdits : IStep<KnownEdits>
         }
 
         var isMaster = context.Target.Role == NodeRole.ControlPlane;
-        var edits = await FindAsync(context, known, files, withObjects: isMaster);
+        // Until an interrupted change has gone back, the only API server can be down.
+        var edits = await FindAsync(context, known, files, withObjects: isMaster && !files.Sections.Contains("interrupted"));
         // A worker's edit can be in kubelet's ConfigMap too.
         edits = edits.Count > 0 && !isMaster ? await FindAsync(context, known, files, withObjects: true) : edits;
         if (edits.Count > 0)
@@ -47,25 +57,35 @@ internal sealed class CheckEdits : IStep<KnownEdits>
     private async Task<List<Difference>> FindAsync(StepContext context, KnownEdits known, NodeFiles files, bool withObjects)
     {
         var spec = known.Settings with { Members = context.Spec.Members };
-        var node = await NodeComparison.OfAsync(
-            spec,
-            files,
-            withObjects ? await ReadObjectsAsync(context, files) : null,
-            (command, input) => context.TryReadAsync(command, input: Encoding.UTF8.GetBytes(input))
-        );
+        var objects = withObjects ? await ReadObjectsAsync(context, files) : null;
+        var node = await CompareAsync(spec, EditCommands.Render);
         if (node.Problem is { } problem && !context.Accepted.Contains(node.ProblemName))
         {
             throw context.Failure(Title, EditMessages.NotCompared(context.Target.HostName, problem), FailureKind.Configuration);
         }
 
         var found = new ClusterComparison(spec, [node], []);
-        return
+        List<Difference> edits =
         [
             .. found
                 .Edits.ExceptBy(known.Places, d => d.Place)
                 .Where(d => d.Target != Difference.Manifests || d.IsCopy)
+                // An interrupted kubeadm can have moved it away.
+                .Where(d => !d.IsDeletedManifest)
                 .Where(d => !known.IsUpgrade || !(d.IsImage || found.Origin(d).IsOfMap)),
         ];
+        // What already has the new settings is the work of this deployment.
+        return
+            edits.Count > 0
+            && known.Wanted is { } wanted
+            && await CompareAsync(wanted with { Members = spec.Members }, RenderWanted) is { Problem: null } then
+            ? edits.FindAll(edit => then.Differences.Any(edit.Overlaps))
+            : edits;
+
+        Task<NodeComparison> CompareAsync(ClusterSpec settings, ReadCommand render) =>
+            NodeComparison.OfAsync(settings, files, objects, (_, input) =>
+                context.TryReadAsync(render, input: Encoding.UTF8.GetBytes(input))
+            );
     }
 
     private static async Task<string> ReadObjectsAsync(StepContext context, NodeFiles files)

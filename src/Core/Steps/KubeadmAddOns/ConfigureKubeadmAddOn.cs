@@ -3,7 +3,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
-using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -21,6 +20,8 @@ internal sealed class ConfigureKubeadmAddOn : IStep<KubeadmAddOnChange>
 
     public Message Title => KubeadmAddOnMessages.ConfigureTitle;
 
+    public string ReliesOn => CheckEdits.Name;
+
     public KubeadmAddOnChange DefaultArguments(PlanInput input) => new(KubeadmAddOn.KubeProxy.Name);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, KubeadmAddOnChange arguments)
@@ -31,7 +32,6 @@ internal sealed class ConfigureKubeadmAddOn : IStep<KubeadmAddOnChange>
             [
                 .. Arguments(spec, arguments.AddOn),
                 .. MasterConfiguration.Arguments(spec, target),
-                ("KUBEADM", arguments.IsUpgrade ? HostDirectories.Unpacked(input.Package) + "/bin/kubeadm" : "kubeadm"),
                 ("TARGETS", string.Join(' ', arguments.Targets)),
                 ("KEEPS_IMAGE", arguments.IsUpgrade ? "yes" : ""),
                 ("WAITS", arguments.Waits ? "yes" : ""),

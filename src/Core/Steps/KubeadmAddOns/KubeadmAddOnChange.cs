@@ -15,7 +15,7 @@ public sealed record KubeadmAddOnChange(string Name)
     /// <summary>True if the pods must come up.</summary>
     public bool Waits { get; init; }
 
-    /// <summary>True in an upgrade. The package's kubeadm is not installed yet, and alone decides whether the image changes.</summary>
+    /// <summary>True in an upgrade, also a stopped one. Its kubeadm alone decides whether the image changes.</summary>
     public bool IsUpgrade { get; init; }
 
     internal KubeadmAddOn AddOn => KubeadmAddOn.All.Single(a => a.Name == Name);

@@ -29,7 +29,6 @@ internal sealed class RemoveKubeadmAddOn : IStep<KubeadmAddOnChange>
             [
                 .. ConfigureKubeadmAddOn.Arguments(spec, arguments.AddOn),
                 .. MasterConfiguration.Arguments(spec, target),
-                ("KUBEADM", "kubeadm"),
                 ("ONLY_MAP", arguments.IsUpgrade ? "yes" : ""),
             ]
         );

@@ -1,4 +1,5 @@
 ## "put FOLDER" replaces objects of the add-on, "rolls_out" fails with $reason if its pods do not come up, and "go_back" undoes a change.
+. forget-previous-function.sh
 # Objects of another version must never come back.
 previous=/var/lib/clusterpanel/kubeadm/previous-@NAME@-@VERSION@
 kube_system() { @KUBECTL@ -n kube-system "$@"; }
@@ -55,5 +56,3 @@ go_back() {
   [ ! -e "$previous/@PREFIX@@WORKLOAD@.yaml" ] || rolls_out || echo "it is not back yet: $reason" >&2
   forget_previous
 }
-# In one step, because a part of the folder would bring back a part of the objects.
-forget_previous() { rm -rf "$previous.old" && mv "$previous" "$previous.old" && rm -rf "$previous.old"; }

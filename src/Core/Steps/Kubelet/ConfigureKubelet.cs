@@ -21,6 +21,8 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
 
     public Message Title => KubeletStepMessages.ConfigureKubeletTitle;
 
+    public string ReliesOn => CheckEdits.Name;
+
     public EarlierSettings DefaultArguments(PlanInput input) => new(input.Spec.KubeadmConfiguration);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, EarlierSettings arguments)

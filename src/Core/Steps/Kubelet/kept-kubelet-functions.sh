@@ -1,4 +1,5 @@
 ## Copies of kubelet's files from before a change. A change that runs again keeps those of its first run.
+. replace-file-function.sh
 kubelet_copies=/var/lib/clusterpanel/kubelet/before-@CHANGE@
 kubelet_config=/var/lib/kubelet/config.yaml
 kubelet_flags=/var/lib/kubelet/kubeadm-flags.env
@@ -18,10 +19,6 @@ keep_kubelet() {
     case $file in /usr/bin/*) ! ln "$(readlink -f "$file")" "$kubelet_copies$file" 2> /dev/null || continue ;; esac
     replace_file "$file" "$kubelet_copies$file"
   done
-}
-replace_file() {
-  to=$(readlink -f "$2") && cp -p "$1" "$to.partial" && dd if=/dev/null of="$to.partial" conv=notrunc,fsync 2> /dev/null &&
-    mv -f "$to.partial" "$to"
 }
 restore_kubelet() {
   [ ! -d "$kubelet_copies" ] || (cd "$kubelet_copies" && find . -type f ! -name '*.partial') | cut -c 2- | while read -r file; do

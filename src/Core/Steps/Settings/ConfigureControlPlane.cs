@@ -21,6 +21,8 @@ internal sealed class ConfigureControlPlane : IStep<ControlPlaneChange>
 
     public Message Title => SettingsStepMessages.ConfigureControlPlaneTitle;
 
+    public string ReliesOn => CheckEdits.Name;
+
     public ControlPlaneChange DefaultArguments(PlanInput input) => new(null, null, [ChangedComponents.ApiServer]);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ControlPlaneChange arguments)

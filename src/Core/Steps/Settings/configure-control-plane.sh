@@ -1,17 +1,14 @@
 . static-pod-functions.sh
 . for-master-function.sh
+. with-folder-function.sh
+. own-kubeadm.sh
 staged=/var/lib/clusterpanel/settings/files
 components='@COMPONENTS@'
-for_master @VERSION@ "$(cat)" > kubeadm.yaml
+for_master "$version" "$(cat)" > kubeadm.yaml
 echo '@PATCHES_FIELD@' >> kubeadm.yaml
 mkdir -p new
-# kubeadm always writes to the directory of the manifests. It gets another one, which no other process sees there.
-# shellcheck disable=SC2016
-unshare -m sh -ec '
-  mount --make-rprivate /
-  mount -n --bind new "$1"
-  kubeadm init phase control-plane all --config kubeadm.yaml@PATCHES@
-  kubeadm init phase etcd local --config kubeadm.yaml@PATCHES@' sh "$manifests" > said 2>&1 ||
+phase() { with_folder new "$manifests" "$kubeadm" init phase "$@" --config kubeadm.yaml@PATCHES@; }
+{ phase control-plane all && phase etcd local; } > said 2>&1 ||
   { echo "[ERROR kubeadm]: $(grep -v '^To see the stack trace' said | tail -n 1)" >&2; exit @REJECTED@; }
 # kubeadm has written the first member of a new etcd: with these flags, a master that loses its data would start a second cluster.
 # Before 1.19, it also has no patch for the probes.
@@ -21,6 +18,11 @@ awk '
   relaxed { sub(/path: .health$/, "path: /metrics") }
   { print }' "$manifests/etcd.yaml" new/etcd.yaml > etcd.yaml
 cat etcd.yaml > new/etcd.yaml
+# An upgrade changes the repository and updates etcd before it comes to this master.
+[ "$version" = @VERSION@ ] || for component in $components; do
+  image=$(grep -so -m 1 "image: .*/$component:.*" "$manifests/$component.yaml") || continue
+  sed -i "s|image: .*/$component:.*|$image|" "new/$component.yaml"
+done
 
 # The panel has compared the keys, but only kubeadm knows what a patch removes.
 encrypts() { grep -qs '^[^#]*--encryption-provider-config' "$1/kube-apiserver.yaml"; }
@@ -33,8 +35,8 @@ mkdir -p "$previous"
 chmod 700 "$previous"
 # A new file stays when the master goes back: it can have a key.
 for file in $files; do
-  [ ! -e "$file" ] || place "$file" "$previous/files$file"
-  place "$staged$file" "$file"
+  [ ! -e "$file" ] || { replace_file "$file" "$previous/files$file"; sync; }
+  replace_file "$staged$file" "$file"
 done
 hand_over() {
 . hand-over-etcd.sh
@@ -45,7 +47,8 @@ for component in $components; do
     continue
   fi
   [ "$component" != etcd ] || hand_over
-  [ ! -e "$manifests/$component.yaml" ] || place "$manifests/$component.yaml" "$previous/$component.yaml"
+  [ ! -e "$manifests/$component.yaml" ] || replace_file "$manifests/$component.yaml" "$previous/$component.yaml"
+  sync
   echo "restarting $component"
   if ! switch "$component" "new/$component.yaml"; then
     error=$reason

@@ -4,30 +4,16 @@
 . stop-container-function.sh
 . last-words-functions.sh
 . hurry-etcd-function.sh
+. forget-previous-function.sh
+. replace-file-function.sh
+. responds-function.sh
 manifests=/etc/kubernetes/manifests
 previous=/var/lib/clusterpanel/settings/previous
-# kubelet ignores names that start with a dot.
-place() {
-  mkdir -p "${2%/*}" && to=$(readlink -f "$2") && cp -p "$1" "${to%/*}/.clusterpanel" && sync && mv -f "${to%/*}/.clusterpanel" "$to"
-}
 files_in() { [ ! -d "$1" ] || (cd "$1" && find . -type f | cut -c 2-); }
 api_is_ready() (
 . api-ready.sh
 )
-is_healthy() {
-  case $1 in
-    etcd) works; return ;;
-    kube-apiserver) api_is_ready > /dev/null; return ;;
-    kube-controller-manager) port=10257 ;;
-    *) port=10259 ;;
-  esac
-  for bound in 127.0.0.1 @ADDRESS@; do
-    case $(curl -sk -o /dev/null -w '%{http_code}' --noproxy '*' --max-time 5 "https://$bound:$port/healthz") in
-      200 | 401 | 403) return 0 ;;
-    esac
-  done
-  return 1
-}
+is_healthy() { if [ "$1" = kube-apiserver ]; then api_is_ready > /dev/null; else responds "$1"; fi; }
 # kubelet deletes the logs of earlier starts within seconds, so they are collected.
 last_words_of() {
   { cat starts; pod_words watching | grep -vFf earlier-logs; } |
@@ -49,7 +35,7 @@ switch() {
   : > watching
   : > starts
   same_pod=
-  if cmp -s "$2" "$manifests/$1.yaml"; then patience=0 same_pod=yes; else place "$2" "$manifests/$1.yaml" || return; fi
+  if cmp -s "$2" "$manifests/$1.yaml"; then patience=0 same_pod=yes; else replace_file "$2" "$manifests/$1.yaml" || return; fi
   while waited=$(($(date +%s) - began)) && [ "$waited" -lt 240 ]; do
     now=$(running "$1" | head -n 1)
     if [ "$now" ] && [ "$now" = "$old" ]; then
@@ -83,7 +69,7 @@ switch() {
   return 1
 }
 go_back() {
-  files_in "$previous/files" | while read -r file; do place "$previous/files$file" "$file" || exit; done
+  files_in "$previous/files" | while read -r file; do replace_file "$previous/files$file" "$file" || exit; done
   for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     [ -e "$previous/$pod.yaml" ] || continue
     echo "$pod goes back to its previous settings"
@@ -92,5 +78,3 @@ go_back() {
   done
   forget_previous
 }
-# In one step, because a part of the folder would bring back a part of the settings.
-forget_previous() { rm -rf "$previous.old" && mv "$previous" "$previous.old" && sync && rm -rf "$previous.old"; }

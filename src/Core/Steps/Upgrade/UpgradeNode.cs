@@ -29,6 +29,8 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
 
     public Message Title => UpgradeStepMessages.UpgradeNodeTitle;
 
+    public string ReliesOn => CheckEdits.Name;
+
     public StageEffect Effect => StageEffect.Uncordons;
 
     public DrainOptions DefaultArguments(PlanInput input) => new();
@@ -150,7 +152,7 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
         await new InstallContainerRuntime().RunAsync(context);
         if (ConfigureRegistries.IsNeeded(context.Spec))
         {
-            // A new runtime has the default configuration.
+            // A new runtime can have the default configuration.
             await new ConfigureRegistries().RunAsync(context);
         }
 

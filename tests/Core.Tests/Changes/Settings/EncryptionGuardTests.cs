@@ -96,6 +96,16 @@ public sealed class EncryptionGuardTests
     }
 
     [Fact]
+    public async Task OwnKeys_OneMasterHasNoApiServer_DoesNotCountAsOneThatCannotRead()
+    {
+        Run([Own, null, Own], FileSamples.Keys("a -"));
+        await RefusalAsync(ToKeys("a -"));
+
+        Run([Own, "absent", Own], FileSamples.Keys("a -"));
+        await _bench.PlanAsync(ToKeys("a -"));
+    }
+
+    [Fact]
     public async Task Change_KeysOfAMasterAreUnknown_IsRefused()
     {
         Run([Own, Own, Own], "{");
@@ -129,7 +139,7 @@ public sealed class EncryptionGuardTests
         var file = FakeSessions.Result(content is null ? 1 : 0, content ?? "", "");
         _bench.Sessions.Respond = (host, command, stop) =>
             command.Script == EncryptionGuard.ManifestScript
-                ? Task.FromResult(FakeSessions.Ok(paths[host.Name[1] - '1'] is { } path ? Manifest(path) : ""))
+                ? Task.FromResult(FakeSessions.Ok(paths[host.Name[1] - '1'] is var path && path is ['/', ..] ? Manifest(path) : path ?? ""))
             : command.Summary == FileMessages.ReadEncryption ? Task.FromResult(file)
             : others(host, command, stop);
     }

@@ -49,6 +49,27 @@ public sealed class ConfigureControlPlaneTests : IDisposable
         Assert.Equal("right\n", (await _box.RunPlannedAsync(Step, "h1", "unfinished")).Output);
     }
 
+    [Theory]
+    [InlineData("v1.19.3", "/usr/bin/kubeadm", "old")]
+    [InlineData(Samples.OldVersion, "/kube/bin/kubeadm", "new")]
+    public async Task Configure_UpgradeIsHalfDone_KeepsTheVersionOfTheStaticPods(string version, string kubeadm, string repository)
+    {
+        Master("");
+        _box.Folder.Write(Manifest, $"{Old}image: old/kube-apiserver:{version}\n");
+        _box.Folder.Program("unshare", "echo \"$*\" > call; cp etc/kubernetes/manifests/* new; sed -i s/old/new/ new/*\n");
+        foreach (var (folder, own) in new[] { ("usr/bin", "v1.19.3"), ("var/lib/clusterpanel/package/a/kube/bin", Samples.OldVersion) })
+        {
+            _box.Folder.Program("kubelet", $"echo Kubernetes {own}\n");
+            File.Move(_box.Folder["bin/kubelet"], _box.Folder.Write(folder + "/kubelet", ""), overwrite: true);
+        }
+
+        await _box.RunPlannedAsync(Step, "h1", "configure", "apiVersion: a");
+
+        Assert.Contains(kubeadm, _box.Folder.Read("call"), StringComparison.Ordinal);
+        Assert.Contains($"kubernetesVersion: {version}", _box.Folder.Read("kubeadm.yaml"), StringComparison.Ordinal);
+        Assert.Equal($"{Old}image: {repository}/kube-apiserver:{version}\n", _box.Folder.Read(Manifest));
+    }
+
     [Fact]
     public async Task GoBack_HostLostPowerInTheMiddle_PutsThePreviousManifestBack()
     {

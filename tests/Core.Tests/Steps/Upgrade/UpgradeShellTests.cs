@@ -124,6 +124,21 @@ public sealed class UpgradeShellTests : IDisposable
     }
 
     [Fact]
+    public async Task Upgrade_FailsAgainAfterAChangeOfSettings_GoesBackToTheNewSettings()
+    {
+        Master();
+        Kubeadm("exit 1");
+        _box.Folder.Program("curl", $"grep -q v1.20.1 {Manifest("kube-apiserver")} && printf 200\n");
+        File.SetLastWriteTimeUtc(_box.Folder.Write("var/lib/clusterpanel/kubeadm/upgrading", "v1.20.2\n"), DateTime.UnixEpoch);
+        _box.Folder.Write("etc/kubernetes/tmp/kubeadm-backup-manifests-2026-01-01/kube-apiserver.yaml", "v1.20.1 without encryption\n");
+        var changed = File.ReadAllText(Manifest("kube-apiserver"));
+
+        await _box.RunPlannedAsync("upgrade-control-plane", "h1", "upgrade");
+
+        Assert.Equal(changed, File.ReadAllText(Manifest("kube-apiserver")));
+    }
+
+    [Fact]
     public async Task Upgrade_KubeletIgnoresTheManifestThatWasPutBack_IsRestarted()
     {
         Master();

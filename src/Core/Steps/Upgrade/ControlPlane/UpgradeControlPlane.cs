@@ -35,6 +35,8 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
 
     public Message Title => UpgradeStepMessages.UpgradeControlPlaneTitle;
 
+    public string ReliesOn => CheckEdits.Name;
+
     public ControlPlaneUpgrade DefaultArguments(PlanInput input) => new(true, input.Spec.ControlPlane.First().Address);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, ControlPlaneUpgrade arguments)
@@ -72,7 +74,7 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
             ),
             Restore.Plan(
                 UpgradeStepMessages.RestoreControlPlane,
-                ShellScript.Text("restore-control-plane", ("PORT", port), ("CHANGE", version)),
+                ShellScript.Text("restore-control-plane", ("ADDRESS", target.Address), ("PORT", port), ("CHANGE", version)),
                 minutes: 8
             ),
             ControlPlanePods.Plan(target),

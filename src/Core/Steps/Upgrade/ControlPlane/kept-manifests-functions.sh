@@ -1,31 +1,13 @@
 ## "put_back missing" puts back the manifest that kubeadm has kept of each static pod without one, and "put_back broken" also that of each
 ## that does not work. "put_back all" puts back each. Sets $returned then. Needs etcd-function.sh and etcd-works-function.sh.
+. responds-function.sh
+. within-function.sh
 components="etcd kube-apiserver kube-controller-manager kube-scheduler"
 manifests=/etc/kubernetes/manifests
 # What kubeadm has kept since this file was written belongs to this upgrade.
 begun=/var/lib/clusterpanel/kubeadm/upgrading
 returned=
-responds() {
-  case $1 in
-    etcd) works; return ;;
-    kube-apiserver) port=@PORT@ ;;
-    kube-controller-manager) port=10257 ;;
-    *) port=10259 ;;
-  esac
-  # Anonymous requests can be forbidden.
-  case $(curl -sk -o /dev/null -w '%{http_code}' --noproxy '*' --connect-timeout 2 --max-time 5 "https://127.0.0.1:$port/healthz") in
-    200 | 401 | 403) ;;
-    *) return 1 ;;
-  esac
-}
-works_soon() {
-  end=$(($(date +%s) + 90))
-  until responds "$1"; do
-    [ "$(date +%s)" -lt "$end" ] || return 1
-    sleep 1
-  done
-}
-all_work() { for component in $components; do works_soon "$component" || return; done; }
+all_work() { for component in $components; do within 90 responds "$component" || return; done; }
 # A kubelet that has started without its API server deletes no pod, so a pod that was put back would wait for the broken one forever.
 await_returned() {
   all_work || { systemctl restart kubelet && all_work; } || echo "$component does not respond yet" >&2
@@ -35,7 +17,7 @@ fits() {
   case $1 in missing) return 0 ;; all) return 1 ;; esac
   # Nothing may be newer than the API server. A newer etcd works with an older one.
   if [ "$returned" ] && [ "$2" != etcd ]; then return 1; fi
-  works_soon "$2"
+  within 90 responds "$2"
 }
 # Not "head": a unit ignores SIGPIPE, so echo would report the closed pipe in the same words as a full disk.
 kept_manifest() {

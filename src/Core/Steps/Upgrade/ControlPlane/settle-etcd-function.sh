@@ -2,13 +2,7 @@
 . etcd-update-functions.sh
 . etcd-works-function.sh
 . hurry-etcd-function.sh
-within() {
-  end=$(($(date +%s) + $1))
-  until "$2"; do
-    [ "$(date +%s)" -lt "$end" ] || return 1
-    sleep 1
-  done
-}
+. within-function.sh
 serves() { if listens 2379; then works; else hurry_etcd >/dev/null 2>&1; return 1; fi; }
 is_updated() { serves && [ "$(patch_state)" = right ]; }
 # Each start has a log, which kubelet soon deletes. One of them is that of the previous pod.

@@ -12,7 +12,8 @@ mkdir -p /var/lib/clusterpanel/kubeadm
 # An interrupted kubeadm can leave static pods without a manifest or with one that does not work. It would not start again then.
 put_back missing
 put_back broken
-if [ "$returned" ]; then await_returned; else all_work || :; fi
+# What works now is the way back. The manifests of earlier runs can lack later settings, such as encryption.
+if [ "$returned" ]; then await_returned; elif all_work; then touch "$begun"; fi
 returned=
 own=$(etcd endpoint status 2>/dev/null | leads | cut -d ' ' -f 1) || own=
 if [ "$own" ]; then

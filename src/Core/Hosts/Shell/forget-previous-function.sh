@@ -1,0 +1,2 @@
+# In one step, because a part of the folder would bring back a part of the settings.
+forget_previous() { rm -rf "${previous:?}.old" && mv "$previous" "$previous.old" && sync && rm -rf "$previous.old"; }
