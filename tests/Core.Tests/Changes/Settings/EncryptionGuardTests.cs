@@ -96,13 +96,13 @@ public sealed class EncryptionGuardTests
     }
 
     [Fact]
-    public async Task OwnKeys_OneMasterHasNoApiServer_DoesNotCountAsOneThatCannotRead()
+    public async Task OwnKeysWithoutIdentity_MasterHasNoApiServer_IsNotTakenToStorePlainText()
     {
-        Run([Own, null, Own], FileSamples.Keys("a -"));
-        await RefusalAsync(ToKeys("a -"));
+        Run([Own, null, Own], FileSamples.Keys("a b"));
+        await RefusalAsync(ToKeys("a b"));
 
-        Run([Own, "absent", Own], FileSamples.Keys("a -"));
-        await _bench.PlanAsync(ToKeys("a -"));
+        Run([Own, "absent", Own], FileSamples.Keys("a b"));
+        await _bench.PlanAsync(ToKeys("a b"));
     }
 
     [Fact]
