@@ -99,6 +99,11 @@ public static class HealthJudge
             return NoAccess(unseen);
         }
 
+        if (masters.Probes.FirstOrDefault(p => p.Api == ApiServerState.Unknown) is { } unclear)
+        {
+            return Unknown(HealthMessages.ProbeUnclear(unclear.Master));
+        }
+
         if (view.Error is { } error)
         {
             return readings.HasLasted(AccessKey, view.NodesBeganAt, NodesDelay) ? Unknown(HealthMessages.NodesUnread(error)) : null;
@@ -125,7 +130,7 @@ public static class HealthJudge
         found.AddRange(spec.ControlPlane.Concat(spec.Workers).Select(nodes.Of).OfType<HealthFinding>());
         var failed = spec.Members.IntersectBy(found.Where(f => f.Level != HealthLevel.Healthy).Select(f => f.HostId), m => m.HostId);
         var network = new NetworkFindings(readings, failed.Concat(nodes.Restarting).Select(m => m.NodeName).ToHashSet());
-        found.AddRange([.. network.OfPods(state?.Workloads ?? []), .. network.OfBalancers(masters.Probes)]);
+        found.AddRange([.. state is null ? [] : network.OfPods(state), .. network.OfBalancers(masters.Probes)]);
         return nodes.Restarting.Count == 0 ? found : [.. found, Work(readings, HealthMessages.Restarting(nodes.Restarting))];
     }
 

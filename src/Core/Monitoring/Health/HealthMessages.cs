@@ -15,6 +15,8 @@ internal static class HealthMessages
     public static Message NoAccess(IEnumerable<ClusterMember> masters, bool serves, Message reason) =>
         Texts.Variant(serves ? "Serving" : "Unseen", [Names(masters), reason]);
 
+    public static Message ProbeUnclear(ClusterMember master) => Texts.Get([master.NodeName]);
+
     public static Message NodesUnread(string error) => Texts.Get([error]);
 
     public static Message AllMastersDead(IReadOnlyList<ClusterMember> masters) =>

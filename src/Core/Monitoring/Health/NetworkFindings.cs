@@ -44,10 +44,16 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
         }
     }
 
-    public IEnumerable<HealthFinding> OfPods(IReadOnlyList<SystemWorkload> workloads)
+    /// <summary>While the pods cannot be read, earlier findings stay.</summary>
+    public IEnumerable<HealthFinding> OfPods(ClusterState state) =>
+        state.Workloads is { } workloads
+            ? OfPods(workloads)
+            : readings.View.Report.Findings.IntersectBy(Enum.GetValues<SystemWorkloadKind>().Select(KeyOf), f => f.Key);
+
+    private IEnumerable<HealthFinding> OfPods(IReadOnlyList<SystemWorkload> workloads)
     {
         var seenAt = readings.View.NodesBeganAt;
-        foreach (var workload in workloads.Where(w => IsShort(w) && !IsExplained(w)))
+        foreach (var workload in workloads.Where(w => IsShort(w) && (readings.IsAlarm(KeyOf(w.Kind)) || !IsExplained(w))))
         {
             var key = KeyOf(workload.Kind);
             if (!readings.IsFromDeployment(key, seenAt) && readings.HasLasted(key, seenAt, PodDelay))

@@ -52,8 +52,11 @@ internal sealed class Readings
     public bool HasLasted(string key, DateTimeOffset seenAt, TimeSpan time)
     {
         var since = Memory.Suspicions[key] = Before.Suspicions.GetValueOrDefault(key, seenAt);
-        return seenAt - since >= time;
+        return IsAlarm(key) || seenAt - since >= time;
     }
+
+    /// <summary>True if the finding has lowered the health of the previous report.</summary>
+    public bool IsAlarm(string key) => Before.Alarms.ContainsKey(key);
 
     /// <summary>The report with this judgement's memory.</summary>
     public HealthReport Remember(HealthReport report)

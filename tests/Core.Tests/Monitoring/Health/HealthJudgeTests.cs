@@ -218,6 +218,27 @@ public sealed class HealthJudgeTests
     }
 
     [Fact]
+    public void Judge_PodsCannotBeReadOnce_DoesNotEndTheirAlarm()
+    {
+        const string NoDns = "The cluster's DNS has 0 of 2 pods ready.";
+        _cluster.Pods(SystemWorkloadKind.Dns, 2, 0);
+        _cluster.Is(Healthy);
+        _cluster.Pass(60);
+        _cluster.Is(Degraded, NoDns);
+        _cluster.View = _cluster.View with { State = _cluster.View.State! with { Workloads = null } };
+        _cluster.Is(Degraded, NoDns);
+        _cluster.Pods(SystemWorkloadKind.Dns, 2, 0);
+        _cluster.Is(Degraded, NoDns);
+    }
+
+    [Fact]
+    public void Judge_ProbeSaysNothing_IsUnknown()
+    {
+        _cluster.Probe(2, ApiServerState.Unknown);
+        _cluster.Is(Unknown, "Master h2 cannot check its API server. Check that curl works there.");
+    }
+
+    [Fact]
     public void Judge_OwnPodNetworkIsMissing_SaysSoOnceForAllNodes()
     {
         _cluster.Cluster.Spec = _cluster.Cluster.Spec with { CniManifest = ClusterSpec.OwnNetwork };
