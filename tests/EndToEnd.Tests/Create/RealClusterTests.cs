@@ -86,6 +86,10 @@ public sealed partial class RealClusterTests
     {
         await browser.Page.ReloadAsync();
         await Assertions.Expect(browser.Page.GetByRole(AriaRole.Img, new() { NameRegex = OutOfService() })).ToBeVisibleAsync();
+        await Assertions.Expect(browser.Page.Locator(".page-title .status")).ToContainTextAsync("Degraded");
+        await Assertions
+            .Expect(browser.Page.Locator(".finding").First)
+            .ToContainTextAsync("Master h1 does not respond. One more failure stops the cluster.");
         await browser.ShootAsync("cluster-without-a-master", whole: true);
         await browser.Button("Use the dark theme").ClickAsync();
         await Assertions.Expect(browser.Button("Use the light theme")).ToBeVisibleAsync();

@@ -43,6 +43,8 @@ internal static class UpgradeWithClients
         Assert.Equal([next.Id], target.Hops);
         Assert.Empty(await UpgradeLab.FailedChecksAsync(scenario, id, next));
 
+        // Beside other tests, the simulator's masters can stall for long enough to be reported rightly.
+        await using var health = real ? await HealthWitness.BeginAsync(scenario, id) : null;
         // Their measurements with the simulator do not count.
         var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", Vip, real ? 10 : 2);
         await WatchPodsAsync(scenario);
@@ -51,7 +53,7 @@ internal static class UpgradeWithClients
         var upgrade = await scenario.StartAsync(new UpgradeCluster(id, target.Hops));
         await UntilSecondMasterAsync(scenario, upgrade, limit);
         await scenario.Panel.KillAsync();
-        await scenario.Panel.StartAsync();
+        await scenario.Panel.StartAsync(LabUpstream.Setting);
         await scenario.EndsAsync(upgrade, DeploymentStatus.Succeeded, limit);
         var phases = await clients.EndAsync();
         var queries = await scenario.Lab.RunAsync(Client, "systemctl stop watch-dns; cat /root/dns.log");
@@ -78,6 +80,11 @@ internal static class UpgradeWithClients
 
         await scenario.DoAsync(new AddNodes(id, [], [hosts[5].Id]), limit);
         await UpgradeLab.RunsAsync(scenario, id, next, 6);
+        if (health is not null)
+        {
+            await health.StayedHealthyAsync();
+            health.AssertNoMismatch();
+        }
     }
 
     private static Task<string> KeptAsync(Scenario scenario) =>
