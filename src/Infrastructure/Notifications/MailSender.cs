@@ -26,7 +26,7 @@ internal static class MailSender
         };
         using var mail = Compose(settings, message);
         await using var connection = await client.ConnectAsync(settings.Host, settings.EffectivePort, stop);
-        using var smtp = new Session(trust);
+        using var smtp = new Session(trust, message.Delivery.IsStuck) { ServerCertificateValidationCallback = Verify };
         try
         {
             await smtp.ConnectAsync(connection, settings.Host, settings.EffectivePort, security, stop);
@@ -45,9 +45,9 @@ internal static class MailSender
         }
         catch (SmtpCommandException e)
         {
-            var isFinal = e.ErrorCode == SmtpErrorCode.MessageNotAccepted && (int)e.StatusCode >= 500;
+            var status = e.ErrorCode == SmtpErrorCode.MessageNotAccepted ? DeliveryStatus.Failed : DeliveryStatus.Pending;
             var answer = message.Quote($"{(int)e.StatusCode} {e.Message}");
-            return new(isFinal ? DeliveryStatus.Failed : DeliveryStatus.Pending, DeliveryMessages.Refused(server, answer));
+            return new(status, DeliveryMessages.Refused(server, answer));
         }
     }
 
@@ -68,7 +68,15 @@ internal static class MailSender
         return mail;
     }
 
-    private sealed class Session(X509ChainPolicy? trust) : SmtpClient
+    // With false, the error would only say that a callback has rejected the certificate.
+    private static bool Verify(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors) =>
+        errors == SslPolicyErrors.None
+            ? true
+            : throw new System.Security.Authentication.AuthenticationException(
+                chain?.ChainStatus is [var fault, ..] ? fault.StatusInformation : errors.ToString()
+            );
+
+    private sealed class Session(X509ChainPolicy? trust, bool isStuck) : SmtpClient
     {
         public List<string> Refused { get; } = [];
 
@@ -78,11 +86,11 @@ internal static class MailSender
             RemoteCertificateValidationCallback remoteCertificateValidationCallback
         ) => new() { TargetHost = host, CertificateChainPolicy = trust };
 
-        // The closed mailbox of one colleague must not silence the channel for all others.
+        // The closed or full mailbox of one colleague must not silence the channel for all others.
         protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
         {
             Refused.Add(mailbox.Address);
-            if ((int)response.StatusCode < 500 || Refused.Count == message.To.Count)
+            if (((int)response.StatusCode < 500 && !isStuck) || Refused.Count == message.To.Count)
             {
                 base.OnRecipientNotAccepted(message, mailbox, response);
             }

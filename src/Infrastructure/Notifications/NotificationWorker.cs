@@ -32,19 +32,17 @@ internal sealed class NotificationWorker(
             && await deliveries.ClaimAsync(channelId, claim, stop) is { } delivery
         )
         {
-            // A panel that stops completes the attempt. Otherwise the next one would send it again.
-            var result = await sender.SendAsync(channel, secrets, delivery, CancellationToken.None);
-            var now = time.GetUtcNow();
-            await deliveries.FinishAsync(
-                delivery.After(result, now),
-                claim,
-                now + Pause(result, delivery.Attempts),
-                CancellationToken.None
-            );
-            if (result.Problem is { } problem && problem != delivery.Problem)
+            var (first, result) = await AttemptAsync(channel, secrets, delivery);
+            Delivery[] attempted = [first];
+
+            // No status code says reliably whether the channel is broken, or the receiver dislikes this one message. Another one shows it.
+            if (result.Status == DeliveryStatus.Failed && delivery.IsStuck && await deliveries.FindLaterAsync(delivery, stop) is { } later)
             {
-                Log.DeliveryProblem(logger, delivery.Id, channel.Name, problem.English);
+                (later, result) = await AttemptAsync(channel, secrets, later);
+                attempted = [later.Status == DeliveryStatus.Delivered ? first with { Status = DeliveryStatus.Failed } : first, later];
             }
+
+            await deliveries.FinishAsync(attempted, claim, time.GetUtcNow() + Pause(result, delivery.Attempts), CancellationToken.None);
         }
     }
 
@@ -91,10 +89,23 @@ internal sealed class NotificationWorker(
         }
     }
 
+    private async Task<(Delivery, SendResult)> AttemptAsync(NotificationChannel channel, ChannelSecrets secrets, Delivery delivery)
+    {
+        // A panel that stops completes the attempt. Otherwise the next one would send it again.
+        var result = await sender.SendAsync(channel, secrets, delivery, CancellationToken.None);
+        if (result.Problem is { } problem && problem != delivery.Problem)
+        {
+            Log.DeliveryProblem(logger, delivery.Id, channel.Name, problem.English);
+        }
+
+        var status = result.Status == DeliveryStatus.Delivered ? result.Status : DeliveryStatus.Pending;
+        return (delivery.After(result with { Status = status }, time.GetUtcNow()), result);
+    }
+
     // From 5 seconds to 5 minutes after a failure. A receiver can ask for up to an hour.
     private static TimeSpan Pause(SendResult result, int earlierAttempts)
     {
-        var least = result.Status == DeliveryStatus.Pending ? Math.Min(5 * Math.Pow(2, earlierAttempts), 300) : 0;
+        var least = result.Status != DeliveryStatus.Delivered ? Math.Min(5 * Math.Pow(2, earlierAttempts), 300) : 0;
         return TimeSpan.FromSeconds(Math.Clamp(result.RetryAfter.TotalSeconds, least, 3600));
     }
 

@@ -30,18 +30,16 @@ internal static class WebhookSender
         }
 
         var body = await ReadAsync(response, stop);
-        var code = kind == ChannelKind.Webhook ? null : Code(body, kind == ChannelKind.Feishu ? "code" : "errcode");
+        var code = Code(body, kind == ChannelKind.Feishu ? "code" : "errcode");
         // Slack says "ok", and services that imitate its format say other things.
         if (response.IsSuccessStatusCode && (kind == ChannelKind.Slack || code == 0))
         {
             return new(DeliveryStatus.Delivered, null, ChatPace);
         }
 
-        // A bot's codes are mostly about its key or its rate, which will be fixed or pass. These of DingTalk are about the content.
-        var isFinal = code is null ? status is 400 or 413 or 422 : code is >= 430101 and <= 430104;
         var retry = response.Headers.RetryAfter;
         return new(
-            isFinal ? DeliveryStatus.Failed : DeliveryStatus.Pending,
+            status is 408 or 429 or > 501 || retry is not null ? DeliveryStatus.Pending : DeliveryStatus.Failed,
             DeliveryMessages.Refused(server, message.Quote($"HTTP {status} {body}")),
             retry?.Delta ?? retry?.Date - now ?? TimeSpan.Zero
         );

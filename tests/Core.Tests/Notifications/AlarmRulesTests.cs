@@ -49,6 +49,14 @@ public sealed class AlarmRulesTests
     }
 
     [Fact]
+    public void Next_OutageWhileANodeFlaps_ItsEndIsNotDelayed()
+    {
+        Pass("Degraded 30 a, Healthy 30, Degraded 30 a, Healthy 30, Degraded 30 a, Down 30 quorum, Degraded 130 a");
+
+        Assert.EndsWith("Down Degraded", Sent, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Next_ManyNodesFailInTurn_SlowsDownExceptForAnOutage()
     {
         Pass(string.Join(", ", Enumerable.Range(0, 50).Select(i => $"Degraded 30 node{i}, Healthy 30")));

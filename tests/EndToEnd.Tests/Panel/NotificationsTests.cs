@@ -1,14 +1,20 @@
 using System.Net.Http.Json;
+using System.Security.Cryptography;
+using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Notifications;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+/// <summary>Needs no lab hosts.</summary>
 public sealed class NotificationsTests
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(8);
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -81,78 +87,99 @@ public sealed class NotificationsTests
     }
 
     [Fact]
-    public async Task Incident_TwoPanelsAndTroubledReceivers_EachGetsEverythingInOrder()
+    public async Task Alarm_TwoPanelsAreKilledWhileTheySend_IsNeitherLostNorDoubled()
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
-        await using var scenario = await Scenario.BeginAsync(1, postgres.ConnectionString);
         await using var good = await WebhookReceiver.StartAsync(Stop);
         await using var slow = await WebhookReceiver.StartAsync(Stop);
         await using var busy = await WebhookReceiver.StartAsync(Stop);
         (slow.Answer, busy.Answer) = (WebhookReceiver.Hangs, WebhookReceiver.Says(429, busy.Url, "10"));
-        scenario.Canaries.Add("a webhook's URL", WebhookReceiver.Token);
-        using var api = await scenario.ApiAsync();
-        foreach (var (name, url) in new[] { ("good", good.Url), ("slow", slow.Url), ("busy", busy.Url) })
-        {
-            (
-                await api.PostAsJsonAsync(
-                    "api/v1/notifications/channels",
-                    new
-                    {
-                        name,
-                        url,
-                        kind = "Webhook",
-                    },
-                    Stop
-                )
-            ).EnsureSuccessStatusCode();
-        }
-
-        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var creation = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
-        await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, Limit);
-        await UntilAsync(slow, EventTypes.DeploymentSucceeded);
-        await scenario.Panel.KillAsync();
-        slow.Answer = WebhookReceiver.Says(200);
-        await using var other = new PanelProcess(scenario.DataDirectory, postgres.ConnectionString) { HasUsers = true };
-        await Task.WhenAll(scenario.Panel.StartAsync(LabUpstream.Setting), other.StartAsync(LabUpstream.Setting));
-
-        await scenario.Lab.DoAsync("cut", "h1");
-        await UntilAsync(good, EventTypes.HealthChanged);
-        await using var browser = await scenario.BrowseAsync();
-        await browser.SignInAsync(scenario.AdministratorPassword);
-        await browser.Link("Notifications").ClickAsync();
-        await Assertions.Expect(browser.Page.GetByLabel("Channel busy")).ToContainTextAsync("Retrying");
-        await browser.ShootAsync("notifications-retrying", whole: true);
-        await browser.Page.GotoAsync($"/clusters/{creation.ClusterId}");
+        var data = Directory.CreateTempSubdirectory("clusterpanel-e2e-").FullName;
+        await File.WriteAllTextAsync(Path.Combine(data, "master.key"), Convert.ToBase64String(RandomNumberGenerator.GetBytes(32)), Stop);
+        File.SetUnixFileMode(Path.Combine(data, "master.key"), UnixFileMode.UserRead);
+        var cluster = await AddUnreadableClusterAsync(data, postgres.ConnectionString);
+        await using var panel = new PanelProcess(data, postgres.ConnectionString);
+        await using var other = new PanelProcess(data, postgres.ConnectionString);
+        await Task.WhenAll(panel.StartAsync(LabUpstream.Setting), other.StartAsync(LabUpstream.Setting));
+        using var api = new HttpClient { BaseAddress = new Uri(panel.Address + "/") };
+        var password = Canaries.NewPassword();
+        await panel.SetUpAsync(api, password);
+        await using var browser = await Browser.OpenAsync(panel.Address);
+        await browser.SignInAsync(password);
+        await browser.Page.GotoAsync($"/clusters/{cluster}");
         await browser.Button("Mute").ClickAsync();
         await browser.Page.GetByText("No notifications for 1 hour").ClickAsync();
         await Assertions.Expect(browser.Button("Unmute")).ToBeVisibleAsync();
-        await browser.ShootAsync("notifications-muted");
-        busy.Answer = WebhookReceiver.Says(200);
-        await scenario.Lab.DoAsync("reconnect", "h1");
-        await Poll.UntilAsync(IsHealthyAsync, "a healthy cluster", Limit);
-        await browser.Button("Unmute").ClickAsync();
-
-        foreach (var receiver in new[] { good, slow, busy })
+        foreach (var (name, url) in new[] { ("good", good.Url), ("slow", slow.Url), ("busy", busy.Url) })
         {
-            await UntilAsync(receiver, EventTypes.HealthRecovered);
-            var types = receiver.Posts.DistinctBy(p => p.Text("id")).Select(p => p.Type);
-            Assert.Equal([EventTypes.DeploymentSucceeded, EventTypes.HealthChanged, EventTypes.HealthRecovered], types);
-            // Only what was on its way during the kill may be repeated.
-            Assert.Equal(2, receiver.Posts.Count(p => p.Type != EventTypes.DeploymentSucceeded));
+            var channel = new
+            {
+                name,
+                url,
+                kind = "Webhook",
+            };
+            (await api.PostAsJsonAsync("api/v1/notifications/channels", channel, Stop)).EnsureSuccessStatusCode();
         }
 
-        Assert.True(slow.Posts.Count > 3, "The attempt of the killed panel was not repeated.");
+        await browser.ShootAsync("notifications-muted");
+        await browser.Button("Unmute").ClickAsync();
+        await Task.WhenAll(UntilAsync(good, 1), UntilAsync(slow, 1));
+        await browser.Link("Notifications").ClickAsync();
+        await Assertions.Expect(browser.Page.GetByLabel("Channel good")).ToContainTextAsync("Delivered");
+        await Assertions.Expect(browser.Page.GetByLabel("Channel busy")).ToContainTextAsync("Retrying");
+        await browser.ShootAsync("notifications-retrying", whole: true);
+        await UntilAsync(slow, slow.Posts.Count + 1);
+        await Task.WhenAll(panel.KillAsync(), other.KillAsync());
+        var again = Task.WhenAll(UntilAsync(slow, slow.Posts.Count + 1), UntilAsync(busy, busy.Posts.Count + 1));
+        slow.Answer = busy.Answer = WebhookReceiver.Says(200);
+        await panel.StartAsync(LabUpstream.Setting);
+        await again;
 
-        async Task<bool> IsHealthyAsync() =>
-            (await api.GetFromJsonAsync<System.Text.Json.JsonElement>($"api/v1/clusters/{creation.ClusterId}", Stop))
-                .GetProperty("health")
-                .GetProperty("level")
-                .ValueEquals("Healthy");
+        Assert.Equal("Unknown", Assert.Single(good.Posts).Text("data.health"));
+        Assert.Single(slow.Posts.DistinctBy(p => p.Body));
+        Assert.Single(busy.Posts.DistinctBy(p => p.Body));
+        Assert.DoesNotContain(WebhookReceiver.Token, panel.Output + other.Output, StringComparison.Ordinal);
+        await panel.KillAsync();
+        Directory.Delete(data, recursive: true);
     }
 
-    private static Task UntilAsync(WebhookReceiver receiver, string type) =>
-        Poll.UntilAsync(() => Task.FromResult(receiver.Posts.Any(p => p.Type == type)), type, Limit);
+    // Nobody has approved the key of its host, so no panel connects to it.
+    private static async Task<Guid> AddUnreadableClusterAsync(string data, string database)
+    {
+        await using var backend = await PanelBackend.OpenAsync(data, database);
+        var entry = Actor.Panel.Did("test.seed", "the test");
+        var secrets = new CredentialSecrets { Password = Canaries.NewPassword() };
+        var credential = await backend.Credentials.AddAsync("root", "root", CredentialKind.Password, secrets, null, Stop);
+        var host = new Host
+        {
+            Name = "h1",
+            Address = "127.0.0.1",
+            CredentialId = credential.Id,
+        };
+        await backend.Inventory.AddAsync([host], entry, Stop);
+        var spec = new ClusterSpec
+        {
+            Name = "blue",
+            PackageId = Guid.NewGuid(),
+            Version = new KubernetesVersion(1, 34, 1),
+            CniManifest = "conf/net/cni.yaml",
+            Members = [new ClusterMember(host.Id, host.Name, host.Name, host.Address, NodeRole.ControlPlane, null)],
+        };
+        var cluster = new Cluster
+        {
+            Name = spec.Name,
+            Spec = spec,
+            CreatedAt = DateTimeOffset.UtcNow,
+        };
+        var creation = Deployment.Queued(cluster, DeploymentKind.CreateCluster, "admin", cluster.CreatedAt);
+        await backend.Journal.CreateClusterAsync(cluster, creation, new Plan("Create blue", [], spec), entry, Stop);
+        await backend.Leases.SucceedAsync((await backend.Leases.ClaimAsync("test", Stop))!, spec, null, Stop);
+        return cluster.Id;
+    }
+
+    private static Task UntilAsync(WebhookReceiver receiver, int posts) =>
+        Poll.UntilAsync(() => Task.FromResult(receiver.Posts.Count >= posts), $"request {posts}", Limit);
 }

@@ -64,6 +64,11 @@ public abstract class DeliveryTests(IDatabases databases) : DatabaseTests(databa
 
         Assert.Equal("""["No quorum."]""", Assert.Single(receiver.Posts).Text("data.lines"));
         Assert.Null(await Alarms.FindAsync(cluster.Id, Stop));
+
+        await Channels.DeleteAsync(channel, TestPanel.Seeded, Stop);
+        var successor = await AddAsync(null);
+        await Alarms.AdvanceAsync(Stop);
+        Assert.Equal([EventTypes.HealthChanged], await TypesAsync(successor));
     }
 
     [Fact]
@@ -90,12 +95,46 @@ public abstract class DeliveryTests(IDatabases databases) : DatabaseTests(databa
         Assert.True(await Channels.CountDeliveriesAsync(Stop) is [{ Pending: 0, Delivered: 2, OldestPending: null }]);
     }
 
+    [Theory]
+    [InlineData("deployment.failed", "Delivered Pending Failed")]
+    [InlineData("deployment", "Pending Pending Pending")]
+    public async Task Send_ReceiverRefusesMessages_GivesOneUpOnlyIfALaterOneArrives(string refused, string newestFirst)
+    {
+        await using var receiver = await WebhookReceiver.StartAsync(Stop);
+        receiver.Answer = c => WebhookReceiver.Says(receiver.Posts.Last().Type.Contains(refused, StringComparison.Ordinal) ? 400 : 200)(c);
+        var channel = await AddAsync(receiver);
+        await EndAsync(DeploymentStatus.Failed);
+        await EndAsync(DeploymentStatus.Failed);
+        await EndAsync(DeploymentStatus.Succeeded);
+
+        for (var attempt = 0; attempt < 5; attempt++)
+        {
+            await SendAsync(channel, afterSeconds: 300);
+        }
+
+        Assert.Equal(newestFirst, string.Join(' ', (await Channels.ListDeliveriesAsync(channel, 9, Stop)).Select(d => d.Status)));
+    }
+
+    [Fact]
+    public async Task Finish_ChannelWasSavedDuringTheAttempt_DoesNotPause()
+    {
+        var (id, claim) = (await AddAsync(null), Guid.NewGuid());
+        await EndAsync(DeploymentStatus.Failed);
+        var delivery = (await Queue.ClaimAsync(id, claim, Stop))!;
+
+        await Channels.SaveAsync(new("fixed", ChannelKind.Webhook) { Id = id }, new(), TestPanel.Seeded, Stop);
+        await Queue.FinishAsync([delivery], claim, _time.GetUtcNow().AddMinutes(5), Stop);
+
+        Assert.True((await Queue.ListDueAsync(Stop))[id]);
+    }
+
     [Fact]
     public async Task Tick_OneReceiverHangs_TheOtherGetsEverything()
     {
         await using var slow = await WebhookReceiver.StartAsync(Stop);
         await using var quick = await WebhookReceiver.StartAsync(Stop);
-        slow.Answer = WebhookReceiver.Hangs;
+        var release = new TaskCompletionSource();
+        slow.Answer = _ => release.Task;
         await AddAsync(slow);
         await AddAsync(quick);
         await EndAsync(DeploymentStatus.Failed);
@@ -104,10 +143,10 @@ public abstract class DeliveryTests(IDatabases databases) : DatabaseTests(databa
 
         await worker.TickAsync(Stop);
         await Eventually.TrueAsync(() => quick.Posts.Count == 2 && slow.Posts.Count == 1);
-        _time.Advance(TimeSpan.FromSeconds(20));
+        release.SetResult();
         await worker.Sending;
 
-        Assert.Equal([0, 2], (await Channels.CountDeliveriesAsync(Stop)).Select(c => c.Pending).Order());
+        Assert.Equal([2, 2], (await Channels.CountDeliveriesAsync(Stop)).Select(c => c.Delivered));
     }
 
     [Fact]
@@ -123,7 +162,7 @@ public abstract class DeliveryTests(IDatabases databases) : DatabaseTests(databa
         await Panel.ExecuteAsync($"""UPDATE "Channels" SET "ClaimedUntil" = 1""");
         await SendAsync(channel);
         // If it was only suspended, its result comes too late.
-        await Queue.FinishAsync(lost, claim, _time.GetUtcNow(), Stop);
+        await Queue.FinishAsync([lost], claim, _time.GetUtcNow(), Stop);
         await SendAsync(channel);
 
         Assert.Equal($"{lost.Id}", Assert.Single(receiver.Posts).Text("id"));

@@ -34,7 +34,7 @@ public sealed class MailSenderTests : SenderTests
 
         await FailsAsync(good, new(Password: "wrong"), "refused the authentication: 535");
         await FailsAsync(good, new(), "Authentication required");
-        await FailsAsync(good with { Authorities = "" }, Password, "UntrustedRoot.*private CA");
+        await FailsAsync(good with { Authorities = "" }, Password, "self.signed.*private CA");
         await FailsAsync(good with { Mail = server.Settings with { Host = "localhost" } }, Password, "NameMismatch");
         await FailsAsync(good with { Mail = plain.Settings with { Security = MailSecurity.StartTls } }, Password, "STARTTLS");
         await FailsAsync(good with { Mail = server.Settings with { To = ["gone@example.org"] } }, Password, "550 No such user");
@@ -46,18 +46,20 @@ public sealed class MailSenderTests : SenderTests
     }
 
     [Fact]
-    public async Task Send_RecipientOrTextIsRefusedForGood_IsNotRetried()
+    public async Task Send_OneRecipientIsRefusedOrDeferredForLong_ReachesTheOthers()
     {
         await using var server = await SmtpServer.StartAsync(MailSecurity.StartTls, Stop);
         var channel = Channel(server) with { Mail = server.Settings with { To = ["gone@example.org", "ops@example.org"] } };
 
         var partly = await SendAsync(channel, Password);
+        Attempts = 3;
+        await SendAsync(channel with { Mail = server.Settings with { To = ["later@example.org", "ops@example.org"] } }, Password);
         News = News with { Title = "SPAM" };
         var refused = await SendAsync(channel, Password);
 
         Assert.Equal((DeliveryStatus.Delivered, "Delivery.RecipientsRefused"), (partly.Status, partly.Problem?.Code));
         Assert.Equal(DeliveryStatus.Failed, refused.Status);
-        Assert.Single(server.Mails);
+        Assert.Equal(2, server.Mails.Count);
     }
 
     private static NotificationChannel Channel(SmtpServer server) =>

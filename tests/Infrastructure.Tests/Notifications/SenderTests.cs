@@ -17,13 +17,15 @@ public abstract class SenderTests
 
     protected Guid Id { get; } = Guid.NewGuid();
 
+    protected int Attempts { get; set; }
+
     protected Notification News { get; set; } = new(EventTypes.HealthChanged, Sample.Noon, "Blue is down", ["h2 does not respond."]);
 
     protected Task<SendResult> SendAsync(NotificationChannel channel, ChannelSecrets secrets) =>
         new NotificationSender(Options.Create(Settings), Time).SendAsync(
             channel,
             secrets,
-            new(channel.Id, News, News.At) { Id = Id },
+            new(channel.Id, News, News.At) { Id = Id, Attempts = Attempts },
             Stop
         );
 }

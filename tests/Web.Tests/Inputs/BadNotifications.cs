@@ -14,7 +14,7 @@ internal static class BadNotifications
         "",
         """{"host":"a.invalid","user":"a","password":"canary","from":"a@b","to":["a@b"]}"""
     );
-    private static readonly ApiRequest Mute = new("PUT", "/clusters/{cluster}/mute");
+    private static readonly ApiRequest Mute = new("PUT", "/clusters/{prod}/mute");
 
     public static IEnumerable<BadInput> Rows() =>
         [

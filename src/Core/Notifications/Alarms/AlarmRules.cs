@@ -86,8 +86,9 @@ public static class AlarmRules
             return true;
         }
 
+        var deciding = state.Causes.Where(c => state.Reported != HealthLevel.Down || c.Key == DownKey);
         var settling =
-            state.Causes.Any(c => c is { IsReported: true, Flaps: true }) ? FlappingPause
+            deciding.Any(c => c is { IsReported: true, Flaps: true }) ? FlappingPause
             : state.Level == HealthLevel.Healthy ? EndAfter
             : Recovery;
         // A node that flaps after an outage must not hide its end.

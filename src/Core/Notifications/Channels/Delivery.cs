@@ -24,6 +24,9 @@ public sealed record Delivery(Guid ChannelId, Notification Notification, DateTim
     /// <summary>What went wrong in it, or null.</summary>
     public Message? Problem { get; init; }
 
+    /// <summary>True after so many attempts that other messages and recipients should no longer wait for it.</summary>
+    public bool IsStuck => Attempts >= 3;
+
     /// <summary>This delivery after another attempt.</summary>
     public Delivery After(SendResult result, DateTimeOffset now) =>
         this with

@@ -8,7 +8,7 @@ public interface INotificationSender
 }
 
 /// <summary>How an attempt ended.</summary>
-/// <param name="Status">Failed only if the receiver rejects this very message, which must not block those after it.</param>
+/// <param name="Status">Failed for a refusal that may be about this very message, Pending for any other fault.</param>
 /// <param name="Problem">What went wrong, or null.</param>
 /// <param name="RetryAfter">How long the receiver wants no further message.</param>
 public sealed record SendResult(DeliveryStatus Status, Message? Problem = null, TimeSpan RetryAfter = default);

@@ -2,6 +2,7 @@ using System.Text.Json;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Notifications;
+using ClusterPanel.Infrastructure.Persistence.Rows;
 using ClusterPanel.Infrastructure.Secrets;
 using Microsoft.EntityFrameworkCore;
 
@@ -29,7 +30,7 @@ internal sealed class ChannelStore(IDbContextFactory<AppDbContext> factory, Secr
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         if (await db.Channels.FindAsync([channel.Id], cancellationToken) is { } row)
         {
-            (row.Name, row.Channel, row.Secrets, row.DueAt) = (channel.Name, channel, encrypted, DateTimeOffset.UnixEpoch);
+            (row.Name, row.Channel, row.Secrets, row.DueAt) = (channel.Name, channel, encrypted, ChannelRow.AtOnce);
             // Otherwise two changes at once could leave the password of one with the server of the other.
             db.Entry(row).Property(r => r.Channel).IsModified = true;
         }
@@ -62,6 +63,10 @@ internal sealed class ChannelStore(IDbContextFactory<AppDbContext> factory, Secr
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         await db.DeleteAsync(db.Channels.Where(r => r.Id == id), entry, time, cancellationToken);
         await db.Deliveries.Where(d => d.ChannelId == id).ExecuteDeleteAsync(cancellationToken);
+        // After the last channel, nobody is left who knows what was reported.
+        await db
+            .Alarms.Where(a => !db.Channels.Any())
+            .ExecuteUpdateAsync(s => s.SetProperty(a => a.State, (string?)null), cancellationToken);
     }
 
     public async Task AddTestAsync(Delivery test, AuditEntry entry, CancellationToken cancellationToken)
@@ -73,7 +78,7 @@ internal sealed class ChannelStore(IDbContextFactory<AppDbContext> factory, Secr
         if (test.Status == DeliveryStatus.Delivered)
         {
             var channel = db.Channels.Where(r => r.Id == test.ChannelId);
-            await channel.ExecuteUpdateAsync(s => s.SetProperty(r => r.DueAt, test.CreatedAt), cancellationToken);
+            await channel.ExecuteUpdateAsync(s => s.SetProperty(r => r.DueAt, ChannelRow.AtOnce), cancellationToken);
         }
     }
 

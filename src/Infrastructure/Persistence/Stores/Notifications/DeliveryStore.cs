@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Notifications;
+using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
@@ -44,27 +45,41 @@ internal sealed class DeliveryStore(IDbContextFactory<AppDbContext> factory, Tim
                     .Where(d => d.ChannelId == channelId && d.Status == DeliveryStatus.Pending && channel.Any(c => c.DueAt <= now))
                     .OrderBy(d => d.Number)
                     .FirstOrDefaultAsync(cancellationToken);
-                if (next is null)
-                {
-                    await channel.ExecuteUpdateAsync(s => s.SetProperty(c => c.Claim, (Guid?)null), cancellationToken);
-                }
-
+                await (
+                    next is null
+                        ? channel.ExecuteUpdateAsync(s => s.SetProperty(c => c.Claim, (Guid?)null), cancellationToken)
+                        : channel.ExecuteUpdateAsync(s => s.SetProperty(c => c.DueAt, now), cancellationToken)
+                );
                 return next;
             },
             cancellationToken
         );
 
-    /// <summary>Stores the result of an attempt and frees the channel, unless another process has claimed it since.</summary>
-    public Task FinishAsync(Delivery delivery, Guid claim, DateTimeOffset dueAt, CancellationToken cancellationToken) =>
+    /// <summary>Of the deliveries that wait behind this one, the first with the fewest attempts, or null.</summary>
+    public async Task<Delivery?> FindLaterAsync(Delivery first, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        return await db
+            .Deliveries.AsNoTracking()
+            .Where(d => d.ChannelId == first.ChannelId && d.Status == DeliveryStatus.Pending && d.Number > first.Number)
+            .OrderBy(d => d.Attempts)
+            .ThenBy(d => d.Number)
+            .FirstOrDefaultAsync(cancellationToken);
+    }
+
+    /// <summary>Stores the results of attempts and frees the channel, unless another process has claimed it since.</summary>
+    public Task FinishAsync(IEnumerable<Delivery> attempted, Guid claim, DateTimeOffset dueAt, CancellationToken cancellationToken) =>
         factory.InTransactionAsync(
             async db =>
             {
-                var freed = await db
-                    .Channels.Where(c => c.Id == delivery.ChannelId && c.Claim == claim)
-                    .ExecuteUpdateAsync(s => s.SetProperty(c => c.Claim, (Guid?)null).SetProperty(c => c.DueAt, dueAt), cancellationToken);
-                if (freed > 0)
+                var channel = db.Channels.Where(c => c.Claim == claim);
+                // A channel that was fixed during the attempt does not pause.
+                await channel
+                    .Where(c => c.DueAt != ChannelRow.AtOnce)
+                    .ExecuteUpdateAsync(s => s.SetProperty(c => c.DueAt, dueAt), cancellationToken);
+                if (await channel.ExecuteUpdateAsync(s => s.SetProperty(c => c.Claim, (Guid?)null), cancellationToken) > 0)
                 {
-                    db.Deliveries.Update(delivery);
+                    db.Deliveries.UpdateRange(attempted);
                     await db.SaveChangesAsync(cancellationToken);
                 }
             },
