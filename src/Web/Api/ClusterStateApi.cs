@@ -71,7 +71,7 @@ internal static class ClusterStateApi
     )
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        return Page<HistoryAnswer>.Of(await history.ReadAsync(cluster.Id, stop), skip, take, HistoryAnswer.Of);
+        return Page<HistoryAnswer>.Of(await history.ReadAsync(cluster, stop), skip, take, HistoryAnswer.Of);
     }
 
     private static async Task<EtcdAnswer> EtcdAsync(Guid id, ClusterService clusters, CancellationToken stop) =>

@@ -11,7 +11,7 @@ public sealed class FakeHealthHistory : IHealthHistoryStore
         Task.FromResult<IReadOnlyList<HealthPeriod>>([.. Periods.GroupBy(p => p.ClusterId).Select(g => g.Last())]);
 
     public Task<IReadOnlyList<HealthPeriod>> ListAsync(Guid clusterId, DateTimeOffset since, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<HealthPeriod>>([.. Periods.Where(p => p.ClusterId == clusterId && p.ConfirmedAt >= since)]);
+        Task.FromResult<IReadOnlyList<HealthPeriod>>([.. Periods.Where(p => p.ClusterId == clusterId)]);
 
     public Task AddAsync(HealthPeriod period, HealthPeriod? previous, CancellationToken cancellationToken) =>
         throw new NotSupportedException();

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.Core.Monitoring;
@@ -9,19 +10,23 @@ public sealed class HealthHistoryService(IAccess access, IHealthHistoryStore sto
     private const int MostDeployments = 10_000;
 
     /// <summary>The health of the last days, oldest first.</summary>
-    public async Task<IReadOnlyList<HistoryEntry>> ReadHealthAsync(Guid clusterId, int days, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<HistoryEntry>> ReadHealthAsync(Cluster cluster, int days, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var now = time.GetUtcNow();
-        return [.. HistoryEntry.Of(await store.ListAsync(clusterId, now.AddDays(-days), cancellationToken), now)];
+        var since = now.AddDays(-days);
+        var entries = HistoryEntry.Of(await store.ListAsync(cluster.Id, since, cancellationToken), now);
+
+        // After a reset, there is no health to know.
+        return [.. entries.Where(e => e.To is null ? cluster.Status == ClusterStatus.Ready : e.To >= since)];
     }
 
     /// <summary>Health and deployments of the last <see cref="HealthPeriod.KeptDays"/> days, newest first.</summary>
-    public async Task<IReadOnlyList<HistoryEntry>> ReadAsync(Guid clusterId, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<HistoryEntry>> ReadAsync(Cluster cluster, CancellationToken cancellationToken)
     {
-        var health = await ReadHealthAsync(clusterId, HealthPeriod.KeptDays, cancellationToken);
+        var health = await ReadHealthAsync(cluster, HealthPeriod.KeptDays, cancellationToken);
         var since = time.GetUtcNow().AddDays(-HealthPeriod.KeptDays);
-        var changes = (await deployments.ListAsync(clusterId, MostDeployments, cancellationToken)).Select(HistoryEntry.Of);
+        var changes = (await deployments.ListAsync(cluster.Id, MostDeployments, cancellationToken)).Select(HistoryEntry.Of);
         return [.. health.Reverse().Concat(changes.Where(c => c.To is null || c.To >= since)).OrderByDescending(e => e.From)];
     }
 }

@@ -78,7 +78,7 @@ public sealed class HealthRecorder(IHealthHistoryStore store, ClusterViews views
     {
         var before = _seen;
         _seen = [];
-        foreach (var (id, report) in views.Reports.Where(r => r.Report.ReadAt is not null))
+        foreach (var (id, report) in views.Reports.Where(r => IsCurrent(r.Report, now)))
         {
             // An upgrade would otherwise add periods for each node. The time line shows the deployment itself.
             var findings = report.Findings.Where(f => f.Key != HealthFinding.WorkKey).ToList();
@@ -106,6 +106,10 @@ public sealed class HealthRecorder(IHealthHistoryStore store, ClusterViews views
     }
 
     private bool IsOwn(HealthPeriod period, DateTimeOffset now) => period.Writer == _writer && period.Lasts(now);
+
+    // If the watch hangs, its last report must not stay green forever.
+    private static bool IsCurrent(HealthReport report, DateTimeOffset now) =>
+        report.ReadAt is { } read && (report.Level == HealthLevel.Unknown || now - read <= HealthJudge.MaximumAge + HealthPeriod.Lapse);
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 }

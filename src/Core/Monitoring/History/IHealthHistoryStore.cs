@@ -6,7 +6,7 @@ public interface IHealthHistoryStore
     /// <summary>The latest period of each cluster that has one.</summary>
     Task<IReadOnlyList<HealthPeriod>> ListLatestAsync(CancellationToken cancellationToken);
 
-    /// <summary>A cluster's periods that were confirmed at or after a time, oldest first.</summary>
+    /// <summary>A cluster's periods, oldest first, from the last one that had begun at a time.</summary>
     Task<IReadOnlyList<HealthPeriod>> ListAsync(Guid clusterId, DateTimeOffset since, CancellationToken cancellationToken);
 
     /// <summary>Adds a cluster's next period. Does nothing if another panel was faster, or the cluster was removed.</summary>

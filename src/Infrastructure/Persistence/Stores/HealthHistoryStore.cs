@@ -15,7 +15,8 @@ internal sealed class HealthHistoryStore(IDbContextFactory<AppDbContext> factory
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         var own = db.HealthPeriods.AsNoTracking().Where(p => p.ClusterId == clusterId);
-        return await own.Where(p => p.ConfirmedAt >= since).OrderBy(p => p.Id).ToListAsync(cancellationToken);
+        var first = await own.Where(p => p.From <= since).MaxAsync(p => (long?)p.Id, cancellationToken) ?? 0;
+        return await own.Where(p => p.Id >= first).OrderBy(p => p.Id).ToListAsync(cancellationToken);
     }
 
     public Task AddAsync(HealthPeriod period, HealthPeriod? previous, CancellationToken cancellationToken) =>

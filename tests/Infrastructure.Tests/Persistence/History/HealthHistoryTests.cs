@@ -107,7 +107,7 @@ public abstract class HealthHistoryTests(IDatabases databases) : DatabaseTests(d
         await RaceAsync(null);
         await RaceAsync(Assert.Single(await Store.ListLatestAsync(Stop)));
 
-        var stored = await Store.ListAsync(cluster.Id, Sample.Noon, Stop);
+        var stored = await Store.ListAsync(cluster.Id, Sample.Noon.AddDays(-1), Stop);
         Assert.Equal([false, true], stored.Select(p => p.IsLatest));
         Assert.Equal(finding, Assert.Single(stored[1].Findings));
         Assert.Equal(finding.Text.Code, stored[1].Findings[0].Text.Code);
@@ -132,6 +132,17 @@ public abstract class HealthHistoryTests(IDatabases databases) : DatabaseTests(d
         await Store.RemoveOldAsync(Sample.Noon.AddSeconds(20), Stop);
 
         Assert.Equal("Healthy 10-", await HistoryAsync());
+    }
+
+    [Fact]
+    public async Task List_TimeIsInAGap_BeginsWithThePeriodBefore()
+    {
+        await WatchAsync(5, Down);
+        await WatchAsync(5, Degraded);
+        await WatchAsync(90);
+        await WatchAsync(1, Healthy);
+
+        Assert.Equal([Degraded, Healthy], (await Store.ListAsync(_cluster!.Value, Sample.Noon.AddSeconds(50), Stop)).Select(p => p.Level));
     }
 
     // Each level is what one panel sees; with null, it does not run. The text of a finding changes every second.

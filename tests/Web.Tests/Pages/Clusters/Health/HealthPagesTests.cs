@@ -118,6 +118,19 @@ public sealed class HealthPagesTests : ClusterPageContext
         Assert.Contains("No quorum.", page.Markup, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task History_ClusterWasReset_EndsWithItsLastHealth()
+    {
+        var cluster = await AddReadyClusterAsync();
+        History.Periods.Add(new(cluster.Id, HealthLevel.Healthy, [], Time.GetUtcNow().AddHours(-2), Time.GetUtcNow().AddHours(-1)));
+        cluster.Status = ClusterStatus.Removed;
+
+        Assert.Equal(
+            ["Deployment", "Healthy"],
+            Render<HistoryPage>(p => p.Add(c => c.Id, cluster.Id)).FindAll("li > .status").Select(Text)
+        );
+    }
+
     private static string Text(IElement element) => element.TextContent.Trim();
 
     private async Task ReportAsync(Cluster cluster, params HealthFinding[] findings)

@@ -53,6 +53,8 @@ public sealed class EtcdPanelTests : ClusterPageContext
         Assert.Contains("master1", waits.Find("table.past").TextContent, StringComparison.Ordinal);
         Assert.Contains("no member responds", waits.Find("section[aria-label=etcd] [role=status]").TextContent, StringComparison.Ordinal);
         Assert.Contains($"the etcd of {masters[1].HostName} has not reported it.", waits.Markup, StringComparison.Ordinal);
+        Assert.DoesNotContain("/etcd/recover", waits.Markup, StringComparison.Ordinal);
+        Assert.Contains($"/clusters/{cluster.Id}/etcd/recover", knows.Markup, StringComparison.Ordinal);
         Assert.Contains($"Of the reachable masters, {masters[1].HostName} has the newest data.", knows.Markup, StringComparison.Ordinal);
     }
 

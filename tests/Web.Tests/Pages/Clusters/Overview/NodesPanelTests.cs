@@ -51,6 +51,9 @@ public sealed class NodesPanelTests : ClusterPageContext
 
         await UntilAsync(() => Assert.Contains("Last seen: Ready", Row(page, "worker1"), StringComparison.Ordinal));
         Assert.DoesNotContain("5 of 5 ready", page.Markup, StringComparison.Ordinal);
+        await UntilAsync(() => Button(page, "Why the nodes cannot be read"));
+        await ClickAsync(page, "Why the nodes cannot be read");
+        Assert.Contains("No master answers", page.Find("section[aria-label=Nodes]").TextContent, StringComparison.Ordinal);
     }
 
     // A host with the same name replaces a master, so both are members.

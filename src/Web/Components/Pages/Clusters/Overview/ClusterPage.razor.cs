@@ -60,7 +60,7 @@ public sealed partial class ClusterPage
     private async Task LoadAsync(bool soon)
     {
         _deployments = await Deployments.ListAsync(Id, 50, Leaving);
-        _lastDay = await History.ReadHealthAsync(Id, days: 1, Leaving);
+        _lastDay = await History.ReadHealthAsync(Cluster, days: 1, Leaving);
         _view = await Clusters.ViewAsync(Id, soon, Leaving);
     }
 

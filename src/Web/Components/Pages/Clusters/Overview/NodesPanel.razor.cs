@@ -29,6 +29,13 @@ public sealed partial class NodesPanel
     [Parameter]
     public IReadOnlyList<MasterProbe> Probes { get; set; } = [];
 
+    [Parameter]
+    public IReadOnlyList<NodeDrift> Drift { get; set; } = [];
+
+    /// <summary>Why the cluster cannot be read now, or null.</summary>
+    [Parameter]
+    public string? Error { get; set; }
+
     /// <summary>True if a deployment of the cluster is in progress.</summary>
     [Parameter]
     public bool Busy { get; set; }
