@@ -13,6 +13,17 @@ namespace ClusterPanel.Web.Tests.Pages;
 public sealed class HostsPageTests : WebTestContext
 {
     [Fact]
+    public async Task Table_HostWasSwitchedOff_ShowsWhenItLastResponded()
+    {
+        var host = (await AddUsableHostsAsync())[0];
+        (host.AnsweredAt, host.LastError) = (Time.GetUtcNow().AddHours(-3), "There is no route to it.");
+
+        var cells = Render<HostsPage>().Find("tbody tr").Children.Select(c => c.TextContent.Trim());
+
+        Assert.Equal(["Failing", "3 h ago"], cells.Skip(4).Take(2));
+    }
+
+    [Fact]
     public void Page_NoCredential_LeadsToCredentials()
     {
         var page = Render<HostsPage>();

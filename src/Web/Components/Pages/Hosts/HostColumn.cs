@@ -7,6 +7,7 @@ public enum HostColumn
     Endpoint,
     User,
     State,
+    LastSeen,
     OperatingSystem,
     Architecture,
     Cpus,

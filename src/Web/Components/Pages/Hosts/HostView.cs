@@ -96,6 +96,7 @@ public sealed partial class HostView
                 HostColumn.Endpoint => row.Host.Endpoint,
                 HostColumn.User => row.User,
                 HostColumn.State => ((int)row.Host.Condition).ToString(CultureInfo.InvariantCulture),
+                HostColumn.LastSeen => row.Host.AnsweredAt?.ToUnixTimeSeconds().ToString(CultureInfo.InvariantCulture),
                 HostColumn.OperatingSystem => row.Host.Facts?.OperatingSystem,
                 HostColumn.Architecture => row.Host.Facts?.Architecture,
                 HostColumn.Cpus => row.Host.Facts?.Cpus.ToString(CultureInfo.InvariantCulture),
