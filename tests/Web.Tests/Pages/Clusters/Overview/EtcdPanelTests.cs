@@ -23,7 +23,7 @@ public sealed class EtcdPanelTests : ClusterPageContext
 
         Assert.Empty(fresh.FindAll("section.past"));
         Assert.Equal(2, old.FindAll("section.past").Count);
-        Assert.Contains("last seen", old.Find("section[aria-label=etcd] .panel-head").TextContent, StringComparison.Ordinal);
+        Assert.Contains("as of", old.Find("section[aria-label=etcd] .panel-head").TextContent, StringComparison.Ordinal);
     }
 
     [Fact]

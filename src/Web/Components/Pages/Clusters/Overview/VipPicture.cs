@@ -76,7 +76,7 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
         var below = name == address ? "" : address;
         return seen switch
         {
-            [] when health.Balancers.Count == 0 => new Box(name, below, "unknown: no worker responds", Severity.Warning),
+            [] when health.Balancers.Count == 0 => new Box(name, below, "unknown", Severity.Warning),
             [] => new Box(name, below, "in no worker's list", Severity.Error),
             _ when served == seen.Count && seen.Count == health.Balancers.Count => new Box(name, below, open, Severity.Success),
             _ when served > 0 => new Box(
