@@ -25,6 +25,9 @@ public sealed record ClusterHealth(
     // While a user looks at a cluster, the panel reads its hosts every 30 s, which takes at most 30 s.
     private static readonly TimeSpan MaximumAge = TimeSpan.FromMinutes(2);
 
+    /// <summary>The IDs of those unreachable members at whose address nothing responds.</summary>
+    public IReadOnlyCollection<Guid> MayBeOff { get; init; } = [];
+
     /// <summary>When the reading began.</summary>
     public DateTimeOffset BeganAt { get; init; } = ReadAt;
 

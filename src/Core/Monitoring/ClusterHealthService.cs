@@ -61,6 +61,7 @@ public sealed class ClusterHealthService(IHostStore hosts, IHostSessions session
         health = health with
         {
             UnreachableNotCleaned = [.. notCleaned.Where(l => l.Why is not null).Select(l => (l.Member, l.Why!))],
+            MayBeOff = [.. nodes.Where(n => n.Error is { MayBeOff: true }).Select(n => n.Member.HostId)],
             ForeignEtcd = Foreign(spec, etcdResults, data),
             LastEtcd = last?.LastEtcd,
             Data = data,

@@ -44,7 +44,13 @@ internal static class ClusterStateApi
         var recently = time.GetUtcNow().AddMinutes(-2);
         var view = await clusters.FirstViewAsync(
             cluster,
-            v => v.Error is not null || (v.State is not null && v.Edits?.ReadAt > recently && v.Edits.ClusterVersion >= cluster.Version),
+            v =>
+                v.Error is not null
+                || (
+                    v is { State: not null, Report.ReadAt: not null }
+                    && v.Edits?.ReadAt > recently
+                    && v.Edits.ClusterVersion >= cluster.Version
+                ),
             stop
         );
         return StateAnswer.Of(cluster.Spec, view);

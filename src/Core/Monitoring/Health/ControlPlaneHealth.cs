@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 internal sealed class ControlPlaneHealth
 {
     // An outage stays the same one while its cause changes, as it does when masters start again.
-    private const string OutageKey = "control-plane";
+    public const string OutageKey = "control-plane";
 
     private readonly Readings _readings;
     private readonly int _spareVoters;

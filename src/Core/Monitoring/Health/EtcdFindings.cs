@@ -6,6 +6,11 @@ namespace ClusterPanel.Core.Monitoring;
 internal static class EtcdFindings
 {
     private const string MembersKey = "etcd/members";
+    private const string CorruptKey = "etcd/corrupt";
+    private const string SpaceKey = "etcd/space";
+    private const string UnreadKey = "etcd/unread";
+
+    private static readonly TimeSpan UnreadDelay = TimeSpan.FromSeconds(30);
 
     public static IEnumerable<HealthFinding> Of(Readings readings)
     {
@@ -19,15 +24,23 @@ internal static class EtcdFindings
             yield return new("etcd/foreign", HealthLevel.Degraded, foreign);
         }
 
+        // What cannot be read has not ended.
+        foreach (
+            var earlier in readings.View.Report.Findings.Where(f => hosts.Etcd.Count == 0 && f.Key is CorruptKey or SpaceKey or MembersKey)
+        )
+        {
+            yield return earlier;
+        }
+
         foreach (var concern in EtcdConcern.Of(readings.Spec, hosts).DistinctBy(c => c.Alarm))
         {
             yield return concern.Alarm == EtcdAlarm.Corrupt
-                ? new("etcd/corrupt", HealthLevel.Down, concern.Text)
+                ? new(CorruptKey, HealthLevel.Down, concern.Text)
                 {
                     Remedy = concern.Replace is null ? null : Remedy.Replace,
                     HostId = concern.Replace?.HostId,
                 }
-                : new("etcd/space", concern.Alarm is null ? HealthLevel.Degraded : HealthLevel.Down, concern.Text)
+                : new(SpaceKey, concern.Alarm is null ? HealthLevel.Degraded : HealthLevel.Down, concern.Text)
                 {
                     Remedy = Remedy.FreeSpace,
                 };
@@ -38,6 +51,18 @@ internal static class EtcdFindings
             yield return new(MembersKey, HealthLevel.Degraded, Message.Join(" ", strangers.Select(MonitoringMessages.EtcdMemberUnknown)));
         }
     }
+
+    /// <summary>A finding if no master lists the members, or null. It is only a note while all probes find etcd healthy.</summary>
+    public static HealthFinding? Unread(Readings readings) =>
+        readings.View.Health is { EtcdError: { } error } hosts
+        && !readings.IsFromDeployment(UnreadKey, hosts.BeganAt)
+        && readings.HasLasted(UnreadKey, hosts.BeganAt, UnreadDelay)
+            ? new(
+                UnreadKey,
+                readings.View.Probes.All(p => p.IsEtcdHealthy == true) ? HealthLevel.Healthy : HealthLevel.Unknown,
+                HealthMessages.EtcdUnread(error)
+            )
+            : null;
 
     /// <summary>Members that belong to no master. A reading from before a removal still lists the removed one.</summary>
     public static IReadOnlyList<EtcdMember> Strangers(Readings readings) =>

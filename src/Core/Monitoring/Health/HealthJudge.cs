@@ -33,7 +33,7 @@ public static class HealthJudge
         var masters = new ControlPlaneHealth(readings);
         var found = masters.IsRead ? Find(readings, masters) : null;
         var readAt = found is null ? view.Report.ReadAt : masters.Probes.Min(p => p.BeganAt);
-        if (now - readAt > MaximumAge)
+        if (IsOld(readAt, now))
         {
             found = [Unknown(HealthMessages.ReadingsOld)];
         }
@@ -52,15 +52,19 @@ public static class HealthJudge
         return readings.Remember(new(findings.FirstOrDefault()?.Level ?? HealthLevel.Healthy, readAt, findings));
     }
 
+    // The clock may have been set back.
+    private static bool IsOld(DateTimeOffset? readAt, DateTimeOffset now) => (now - readAt)?.Duration() > MaximumAge;
+
     // Null if a reading is still missing, so that the previous report stays.
     private static List<HealthFinding>? Find(Readings readings, ControlPlaneHealth masters)
     {
         if (masters.Outage() is { } outage)
         {
-            var workers = readings.Spec.Workers.Select(new NodeFindings(readings, masters, null).Of).OfType<HealthFinding>();
+            var nodes = new NodeFindings(readings, masters, null);
+            var workers = readings.Spec.Workers.Select(nodes.Of).OfType<HealthFinding>();
             return masters.PlannedCauses() is [_, ..] causes
                 ? PlannedOutage(readings, causes)
-                : [outage, .. EtcdFindings.Of(readings), .. workers];
+                : [nodes.WithRepair(outage), .. EtcdFindings.Of(readings), .. workers];
         }
 
         if (masters.Probes.Any(p => p.Error is null))
@@ -82,6 +86,11 @@ public static class HealthJudge
         if (blind is not null)
         {
             found.Add(blind);
+        }
+
+        if (found.All(f => f.Level == HealthLevel.Healthy) && EtcdFindings.Unread(readings) is { } unread)
+        {
+            found.Add(unread);
         }
 
         // One bad reading suffices for an alarm, but its end needs all of them, also after a restart of the panel.
@@ -109,7 +118,7 @@ public static class HealthJudge
             return readings.HasLasted(AccessKey, view.NodesBeganAt, NodesDelay) ? Unknown(HealthMessages.NodesUnread(error)) : null;
         }
 
-        return readings.Now - view.State?.ReadAt > MaximumAge ? Unknown(HealthMessages.ReadingsOld) : null;
+        return IsOld(view.State?.ReadAt, readings.Now) ? Unknown(HealthMessages.ReadingsOld) : null;
     }
 
     private static List<HealthFinding> OfNodes(Readings readings, ControlPlaneHealth masters, ClusterState? state)
@@ -137,7 +146,9 @@ public static class HealthJudge
     // What was wrong before cannot be read now, and so has not ended.
     private static List<HealthFinding> PlannedOutage(Readings readings, IReadOnlyList<ClusterMember> causes) =>
         [
-            .. readings.View.Report.Findings.Where(f => f.Level == HealthLevel.Degraded),
+            .. readings.View.Report.Findings.Where(f =>
+                f is { Level: HealthLevel.Degraded or HealthLevel.Down, Key: not ControlPlaneHealth.OutageKey }
+            ),
             Work(readings, HealthMessages.PlannedOutage(causes)),
         ];
 

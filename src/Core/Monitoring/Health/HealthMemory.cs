@@ -9,6 +9,9 @@ internal sealed class HealthMemory
     /// <summary>Since when the readings show each trouble that counts only if it lasts, by key.</summary>
     public Dictionary<string, DateTimeOffset> Suspicions { get; } = [];
 
+    /// <summary>When a deployment was last seen waiting or stopped.</summary>
+    public (Guid Deployment, DateTimeOffset At) Pause { get; set; }
+
     /// <summary>The last work on each host. The next deployment can begin before a node has recovered from it.</summary>
     public Dictionary<Guid, PlannedWork> Work { get; } = [];
 }

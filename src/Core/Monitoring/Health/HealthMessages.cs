@@ -17,6 +17,8 @@ internal static class HealthMessages
 
     public static Message ProbeUnclear(ClusterMember master) => Texts.Get([master.NodeName]);
 
+    public static Message EtcdUnread(Message error) => Texts.Get([error]);
+
     public static Message NodesUnread(string error) => Texts.Get([error]);
 
     public static Message AllMastersDead(IReadOnlyList<ClusterMember> masters) =>

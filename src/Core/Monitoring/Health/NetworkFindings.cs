@@ -14,6 +14,9 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
     // Pods are not ready for a while after each rollout, eviction and start of their node.
     private static readonly TimeSpan PodDelay = TimeSpan.FromMinutes(1);
 
+    // No deployment needs to stop all of them for longer.
+    private static readonly TimeSpan RolloutDelay = TimeSpan.FromMinutes(5);
+
     public static string KeyOf(SystemWorkloadKind kind) => $"pods/{kind}";
 
     public IEnumerable<HealthFinding> OfBalancers(IReadOnlyList<MasterProbe> probes)
@@ -56,7 +59,10 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
         foreach (var workload in workloads.Where(w => IsShort(w) && (readings.IsAlarm(KeyOf(w.Kind)) || !IsExplained(w))))
         {
             var key = KeyOf(workload.Kind);
-            if (!readings.IsFromDeployment(key, seenAt) && readings.HasLasted(key, seenAt, PodDelay))
+            var counts = readings.IsFromDeployment(key, seenAt)
+                ? workload.Ready == 0 && readings.HasLasted($"{key}/none", seenAt, RolloutDelay)
+                : readings.HasLasted(key, seenAt, PodDelay);
+            if (counts)
             {
                 yield return new(key, HealthLevel.Degraded, HealthMessages.PodsNotReady(workload)) { Remedy = Remedy.Diagnose };
             }
@@ -68,5 +74,5 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
         workload.Ready < workload.Wanted || workload is { Kind: SystemWorkloadKind.Dns, Ready: 0 };
 
     private bool IsExplained(SystemWorkload workload) =>
-        failed.Count > 0 && workload.Wanted > 0 && workload.FailingNodes.All(failed.Contains);
+        failed.Count > 0 && workload is not { Ready: 0, FailingNodes: [] } && workload.FailingNodes.All(failed.Contains);
 }

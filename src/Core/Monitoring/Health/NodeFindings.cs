@@ -20,16 +20,15 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     {
         var probe = masters.Probes.FirstOrDefault(p => p.Master.HostId == member.HostId);
         var node = _nodes[member.NodeName].FirstOrDefault();
-        var noAccess = probe is null
-            ? readings.View.Health?.Unreachable.FirstOrDefault(u => u.Host.HostId == member.HostId).Why
-            : probe.Error?.Reason;
+        var hosts = readings.HostsSeenAt < probe?.Since ? null : readings.View.Health;
+        var noAccess = probe?.Error?.Reason ?? hosts?.Unreachable.FirstOrDefault(u => u.Host.HostId == member.HostId).Why;
         var failed = probe is not null && masters.HasFailed(probe) ? probe : null;
         if (failed is null && node is not { Ready: not true })
         {
             return OfWorking(member, node) ?? (noAccess is null ? null : OfUnreachable(member, probe, noAccess));
         }
 
-        var isDead = probe is null ? noAccess is not null : ControlPlaneHealth.IsDead(probe);
+        var isDead = probe is null ? hosts?.MayBeOff.Contains(member.HostId) == true : ControlPlaneHealth.IsDead(probe);
         var seenAt = failed?.BeganAt ?? readings.View.NodesBeganAt;
         var work = readings.WorkOn(member, Readings.KeyOf(member), seenAt, isDead ? TimeSpan.Zero : PlannedWork.Recovery);
         if (work is not null && (work.MayBeOff || !isDead))
@@ -38,25 +37,44 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             return null;
         }
 
-        var finding = isDead ? Degraded(member, HealthMessages.HostDead(member), WayOut(member)) : OfFailed(member, failed);
+        var finding = isDead ? Degraded(member, HealthMessages.HostDead(member), WayOut(member)) : OfFailed(member, failed, noAccess);
         return finding with { Text = Message.Join(" ", [finding.Text, .. Consequences(member, failed)]) };
     }
+
+    /// <summary>An outage with the drift of a failed master, such as a stopped kubelet, unless dead masters explain it.</summary>
+    public HealthFinding WithRepair(HealthFinding outage) =>
+        outage.Remedy != Remedy.RecoverEtcd
+        && masters
+            .Probes.Where(p => p.Error is null && masters.HasFailed(p))
+            .Select(p => Drift(p.Master))
+            .FirstOrDefault(d => d is not null && RemedyOf(d) == Remedy.Repair)
+            is { } drift
+            ? outage with
+            {
+                Text = outage.Text + " " + HealthMessages.NodeDrifted(drift),
+                Remedy = Remedy.Repair,
+                HostId = drift.Node.HostId,
+            }
+            : outage;
 
     private static Remedy WayOut(ClusterMember member) => member.Role == NodeRole.ControlPlane ? Remedy.Replace : Remedy.Remove;
 
     private static HealthFinding Degraded(ClusterMember member, Message text, Remedy remedy) =>
         new(Readings.KeyOf(member), HealthLevel.Degraded, text) { Remedy = remedy, HostId = member.HostId };
 
-    private HealthFinding OfFailed(ClusterMember member, MasterProbe? failed)
+    private HealthFinding OfFailed(ClusterMember member, MasterProbe? failed, Message? noAccess)
     {
         var text =
             failed is null ? HealthMessages.NodeNotReady(member)
             : masters.LacksEtcd(failed) ? HealthMessages.EtcdMemberFailed(member)
             : HealthMessages.ApiServerFailed(member, failed.Api == ApiServerState.Silent);
-        return Drift(member) is { } drift
+        return noAccess is null ? WithDrift(member, text) : Degraded(member, text + " " + noAccess, Remedy.CheckAccess);
+    }
+
+    private HealthFinding WithDrift(ClusterMember member, Message text) =>
+        Drift(member) is { } drift
             ? Degraded(member, Message.Join(" ", [text, .. drift.What]), RemedyOf(drift))
             : Degraded(member, text, Remedy.Diagnose);
-    }
 
     private IEnumerable<Message> Consequences(ClusterMember member, MasterProbe? failed)
     {
@@ -82,7 +100,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
         if (troubles != NodeTroubles.None)
         {
-            return Degraded(member, HealthMessages.NodeTroubled(member, troubles), Remedy.Diagnose);
+            return WithDrift(member, HealthMessages.NodeTroubled(member, troubles));
         }
 
         if (Drift(member) is not { } drift)
@@ -97,14 +115,14 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         return isPending ? finding with { Level = HealthLevel.Healthy } : finding;
     }
 
-    // Nothing says that the node has failed. If nobody can see a master, that is a finding about the whole cluster.
+    // Nothing says that the node has failed, or has recovered. If nobody can see a master, that is a finding about the whole cluster.
     private HealthFinding? OfUnreachable(ClusterMember member, MasterProbe? probe, Message reason) =>
         probe?.Api == ApiServerState.Unknown
         || readings.WorkOn(member, Readings.KeyOf(member), probe?.BeganAt ?? readings.HostsSeenAt, TimeSpan.Zero) is { MayBeOff: true }
             ? null
             : Degraded(member, HealthMessages.HostUnreachable(member, reason), Remedy.CheckAccess) with
             {
-                Level = HealthLevel.Healthy,
+                Level = readings.IsAlarm(Readings.KeyOf(member)) ? HealthLevel.Degraded : HealthLevel.Healthy,
             };
 
     // Drift comes from the readings of both hosts and Nodes.

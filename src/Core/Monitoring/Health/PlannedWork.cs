@@ -41,17 +41,8 @@ internal sealed record PlannedWork(DateTimeOffset From, DateTimeOffset Until)
     /// <summary>True if the whole host may be off.</summary>
     public bool MayBeOff { get; init; }
 
-    /// <summary>The time of a whole deployment.</summary>
-    public static PlannedWork Of(CurrentDeployment current, DateTimeOffset now) =>
-        new(
-            current.Deployment.CreatedAt,
-            current.Deployment.IsFinished
-                ? current.Deployment.EndedAt ?? current.Attempts.Max(a => a.EndedAt) ?? current.Deployment.CreatedAt
-                : now
-        );
-
     /// <summary>The last work of a deployment on each host that it has disturbed.</summary>
-    public static Dictionary<Guid, PlannedWork> OnHosts(CurrentDeployment? current, DateTimeOffset now)
+    public static Dictionary<Guid, PlannedWork> OnHosts(CurrentDeployment current, PlannedWork whole)
     {
         Dictionary<Guid, PlannedWork> work = [];
         if (current is not { Plan: { } plan })
@@ -59,7 +50,6 @@ internal sealed record PlannedWork(DateTimeOffset From, DateTimeOffset Until)
             return work;
         }
 
-        var whole = Of(current, now);
         var steps = plan.Stages.ToDictionary(s => s.Key, s => s.Step);
         foreach (var attempt in current.Attempts)
         {

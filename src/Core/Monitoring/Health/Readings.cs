@@ -10,8 +10,19 @@ internal sealed class Readings
     public Readings(ClusterSpec spec, ClusterView view, DateTimeOffset now)
     {
         (Spec, View, Now, Existing) = (spec, view, now, view.Existing(spec));
-        _deployment = view.Deployment is { } current ? PlannedWork.Of(current, now) : null;
-        var work = PlannedWork.OnHosts(view.Deployment, now);
+        Dictionary<Guid, PlannedWork> work = [];
+        if (view.Deployment is { Deployment: var deployment } current)
+        {
+            // A deployment that resumes has not caused what failed during its pause.
+            Memory.Pause = deployment.IsFinished ? (deployment.Id, now) : Before.Pause;
+            var from = Memory.Pause.Deployment == deployment.Id ? Memory.Pause.At.AddTicks(1) : deployment.CreatedAt;
+            _deployment = new(
+                from,
+                deployment.IsFinished ? deployment.EndedAt ?? current.Attempts.Max(a => a.EndedAt) ?? deployment.CreatedAt : now
+            );
+            work = PlannedWork.OnHosts(current, _deployment);
+        }
+
         foreach (var id in spec.Members.Select(m => m.HostId))
         {
             if ((work.GetValueOrDefault(id) ?? Before.Work.GetValueOrDefault(id)) is { } last)

@@ -23,7 +23,13 @@ internal sealed record StateAnswer(
             view.State?.Nodes.Select(ContractMapping.ToContract).ToList(),
             view.Error,
             view.State?.ReadAt,
-            [.. view.Report.Findings.Select(f => f.Text.English)],
+            [
+                .. view
+                    .Report.Findings.Where(f => f.Key != Core.Monitoring.HealthFinding.WorkKey)
+                    .Select(f => (string?)f.Text.English)
+                    .DefaultIfEmpty(view.Error)
+                    .OfType<string>(),
+            ],
             [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, [.. d.What.Select(m => m.English)], d.CanBeRepaired))],
             [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why))],
             view.Edits?.ToContract()

@@ -98,8 +98,8 @@ public sealed class HealthJudgeTests
     [Fact]
     public void Judge_WorkerIsUnreachable_LowersTheHealthOnceItsNodeAgrees()
     {
-        _cluster.Hosts(h => h with { Unreachable = [(_cluster[4], "No route.")] });
-        _cluster.Is(Healthy, "The panel cannot reach worker h4. No route.");
+        _cluster.Hosts(h => h with { Unreachable = [(_cluster[4], "No route.")], MayBeOff = [_cluster[4].HostId] });
+        _cluster.Is(Healthy, "The panel cannot read worker h4. No route.");
         _cluster.Node(4, null);
         _cluster.Pods(SystemWorkloadKind.Dns, 2, 0, "h4");
         _cluster.Is(Degraded, "Worker h4 does not respond. No pod of the cluster's DNS is ready without it.");
@@ -236,6 +236,37 @@ public sealed class HealthJudgeTests
     {
         _cluster.Probe(2, ApiServerState.Unknown);
         _cluster.Is(Unknown, "Master h2 cannot check its API server. Check that curl works there.");
+    }
+
+    [Theory]
+    [InlineData(2, "Master")]
+    [InlineData(4, "Worker")]
+    public void Judge_NodeRefusesThePanel_IsNeitherDeadNorRecovered(int host, string role)
+    {
+        _cluster.Hosts(h => h with { Unreachable = [(_cluster[host], "Refused.")] });
+        _cluster.Node(host, false);
+        Assert.Equal(Remedy.CheckAccess, _cluster.Is(Degraded, $"{role} h{host} is not Ready. Refused.")!.Remedy);
+        _cluster.Node(host, true);
+        _cluster.Is(Degraded, $"The panel cannot read {role.ToLowerInvariant()} h{host}. Refused.");
+    }
+
+    [Fact]
+    public void Judge_OnlyMasterHasNoKubelet_OffersARepair()
+    {
+        _cluster = new(masters: 1);
+        _cluster.Probe(1, ApiServerState.Silent);
+        _cluster.Hosts(h => h with { Drift = [new(_cluster[1], ["No kubelet."])] });
+        Assert.Equal(Remedy.Repair, _cluster.Is(Down, "No API server is ready on h1. Master h1: No kubelet.")!.Remedy);
+    }
+
+    [Fact]
+    public void Judge_UnhealthyEtcdCannotBeRead_IsUnknown()
+    {
+        _cluster.Probe(1, ApiServerState.Ready, etcd: false);
+        _cluster.Hosts(h => h with { Etcd = [], EtcdError = "No etcdctl." });
+        _cluster.Is(Healthy);
+        _cluster.Pass(30);
+        _cluster.Is(Unknown, "The panel cannot read the members and alarms of etcd. No etcdctl.");
     }
 
     [Fact]

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Steps;
 using static ClusterPanel.Core.Monitoring.HealthLevel;
@@ -137,6 +138,44 @@ public sealed class PlannedWorkTests
         _cluster.Is(Healthy);
         _cluster.Pass(600);
         _cluster.Is(Healthy);
+    }
+
+    [Fact]
+    public void Judge_NoDnsDuringADeployment_AlarmsAfterFiveMinutes()
+    {
+        _cluster.Run(DeploymentKind.ApplyAddOns, new ApplyAddOn(), 1);
+        _cluster.Pods(SystemWorkloadKind.Dns, 2, 0);
+        _cluster.Is(Healthy);
+        _cluster.Pass(300);
+        _cluster.Is(Degraded, "The cluster's DNS has 0 of 2 pods ready.");
+    }
+
+    [Fact]
+    public void Judge_DeploymentResumes_KeepsAnAlarmFromItsPause()
+    {
+        _cluster.Run(DeploymentKind.UpgradeCluster, new SendPackage(), 1);
+        _cluster.End(DeploymentStatus.Waiting);
+        _cluster.Pass(600);
+        _cluster.Hosts(h => h with { Drift = [new(_cluster[4], ["No kubelet."])] });
+        _cluster.Is(Degraded, "Worker h4: No kubelet.");
+        _cluster.View.Deployment!.Deployment.Status = DeploymentStatus.Running;
+        _cluster.Pass(5);
+        _cluster.Is(Degraded, "Worker h4: No kubelet.");
+    }
+
+    [Fact]
+    public void Judge_FullEtcdIsRestarted_StaysDownUntilItIsReadAgain()
+    {
+        _cluster = new(masters: 1);
+        _cluster.Hosts(h => h with { Etcd = [Samples.Etcd(_cluster[1], true, new EtcdAlarm(EtcdAlarm.NoSpace, "1a"))] });
+        var full = EtcdConcern.Of(_cluster.Cluster.Spec, _cluster.View.Health!)[0].Text.English;
+        _cluster.Is(Down, full);
+        _cluster.Run(DeploymentKind.ChangeEtcdQuota, new SetEtcdQuota(), 1);
+        _cluster.Probe(1, ApiServerState.NotReady, etcd: false);
+        _cluster.Hosts(h => h with { Etcd = [] });
+        _cluster.Is(Down, full, OutageOnH1);
+        _cluster.Probe(1, ApiServerState.Ready);
+        _cluster.Is(Down, full);
     }
 
     private void BeginToAdd(int host)
