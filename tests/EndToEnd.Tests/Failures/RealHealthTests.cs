@@ -30,8 +30,7 @@ public sealed class RealHealthTests
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, package);
         await using var health = await HealthWitness.BeginAsync(scenario, id);
 
-        await lab.DoAsync("kill", "h2");
-        Durations.Record("a dead master is found, unwatched", await health.BecomesAsync(Degraded));
+        Durations.Record("a dead master is found, unwatched", await health.KillAsync("h2", Degraded));
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
         await scenario.UntilHostAsync("h1", $"{Life.Kubectl} get node h2 | grep NotReady", TimeSpan.FromMinutes(3));
@@ -40,11 +39,9 @@ public sealed class RealHealthTests
         await health.RecoversAsync();
         await health.ShowsAsync(browser, "healthy");
 
-        await lab.DoAsync("kill", "h1");
-        Durations.Record("a dead master shows on an open page", await health.BecomesAsync(Degraded, browser));
+        Durations.Record("a dead master shows on an open page", await health.KillAsync("h1", Degraded, browser));
         await health.AlarmsAsync(browser, "first-master", "Master h1 does not respond.", "Replace");
-        await lab.DoAsync("kill", "h3");
-        Durations.Record("a lost quorum shows on an open page", await health.BecomesAsync(Down, browser));
+        Durations.Record("a lost quorum shows on an open page", await health.KillAsync("h3", Down, browser));
         await health.AlarmsAsync(browser, "two-masters", "Masters h1, h3 do not respond, so etcd has lost its quorum.", "RecoverEtcd");
         await Task.WhenAll(lab.DoAsync("start", "h1"), lab.DoAsync("start", "h3"));
         await health.RecoversAsync();

@@ -124,7 +124,9 @@ public sealed class HandEditsTests
         await scenario.Lab.RunAsync(master, $"grep 'kube-scheduler:{next.Manifest.Version}' {Scheduler}");
 
         await SettlesAsync(scenario, master);
+        var began = DateTimeOffset.UtcNow;
         await scenario.DoAsync(change, Limit);
+        await HealthWitness.AssertNoNewAlarmAsync(scenario, id, began);
         await scenario.Lab.RunAsync(master, $"grep 'podPidsLimit: 4321' /var/lib/kubelet/config.yaml && grep 'half: done' {Scheduler}");
         await scenario.Lab.RunAsync(worker, "containerd config dump | grep 'max_concurrent_downloads = 7'");
         Assert.Equal(next.Manifest.Version.Minor < 26, (await scenario.Lab.RunAsync(worker, "containerd --version")).Contains("v1.5.0"));

@@ -42,15 +42,29 @@ internal sealed class HealthWitness(Scenario scenario, Guid id, HttpClient api, 
         return witness;
     }
 
-    /// <summary>Waits for a health in the API, or on the page that a browser has open. Returns the seconds that it took.</summary>
-    public async Task<double> BecomesAsync(HealthLevel level, Browser? browser = null)
+    /// <summary>Asserts that the history has no alarm after the first time since then at which the cluster was healthy.</summary>
+    public static async Task AssertNoNewAlarmAsync(Scenario scenario, Guid id, DateTimeOffset since)
+    {
+        var periods = await scenario.Backend.History.ListAsync(id, since, None);
+        var levels = periods.Select(p => p.Level).SkipWhile(l => l != HealthLevel.Healthy).Distinct();
+        Assert.True(levels.Count() == 1, string.Join('\n', periods.Select(Show)));
+    }
+
+    /// <summary>Cuts a host's power, and returns the seconds from the start of that command until the health shows.</summary>
+    public async Task<double> KillAsync(string host, HealthLevel level, Browser? browser = null)
     {
         var watch = Stopwatch.StartNew();
+        await Task.WhenAll(scenario.Lab.DoAsync("kill", host), BecomesAsync(level, browser));
+        return watch.Elapsed.TotalSeconds;
+    }
+
+    /// <summary>Waits for a health in the API, or on the page that a browser has open.</summary>
+    public async Task BecomesAsync(HealthLevel level, Browser? browser = null)
+    {
         _level = level;
         await ExpectAsync($"{level}", async () =>
             browser is null ? $"{(await ReadAsync())["level"]}" == $"{level}" : await HasLevelAsync(browser)
         );
-        return watch.Elapsed.TotalSeconds;
     }
 
     /// <summary>Expects one notification, and one finding in the API and on the pages.</summary>
