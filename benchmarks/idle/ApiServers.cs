@@ -19,6 +19,7 @@ internal sealed class ApiServers : IAsyncDisposable
     public const string Version = "v1.20.2";
 
     private const int Port = 6443;
+    private const int EtcdPort = 2381;
     private const int Images = 50;
     private readonly WebApplication _app;
     private readonly Dictionary<string, string> _nodes = [];
@@ -27,12 +28,12 @@ internal sealed class ApiServers : IAsyncDisposable
 
     public AdminKubeconfig Kubeconfig { get; }
 
-    public static async Task<ApiServers> StartAsync()
+    public static async Task<ApiServers> StartAsync(IEnumerable<string> masters)
     {
         var now = TimeProvider.System.GetUtcNow();
         using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", now, 1, new RsaKeys()));
         var served = authority.Issue(
-            new("kube-apiserver", null, CertificateUsage.Server, ["apiserver.cluster.local"]),
+            new("kube-apiserver", null, CertificateUsage.Server, ["apiserver.cluster.local", .. masters]),
             now,
             1,
             new RsaKeys()
@@ -51,9 +52,14 @@ internal sealed class ApiServers : IAsyncDisposable
                         h.ClientCertificateMode = ClientCertificateMode.AllowCertificate;
                         h.ClientCertificateValidation = (_, _, _) => true;
                     })));
+        builder.WebHost.ConfigureKestrel(k => k.Listen(IPAddress.Loopback, EtcdPort));
         var app = builder.Build();
         var servers = new ApiServers(app, kubeconfig);
         app.MapGet("/api/v1/nodes", servers.ListAsync);
+        app.MapGet("/readyz", () => "ok");
+        app.MapGet("/health", () => new { health = "true" });
+        app.MapGet("/apis/apps/v1/namespaces/kube-system/deployments", () => Workloads("coredns"));
+        app.MapGet("/apis/apps/v1/daemonsets", () => Workloads("kube-proxy", "calico-node", "node-exporter", "log-agent"));
         await app.StartAsync();
         return servers;
     }
@@ -90,6 +96,42 @@ internal sealed class ApiServers : IAsyncDisposable
 
         context.Response.ContentType = "application/json";
         return context.Response.WriteAsync(json, context.RequestAborted);
+    }
+
+    // Deployments or DaemonSets of about 8 KB each. As in real ones, much of it says who manages which field.
+    private static object Workloads(params string[] names)
+    {
+        var env = Enumerable.Range(1, 60).Select(i => new { name = $"SETTING_NUMBER_{i}", value = "a usual value" }).ToList();
+        var fields = env.ToDictionary(
+            e => $"k:{e.name}",
+            _ => new
+            {
+                name = new { },
+                value = new { },
+                valueFrom = new { },
+            }
+        );
+        var items =
+            from name in names
+            let volume = new { name, hostPath = new { path = name == "calico-node" ? "/etc/cni/net.d" : "/var/log" } }
+            let pod = new { containers = new[] { new { name, env } }, volumes = new[] { volume } }
+            select new
+            {
+                metadata = new
+                {
+                    name,
+                    @namespace = "kube-system",
+                    managedFields = new[] { new { fieldsV1 = fields } },
+                },
+                spec = new { replicas = 2, template = new { spec = pod } },
+                status = new
+                {
+                    readyReplicas = 2,
+                    desiredNumberScheduled = 10,
+                    numberReady = 10,
+                },
+            };
+        return new { items };
     }
 
     // With as many images as a node reports at most, which are most of the text.

@@ -17,7 +17,10 @@ CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 var (folder, minutes) = (args[0], TimeSpan.FromMinutes(double.Parse(args[1], CultureInfo.InvariantCulture)));
 var none = CancellationToken.None;
 
-await using var servers = await ApiServers.StartAsync();
+await using var servers = await ApiServers.StartAsync(
+    Enumerable.Range(0, 1000).Where(i => i % ClusterSize < Masters).Select(i => Address(i + 1))
+);
+await File.WriteAllTextAsync(Path.Combine(folder, "nodes", "ca.crt"), servers.Kubeconfig.Authority);
 await using var empty = await StartAsync("empty", 0, false);
 await using var small = await StartAsync("small", 1, false);
 await using var large = await StartAsync("large", 100, false);
@@ -47,6 +50,17 @@ foreach (var ((what, panel), used) in panels.Zip(before))
         panel.PeakMemoryMiB,
         (panel.ProcessorTime - used) / minutes * 100
     );
+}
+
+await server.KillAsync();
+Console.WriteLine();
+await MeasureDeadMastersAsync("large", "100 clusters");
+await MeasureDeadMastersAsync("small", "1 cluster");
+
+async Task MeasureDeadMastersAsync(string name, string what)
+{
+    var seconds = await DeadMasters.MeasureAsync(Path.Combine(folder, name));
+    Console.WriteLine($"Seconds until a dead master is in the history, {what}: {string.Join(' ', seconds.Select(s => $"{s:0}"))}");
 }
 
 static string Address(int number) => $"127.1.{number / 250}.{(number % 250) + 1}";
@@ -112,4 +126,5 @@ async Task AddAsync(PanelBackend backend, string name, Host[] hosts)
     await backend.Leases.SucceedAsync(lease, spec, null, none);
     await backend.ClusterStore.SaveKubeconfigAsync(cluster.Id, servers.Kubeconfig, none);
     servers.Add(spec);
+    NodeAnswers.Write(Path.Combine(folder, "nodes"), spec);
 }
