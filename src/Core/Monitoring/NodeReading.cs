@@ -10,6 +10,9 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>True if the load balancer was asked for its masters.</summary>
     public bool HasList { get; init; }
 
+    /// <summary>When the reading began that asked for it.</summary>
+    public DateTimeOffset BeganAt { get; init; }
+
     /// <summary>The drift including the load balancer's list, which depends on the masters that exist.</summary>
     public NodeDrift DriftWithList(ClusterSpec spec, IReadOnlyList<ClusterMember> masters) =>
         HasList && !Balancer!.IsRight(spec, masters)

@@ -44,15 +44,24 @@ internal sealed class ClusterApi(
     {
         try
         {
-            return await RequestAsync(
-                cluster,
-                (open, stop) => SystemWorkloads.ReadAsync(cluster.Spec, open.Client, stop),
-                cancellationToken
-            );
+            return await RequestAsync(cluster, ListWorkloadsAsync, cancellationToken);
         }
         catch (HostUnreachableException)
         {
             return null;
+        }
+
+        async Task<IReadOnlyList<SystemWorkload>?> ListWorkloadsAsync(ClusterConnection connection, CancellationToken stop)
+        {
+            try
+            {
+                return await SystemWorkloads.ReadAsync(cluster.Spec, connection.Client, stop);
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // Long lists would take as long on the other masters, and all other requests would wait.
+                return null;
+            }
         }
     }
 

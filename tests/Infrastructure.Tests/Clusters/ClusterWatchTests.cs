@@ -208,14 +208,27 @@ public sealed class ClusterWatchTests : IDisposable
     }
 
     [Fact]
-    public async Task ReadClusters_AfterADeployment_ReadsEditsByHandForItsVersion()
+    public async Task ReadClusters_AfterADeployment_ReadsEditsByHandAndCertificates()
     {
         await StartAsync(1);
 
+        var certificates = View.Certificates;
         First.Succeed(First.Spec, Now);
         await _bench.WatchAsync(3);
 
         Assert.Equal(First.Version, View.Edits!.ClusterVersion);
+        await _bench.WatchAsync(600);
+        await NewCertificatesAsync(First, certificates);
+    }
+
+    [Fact]
+    public async Task ReadClusters_ClockIsSetBack_GoesOn()
+    {
+        await StartAsync(1);
+
+        _bench.Time.AdjustTime(Now.AddHours(-1));
+
+        Assert.Equal((4, 2), await CountReadingsAsync(60));
     }
 
     private DateTimeOffset ReadAt(Cluster cluster) => _bench.Views.Of(cluster.Id).Health!.ReadAt;
@@ -223,10 +236,18 @@ public sealed class ClusterWatchTests : IDisposable
     private async Task StartAsync(int clusters)
     {
         _bench.AddClusters(clusters);
-        await _bench.WatchAsync(300);
+        await _bench.WatchAsync(260);
+        await Task.WhenAll(_bench.Clusters.Clusters.Select(c => NewCertificatesAsync(c, null)));
+        await _bench.WatchAsync(40);
         Assert.Empty(View.Report.Findings);
         Assert.All(_bench.Clusters.Clusters, c => Assert.Equal(HealthLevel.Healthy, _bench.Views.Of(c.Id).Report.Level));
     }
+
+    // They are read on another thread.
+    private Task<ClusterView> NewCertificatesAsync(Cluster cluster, ClusterCertificates? old) =>
+        _bench
+            .Views.OnceAsync(cluster.Id, v => v.Certificates != old, TestContext.Current.CancellationToken)
+            .WaitAsync(TimeSpan.FromMinutes(5), TestContext.Current.CancellationToken);
 
     // All masters of a cluster are probed in the same second.
     private async Task NextProbeAsync()

@@ -47,14 +47,17 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
             [.. (await left).Select(l => (l.Member, l.Error?.Message))],
             time.GetUtcNow()
         );
-        return health with { BeganAt = began };
+
+        // The previous answer of a slow worker can show what a deployment did, which must not count as read after it.
+        var drifting = (await nodes).IntersectBy(health.Drift.Select(d => d.Node.HostId), n => n.Member.HostId);
+        return health with { BeganAt = drifting.Min(n => n.Answer?.BeganAt) ?? began };
 
         Task<(ClusterMember, NodeReading?, HostException?)> ReadNodeAsync(ClusterMember member, CancellationToken stop) =>
             connections.RunAsync(
                 member,
                 MonitoringMessages.ReadNodeState,
                 ClusterHealthScript.Node(spec, member),
-                result => ClusterHealthService.ReadNode(spec, member, result),
+                result => ClusterHealthService.ReadNode(spec, member, result) with { BeganAt = began },
                 stop
             );
     }
@@ -92,10 +95,10 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
         }
         finally
         {
-            End(stop);
+            EndTheOther();
         }
 
-        static void End(CancellationTokenSource loser) => loser.Cancel();
+        void EndTheOther() => stop.Cancel();
     }
 
     // A host that is slow keeps its previous answer. Its command continues, and the next reading does not start another.

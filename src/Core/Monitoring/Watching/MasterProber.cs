@@ -35,11 +35,12 @@ public sealed class MasterProber(NodeConnections connections, Func<ClusterView> 
         report(probe);
     }
 
-    // The less the other nodes confirm that a master is dead, the longer it may take.
-    private static TimeSpan PatienceIf(ApiServerState seen) =>
+    // The less the other nodes confirm that a master is dead, the longer it may take. A deployment restarts API servers on purpose.
+    private TimeSpan PatienceIf(ApiServerState seen) =>
         TimeSpan.FromSeconds(
             seen switch
             {
+                _ when view().Deployment is { Deployment.IsFinished: false } => 20,
                 ApiServerState.Silent => 7,
                 ApiServerState.Unknown => 10,
                 _ => 20,
@@ -54,8 +55,13 @@ public sealed class MasterProber(NodeConnections connections, Func<ClusterView> 
         var own = AskAsync(master, master, ProbeScript.Own(spec, master), cancellationToken);
         while (!await own.EndsWithinAsync(AskWitnessesAfter, time))
         {
-            var seen = await AskWitnessesAsync(spec, master, cancellationToken);
-            var last = view().ProbeOf(master);
+            var witnesses = AskWitnessesAsync(spec, master, cancellationToken);
+            if (await Task.WhenAny(own, witnesses) == own)
+            {
+                break;
+            }
+
+            var (seen, last) = (await witnesses, view().ProbeOf(master));
             var patience = last?.Error is null ? began + PatienceIf(seen.Api) - time.GetUtcNow() : TimeSpan.Zero;
 
             // The first probe includes a login, which may have to wait for those of many other hosts.

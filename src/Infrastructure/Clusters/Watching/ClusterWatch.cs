@@ -83,7 +83,7 @@ public sealed class ClusterWatch(
         foreach (var watched in _watched.Values.Where(w => w.IsReady).OrderBy(w => w.Probes.Began))
         {
             var attention = AttentionFor(watched, now);
-            if (watched.Probes.IsDue(now, attention.Probes, attention.ProbePace, watched.MasterCount))
+            if (watched.Probes.IsDue(now, attention.Probes, UnlessOverdue(watched.Probes, attention.ProbePace, now), watched.MasterCount))
             {
                 watched.Probes.Begin(now, watched.StartProbesAsync, stop);
             }
@@ -92,9 +92,10 @@ public sealed class ClusterWatch(
         foreach (var watched in _watched.Values.Where(w => w.IsReady).OrderBy(w => w.Nodes.Began))
         {
             var attention = AttentionFor(watched, now);
+            var pace = UnlessOverdue(watched.Nodes, attention.NodePace, now);
             var mayReturn = watched.Cluster.Spec.NotCleaned.Count > 0;
             if (
-                mayReturn ? watched.Nodes.IsDue(now, NodesWhileOneMayReturn) : watched.Nodes.IsDue(now, attention.Nodes, attention.NodePace)
+                mayReturn ? watched.Nodes.IsDue(now, NodesWhileOneMayReturn) : watched.Nodes.IsDue(now, attention.Nodes, pace)
             )
             {
                 watched.Nodes.Begin(now, watched.ReadNodesAsync, stop);
@@ -106,6 +107,10 @@ public sealed class ClusterWatch(
             BeginHosts(watched, now, stop);
         }
     }
+
+    // With hundreds of clusters, health would become unknown before a reading has its turn.
+    private static ReadingPace? UnlessOverdue(PeriodicReading reading, ReadingPace pace, DateTimeOffset now) =>
+        reading.Began != default && now - reading.Began > HealthJudge.MaximumAge / 2 ? null : pace;
 
     private Attention AttentionFor(WatchedCluster watched, DateTimeOffset now) =>
         watched.IsShown(now) ? _shown

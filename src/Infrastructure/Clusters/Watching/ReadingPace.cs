@@ -8,12 +8,19 @@ namespace ClusterPanel.Infrastructure.Clusters;
 internal sealed class ReadingPace(TimeSpan pause)
 {
     private DateTimeOffset _free;
+    private DateTimeOffset _began;
 
     /// <summary>True if a reading may begin now.</summary>
     /// <param name="now">The current time.</param>
     /// <param name="hosts">The number of hosts that it needs.</param>
     public bool TryBegin(DateTimeOffset now, int hosts)
     {
+        // The clock was set back.
+        if (now < _began)
+        {
+            _free = now;
+        }
+
         if (_free > now)
         {
             return false;
@@ -22,6 +29,7 @@ internal sealed class ReadingPace(TimeSpan pause)
         // The watch asks once a second. If several readings fit into a second, they begin together.
         var last = now - ClusterWatch.Tick;
         _free = (_free > last ? _free : last) + hosts * pause;
+        _began = now;
         return true;
     }
 }

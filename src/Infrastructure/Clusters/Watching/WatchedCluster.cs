@@ -43,7 +43,7 @@ internal sealed class WatchedCluster(
     private readonly EditWatch _edits = new();
     private Dictionary<Guid, PeriodicReading> _masters = [];
     private HostsReader? _hosts;
-    private (int Version, int Members, string Activity, bool KeepsWorkers)? _followed;
+    private (int Version, string Activity, bool KeepsWorkers)? _followed;
     private DateTimeOffset _shownAt;
     private DateTimeOffset _changedAt;
     private volatile bool _hasEnded;
@@ -85,7 +85,7 @@ internal sealed class WatchedCluster(
     public async Task FollowAsync(Cluster cluster, string activity, bool keepsWorkers)
     {
         var before = _followed;
-        (Cluster, _followed) = (cluster, (cluster.Version, cluster.Spec.Members.Count, activity, keepsWorkers));
+        (Cluster, _followed) = (cluster, (cluster.Version, activity, keepsWorkers));
         if (before == _followed)
         {
             return;
@@ -99,10 +99,7 @@ internal sealed class WatchedCluster(
             views.Ask(cluster.Id);
             Deployment.Request();
             Edits.Request();
-            if (last.Members != cluster.Spec.Members.Count)
-            {
-                Certificates.Request();
-            }
+            Certificates.Outdate();
         }
     }
 
@@ -169,7 +166,7 @@ internal sealed class WatchedCluster(
                 state = state with { Nodes = [.. state.Nodes.Select(n => n == node ? n with { Schedulable = false } : n)] };
             }
 
-            state = state with { Workloads = await api.ReadWorkloadsAsync(cluster, stop) };
+            state = state with { Workloads = await api.ReadWorkloadsAsync(cluster, stop) ?? before.State?.Workloads };
             Set(v => v with { State = state, Error = null, NodesBeganAt = began });
         }
         catch (HostException e)
@@ -196,6 +193,11 @@ internal sealed class WatchedCluster(
         if (before is not null && Faults(before) != Faults(health))
         {
             Changed(Probes, Nodes);
+        }
+
+        if (health.Unreachable.Count < before?.Unreachable.Count)
+        {
+            Certificates.Outdate();
         }
 
         await using var scope = scopes.CreateAsyncScope();
