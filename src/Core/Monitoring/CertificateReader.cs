@@ -79,7 +79,9 @@ public sealed class CertificateReader(
         );
 
         // A warning must not end just because its host is unreachable.
-        var earlier = (views.Of(cluster.Id).Certificates?.All ?? []).Where(c => certificates.Unreachable.Any(u => u.Host.HostId == c.HostId));
+        var earlier = (views.Of(cluster.Id).Certificates?.All ?? []).Where(c =>
+            certificates.Unreachable.Any(u => u.Host.HostId == c.HostId)
+        );
         var known = earlier.ToList() is [_, ..] kept ? certificates with { All = [.. certificates.All, .. kept] } : certificates;
         views.Set(cluster.Id, v => v with { Certificates = known });
         return certificates;

@@ -55,6 +55,17 @@ public sealed class ClusterWatchTests : IDisposable
         Assert.InRange(Now - ReadAt(shown), TimeSpan.Zero, TimeSpan.FromSeconds(40));
     }
 
+    [Fact]
+    public async Task ReadClusters_ReadingsOfManyClustersAreSlow_DoNotPileUp()
+    {
+        _bench.AddClusters(30);
+        _bench.Hosts.Hosts.ForEach(h => _bench.Delays[h.Name] = 25);
+
+        await _bench.WatchAsync(45);
+
+        Assert.InRange(_bench.Clusters.Clusters.Count(c => _bench.Views.Of(c.Id).Health is not null), 1, 4);
+    }
+
     // A page needs two more seconds to show it.
     [Theory]
     [InlineData(1, true, 13)]

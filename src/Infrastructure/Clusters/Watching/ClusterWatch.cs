@@ -23,6 +23,9 @@ public sealed class ClusterWatch(
     // With more nodes, only connections to masters stay open. Each has a thread and buffers.
     private const int MostConnectedNodes = 200;
 
+    // On a busy machine, more of them would pile up, and the probes would wait behind their logins.
+    private const int MostRoutineReadings = 4;
+
     // A large deployment has thousands of attempts.
     private const int AttemptsPerTick = 500;
 
@@ -94,17 +97,16 @@ public sealed class ClusterWatch(
             var attention = AttentionFor(watched, now);
             var pace = UnlessOverdue(watched.Nodes, attention.NodePace, now);
             var mayReturn = watched.Cluster.Spec.NotCleaned.Count > 0;
-            if (
-                mayReturn ? watched.Nodes.IsDue(now, NodesWhileOneMayReturn) : watched.Nodes.IsDue(now, attention.Nodes, pace)
-            )
+            if (mayReturn ? watched.Nodes.IsDue(now, NodesWhileOneMayReturn) : watched.Nodes.IsDue(now, attention.Nodes, pace))
             {
                 watched.Nodes.Begin(now, watched.ReadNodesAsync, stop);
             }
         }
 
+        var hasRoom = _keepsWorkers || _watched.Values.Count(w => w.Hosts.IsRunning || w.Edits.IsRunning) < MostRoutineReadings;
         foreach (var watched in _watched.Values.OrderBy(w => w.Hosts.Began))
         {
-            BeginHosts(watched, now, stop);
+            BeginHosts(watched, hasRoom || watched.IsShown(now) ? Hosts : TimeSpan.MaxValue, now, stop);
         }
     }
 
@@ -169,7 +171,7 @@ public sealed class ClusterWatch(
         }
     }
 
-    private void BeginHosts(WatchedCluster watched, DateTimeOffset now, CancellationToken stop)
+    private void BeginHosts(WatchedCluster watched, TimeSpan every, DateTimeOffset now, CancellationToken stop)
     {
         var spec = watched.Cluster.Spec;
         var pace =
@@ -177,7 +179,7 @@ public sealed class ClusterWatch(
             : watched.View.Health is null || watched.IsShown(now) ? _shown.LoginPace
             : _keepsWorkers ? _connectedHosts
             : AttentionFor(watched, now).LoginPace;
-        var begins = watched.Hosts.IsDue(now, Hosts, pace, spec.Members.Count + spec.NotCleaned.Count);
+        var begins = watched.Hosts.IsDue(now, every, pace, spec.Members.Count + spec.NotCleaned.Count);
         if (begins)
         {
             watched.Hosts.Begin(now, watched.ReadHostsAsync, stop);

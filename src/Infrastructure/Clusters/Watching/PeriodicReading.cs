@@ -12,6 +12,8 @@ internal sealed class PeriodicReading(ILogger logger)
     /// <summary>When the last reading began.</summary>
     public DateTimeOffset Began { get; private set; }
 
+    public bool IsRunning => !_last.IsCompleted;
+
     /// <summary>True if something has happened since then.</summary>
     public bool IsOutdated => _isOutdated;
 
@@ -27,7 +29,7 @@ internal sealed class PeriodicReading(ILogger logger)
     /// <param name="pace">Where it waits for its turn, or null.</param>
     /// <param name="hosts">The number of hosts that it needs.</param>
     public bool IsDue(DateTimeOffset now, TimeSpan every, ReadingPace? pace = null, int hosts = 1) =>
-        _last.IsCompleted
+        !IsRunning
         && (
             _isRequested
             || ((_isOutdated || (now - Began).Duration() > every - ClusterWatch.Tick / 2) && pace?.TryBegin(now, hosts) != false)
