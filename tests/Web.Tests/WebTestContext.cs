@@ -69,6 +69,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<ClusterCertificateService>()
             .AddSingleton(CertificateLimits.Default);
         Services.AddSingleton<ClusterViews>().AddSingleton<ClusterWatch>().AddLogging();
+        Services.AddSingleton<HostContacts>().AddTransient<NodeConnections>();
         Services.AddSingleton<IHealthHistoryStore>(History).AddScoped<HealthHistoryService>();
         Services.AddSingleton<DeploymentFeed>();
         Authorization = AddAuthorization();

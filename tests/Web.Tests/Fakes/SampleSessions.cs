@@ -70,6 +70,7 @@ public sealed class SampleSessions : FakeSessions
         {
             { Summary.English: "Read the host's facts" } => Facts(host),
             { Summary.English: "Check how the host's network suits the cluster" } => "end ok\n",
+            { Summary.English: "Ask an API server whether it is ready" } => "api 200\netcd 200\n",
             { Summary.English: "Read etcd's members" } => Etcd,
             { Summary.English: "Read the node's certificates" } => Certificates,
             { Summary.English: "Read the node's state" } when Balancer is { } balancer => balancer,

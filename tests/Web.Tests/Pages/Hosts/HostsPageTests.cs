@@ -15,7 +15,8 @@ public sealed class HostsPageTests : WebTestContext
     [Fact]
     public async Task Table_HostWasSwitchedOff_ShowsWhenItLastResponded()
     {
-        var host = (await AddUsableHostsAsync())[0];
+        await AddUsableHostsAsync();
+        var host = Hosts.Hosts.Single(h => h.Name == "master1");
         (host.AnsweredAt, host.LastError) = (Time.GetUtcNow().AddHours(-3), "There is no route to it.");
 
         var cells = Render<HostsPage>().Find("tbody tr").Children.Select(c => c.TextContent.Trim());

@@ -33,6 +33,7 @@ public sealed class VipPictureTests
     [InlineData(BalancedState.Out, "500", BalancedState.Out, "down: status 500", Severity.Error)]
     [InlineData(BalancedState.Out, "200", BalancedState.Out, "busy: no new connections", Severity.Error)]
     [InlineData(BalancedState.Out, "000", BalancedState.In, "used by 1 of 2 workers", Severity.Warning)]
+    [InlineData(BalancedState.In, "500", BalancedState.In, "not ready", Severity.Warning)]
     [InlineData(BalancedState.Leaving, "200", BalancedState.Leaving, "draining, 2 connections", Severity.Warning)]
     internal void Of_MasterHasProblems_ShowsThemAndTheirExtent(
         BalancedState first,

@@ -73,11 +73,13 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
         var seen = health.Balancers.SelectMany(b => b.Masters).Where(m => m.Address == address).ToList();
         var served = seen.Count(m => m.State == BalancedState.In);
         var open = Connections(seen.Sum(m => (long)m.Connections));
+        var isReady = seen.Any(m => m.Answer is "200" or "401" or "403");
         var below = name == address ? "" : address;
         return seen switch
         {
             [] when health.Balancers.Count == 0 => new Box(name, below, "unknown", Severity.Warning),
             [] => new Box(name, below, "in no worker's list", Severity.Error),
+            _ when served == seen.Count && !isReady => new Box(name, below, "not ready", Severity.Warning),
             _ when served == seen.Count && seen.Count == health.Balancers.Count => new Box(name, below, open, Severity.Success),
             _ when served > 0 => new Box(
                 name,
