@@ -45,7 +45,8 @@ public sealed class DiagnosisTests
         using var api = await scenario.ApiAsync();
         var life = await Life.BeginAsync(scenario, "h2", package, TimeSpan.FromMinutes(15));
         await scenario.Lab.ApplyAsync("h1", Pods);
-        await scenario.Lab.RunAsync("h2", "systemctl stop kubelet");
+        // On lab hosts, systemd writes its own lines to the console.
+        await scenario.Lab.RunAsync("h2", "systemctl log-target journal && systemctl stop kubelet");
         await AnswersAsync("failing-pods", "\"exitCode\":3");
         await AnswersAsync("nodes/h2/conditions", "NodeStatusUnknown");
         await AnswersAsync("pods/kube-system/broken/log", "no route");

@@ -54,6 +54,16 @@ public sealed partial class MetricsTests(ScrapedPanel panel) : IClassFixture<Scr
         Assert.DoesNotMatch(Good, await panel.ScrapeAsync(v => v with { Error = "dead", Health = v.Health! with { ReadAt = default } }));
     }
 
+    [Theory]
+    [InlineData(HealthLevel.Down, true)]
+    [InlineData(HealthLevel.Healthy, false)]
+    public async Task Scrape_NoEtcdResponded_ReportsALostQuorumOnlyIfTheClusterIsDown(HealthLevel level, bool lost)
+    {
+        var text = await panel.ScrapeAsync(v => v with { Report = v.Report with { Level = level }, Health = v.Health! with { Etcd = [] } });
+
+        Assert.Equal(lost, text.Contains("""etcd_has_quorum{cluster="prod"} 0""", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Scrape_ClusterWasRemoved_HasNoneOfItsSeries()
     {

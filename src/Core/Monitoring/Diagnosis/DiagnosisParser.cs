@@ -54,9 +54,14 @@ internal sealed partial class DiagnosisParser(Redactor redactor, DateTimeOffset 
                 .OrderByDescending(e => e.LastSeen),
         ];
 
-    // A crash tells more than a pod that is not ready only because its node is not.
+    // A crash tells more than a pod that is not ready only because its node is not, and that more than one that was evicted long ago.
     public IReadOnlyList<PodState> Pods(string output) =>
-        [.. Rows(output, 5000).Select(Pod).OrderBy(p => !p.Failing).ThenBy(p => !p.Failing || p.Container?.ExitCode is null)];
+        [
+            .. Rows(output, DiagnosisScripts.MostPods)
+                .Select(row => (Pod: Pod(row), Phase: row.Split('|')[4]))
+                .OrderBy(p => (p.Phase == "Failed", !p.Pod.Failing, p.Pod.Container?.ExitCode is null or 0))
+                .Select(p => p.Pod),
+        ];
 
     // Before it is split, because a private key has many lines.
     public IReadOnlyList<string> Log(string output) =>

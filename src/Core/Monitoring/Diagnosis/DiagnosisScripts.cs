@@ -12,6 +12,7 @@ internal static class DiagnosisScripts
 {
     public const int MostLines = 200;
     public const int MostEvents = 100;
+    public const int MostPods = 1000;
 
     /// <summary>Those of Kubernetes itself, of Flannel and of Calico.</summary>
     public static readonly string[] SystemNamespaces = ["kube-system", "kube-flannel", "calico-system", "tigera-operator"];
@@ -39,9 +40,9 @@ internal static class DiagnosisScripts
     public static IReadOnlyList<string> Logs(ClusterSpec spec, ClusterMember node) =>
         [.. Units(spec, node), .. node.Role == NodeRole.ControlPlane ? StaticPods : []];
 
-    public static string NodeLog(string name) =>
+    public static string NodeLog(ClusterMember node, string name) =>
         StaticPods.Contains(name)
-            ? ShellScript.Text("static-pod-log", ("NAME", name))
+            ? ShellScript.Text("static-pod-log", ("NAME", name), ("NODE", ShellText.Quote(node.NodeName)), ("LINES", MostLines))
             : ShellScript.Text("unit-journal", ("NAME", name), ("LINES", MostLines));
 
     // Until a crashed container runs again, its log is still the current one.
@@ -57,5 +58,5 @@ internal static class DiagnosisScripts
         );
 
     private static string Pods(string scopes, string selector) =>
-        ShellScript.Text("list-pods", Kubectl, ("SCOPES", scopes), ("SELECTOR", ShellText.Quote(selector)));
+        ShellScript.Text("list-pods", Kubectl, ("SCOPES", scopes), ("SELECTOR", ShellText.Quote(selector)), ("COUNT", MostPods));
 }

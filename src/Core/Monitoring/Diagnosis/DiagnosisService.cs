@@ -49,7 +49,7 @@ public sealed class DiagnosisService(
         }
 
         var parser = await ParserAsync(cluster, cancellationToken);
-        return await ReadAsync(node, DiagnosisScripts.NodeLog(log), parser.Log, cancellationToken);
+        return await ReadAsync(node, DiagnosisScripts.NodeLog(node, log), parser.Log, cancellationToken);
     }
 
     /// <summary>The conditions of a Node. Empty if it is not registered.</summary>
@@ -61,7 +61,7 @@ public sealed class DiagnosisService(
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var parser = await ParserAsync(cluster, cancellationToken);
-        return (await QueryAsync(cluster, DiagnosisScripts.Conditions(node), parser.Conditions, cancellationToken)).Answer;
+        return (await QueryAsync(cluster, DiagnosisScripts.Conditions(node), parser, parser.Conditions, cancellationToken)).Answer;
     }
 
     /// <summary>The pods of a node, failing ones first.</summary>
@@ -69,7 +69,7 @@ public sealed class DiagnosisService(
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var parser = await ParserAsync(cluster, cancellationToken);
-        return (await QueryAsync(cluster, DiagnosisScripts.PodsOf(node), parser.Pods, cancellationToken)).Answer;
+        return (await QueryAsync(cluster, DiagnosisScripts.PodsOf(node), parser, parser.Pods, cancellationToken)).Answer;
     }
 
     /// <summary>The latest warning events of all namespaces, newest first.</summary>
@@ -77,7 +77,7 @@ public sealed class DiagnosisService(
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var parser = await ParserAsync(cluster, cancellationToken);
-        return (await QueryAsync(cluster, DiagnosisScripts.Warnings, parser.Warnings, cancellationToken)).Answer;
+        return (await QueryAsync(cluster, DiagnosisScripts.Warnings, parser, parser.Warnings, cancellationToken)).Answer;
     }
 
     /// <summary>The failing pods of Kubernetes itself and of the pod network, crashed ones first.</summary>
@@ -85,7 +85,12 @@ public sealed class DiagnosisService(
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var parser = await ParserAsync(cluster, cancellationToken);
-        return [.. (await QueryAsync(cluster, DiagnosisScripts.SystemPods, parser.Pods, cancellationToken)).Answer.Where(p => p.Failing)];
+        return
+        [
+            .. (await QueryAsync(cluster, DiagnosisScripts.SystemPods, parser, parser.Pods, cancellationToken)).Answer.Where(p =>
+                p.Failing
+            ),
+        ];
     }
 
     /// <summary>The end of the log of a system pod's <see cref="PodState.Container"/>. After a crash, the lines before it.</summary>
@@ -112,7 +117,7 @@ public sealed class DiagnosisService(
         }
 
         var parser = await ParserAsync(cluster, cancellationToken);
-        var (master, pods) = await QueryAsync(cluster, DiagnosisScripts.Pod(space, name), parser.Pods, cancellationToken);
+        var (master, pods) = await QueryAsync(cluster, DiagnosisScripts.Pod(space, name), parser, parser.Pods, cancellationToken);
         var pod = pods is [var found] ? found : throw new NotFoundException(DiagnosisMessages.PodNotFound(name));
         if (pod.Container is not { HasLog: true })
         {
@@ -132,6 +137,7 @@ public sealed class DiagnosisService(
     private async Task<(ClusterMember Master, T Answer)> QueryAsync<T>(
         Cluster cluster,
         string script,
+        DiagnosisParser parser,
         Func<string, T> parse,
         CancellationToken cancellationToken
     )
@@ -144,9 +150,11 @@ public sealed class DiagnosisService(
             {
                 return (master, await ReadAsync(master, script, parse, cancellationToken));
             }
-            catch (HostException e)
+            catch (HostException e) when (e is not HostAnswerException)
             {
-                errors.Add(e is CommandFailedException { LastLines: [.., var line] } ? $"{master.HostName}: {line}" : e.Reason);
+                errors.Add(
+                    e is CommandFailedException { LastLines: [.., var line] } ? $"{master.HostName}: {parser.Clean(line)}" : e.Reason
+                );
             }
         }
 

@@ -94,7 +94,8 @@ internal sealed class ClusterMetrics(Gauges gauges, Cluster cluster, ClusterView
             return;
         }
 
-        var fresh = !health.IsOld(now);
+        // If the cluster works, an etcd without members was only not read.
+        var fresh = !health.IsOld(now) && (health.Etcd.Count > 0 || view.Report.Level == HealthLevel.Down);
         if (fresh)
         {
             gauges.Add("etcd_has_quorum", "1 if a majority of etcd's members is healthy.", health.HasQuorum, _cluster);
