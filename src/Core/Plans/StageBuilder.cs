@@ -46,6 +46,8 @@ internal sealed class StageBuilder(
 
     public StageBuilder Cordons() => Set(_stage with { Effect = StageEffect.Cordons });
 
+    public StageBuilder MayRepeat() => Set(_stage with { MayRepeat = true });
+
     public StageBuilder UndoneBy(string key) => Set(_stage with { UndoneBy = key });
 
     /// <summary>The stage with its commands. Null if it has no hosts, or a condition is not met.</summary>

@@ -10,9 +10,11 @@ default_settings() {
     *) cat ;;
   esac
 }
-values() { with_pause_image | grep -v -e SystemdCgroup -e '^ *[[#]' | tr -d ' \n'; }
+values() {
+  sed '/^# clusterpanel begin/,/^# clusterpanel end/d' | with_pause_image | grep -v -e SystemdCgroup -e '^ *[[#]' | tr -d ' \n'
+}
 reads_settings() {
-  containerd --config "$settings" config dump > /dev/null || return
+  containerd config dump > /dev/null || return
   # containerd 2 still starts with these runtimes, but can run no pod.
   [ "${number:-0}" -lt 2000 ] || ! grep -E '^ *runtime_type *=.*io.containerd.(runc.v1|runtime.v1.linux)' "$settings" >&2
 }

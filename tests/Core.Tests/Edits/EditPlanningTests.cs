@@ -207,7 +207,11 @@ public sealed class EditPlanningTests
     {
         _bench.UpgradeAllBut("h2");
 
-        Assert.Equal(["h1", "h2", "h3"], Restarted(await _bench.PlanAsync(Set("scheduler"))));
+        var plan = await _bench.PlanAsync(Set("scheduler"));
+
+        Assert.Equal(["h1", "h2", "h3"], Restarted(plan));
+        Assert.Equal("ChangeSettings.UpgradeRemains", plan.Warning?.Code);
+        Assert.All(plan.Stages, s => Assert.Equal(s.Step == "check-edits", s.MayRepeat));
     }
 
     [Fact]

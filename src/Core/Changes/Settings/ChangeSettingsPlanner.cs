@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Preflight;
@@ -35,9 +36,23 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         settings = settings with { IsUpgrading = UpgradePath.IsIncomplete(stored.ControlPlane, stored, state.Nodes) };
+        // The older kubeadm of another master cannot read a configuration that the first has converted.
+        var unable = state
+            .Nodes.Where(n => KubernetesVersion.TryParse(n.Version, out var own) && KubeadmApi.For(own) != KubeadmApi.For(stored.Version))
+            .Select(n => n.Name)
+            .ToHashSet();
+        if (
+            stored.ControlPlane.Count() > 1
+            && stored.ControlPlane.Any(m => unable.Contains(m.NodeName) && ChangedComponents.On(m, settings).Count > 0)
+        )
+        {
+            RunningCluster.ThrowIfUpgrading(cluster, stored, [], state);
+        }
+
         var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
-        return plan with { Warning = ChangesMessages.Together(plan.Warning, ignored) };
+        var upgrade = settings.IsUpgrading ? ChangeSettingsMessages.UpgradeRemains(stored.Version.ToString()) : null;
+        return plan with { Warning = ChangesMessages.Together(upgrade, plan.Warning, ignored) };
     }
 
     private static ClusterSpec Wanted(ClusterSpec stored, ClusterSettings settings)

@@ -40,6 +40,7 @@ internal sealed class EncryptionGuard(ClusterHealthService health, SettingSecret
             WithoutKey = [.. after.ControlPlane.Where(m => after.EncryptsSecrets && running.GetValueOrDefault(m) is null)],
             RewritesSecrets =
                 differing.Count > 0
+                || (after.EncryptsSecrets && !after.ControlPlane.All(running.ContainsKey))
                 || after.EncryptsSecrets != change.Before.EncryptsSecrets
                 || SettingFiles.Changed(change).Any(running.ContainsValue),
         };

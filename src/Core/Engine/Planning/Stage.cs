@@ -53,6 +53,10 @@ public sealed record Stage(string Key, string Step, Message Title, int Width, IR
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MayPause { get; init; }
 
+    /// <summary>True for a check that also works on a half-changed host (<see cref="IStep.ReliesOn"/>). Earlier plans have none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool MayRepeat { get; init; }
+
     /// <summary>True if the stage runs on the host.</summary>
     public bool Includes(ClusterMember host) => Hosts.Any(h => h.Member.HostId == host.HostId);
 }

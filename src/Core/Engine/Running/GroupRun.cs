@@ -183,7 +183,7 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
 
         var id = host.Member.HostId;
         var check = run.Stages.TakeWhile(s => s.Key != window.Stage.Key).LastOrDefault(s => s.Step == step && s.Includes(host.Member));
-        if (check is null || run.LastAttempt(check.Key, id) is not { } attempt)
+        if (check is not { MayRepeat: true } || run.LastAttempt(check.Key, id) is not { } attempt)
         {
             return true;
         }

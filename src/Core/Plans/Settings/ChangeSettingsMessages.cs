@@ -20,4 +20,6 @@ internal static class ChangeSettingsMessages
     public static Message ChangedMeanwhile => Texts.Get();
 
     public static Message MasterAbsent(string host) => Texts.Get([host]);
+
+    public static Message UpgradeRemains(string version) => Texts.Get([version]);
 }

@@ -30,6 +30,7 @@ internal static class EditStages
         return plan.For(new PlanInput(plan.Input.ClusterId, spec, null))
             .Run(new CheckEdits(), known)
             .On(hosts)
+            .MayRepeat()
             .When(edits?.Known is not null);
     }
 

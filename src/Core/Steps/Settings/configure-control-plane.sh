@@ -57,5 +57,7 @@ for component in $components; do
     exit @REJECTED@
   fi
 done
+# An upgrade that has failed must not put back the manifests from before this change.
+touch -c /var/lib/clusterpanel/kubeadm/upgrading
 forget_previous
 rm -rf "$staged"

@@ -69,6 +69,7 @@ internal sealed class RunnerBench
             new Stage(key, key, step.Title, width, [.. members])
             {
                 WithPrevious = withPrevious,
+                MayRepeat = key == "check",
                 Effect = AllSteps.Catalog.Keys.Contains(key) ? AllSteps.Catalog.Find(key).Effect : StageEffect.None,
             }
         );
