@@ -3,7 +3,6 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Pki;
 using ClusterPanel.Web.Api.Contracts;
 using Microsoft.AspNetCore.Http.HttpResults;
 using ClusterStatus = ClusterPanel.Core.Clusters.ClusterStatus;
