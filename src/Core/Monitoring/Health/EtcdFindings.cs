@@ -24,14 +24,6 @@ internal static class EtcdFindings
             yield return new("etcd/foreign", HealthLevel.Degraded, foreign);
         }
 
-        // What cannot be read has not ended.
-        foreach (
-            var earlier in readings.View.Report.Findings.Where(f => hosts.Etcd.Count == 0 && f.Key is CorruptKey or SpaceKey or MembersKey)
-        )
-        {
-            yield return earlier;
-        }
-
         foreach (var concern in EtcdConcern.Of(readings.Spec, hosts).DistinctBy(c => c.Alarm))
         {
             yield return concern.Alarm == EtcdAlarm.Corrupt
@@ -44,6 +36,18 @@ internal static class EtcdFindings
                 {
                     Remedy = Remedy.FreeSpace,
                 };
+        }
+
+        // What cannot be read has not ended. A busy etcd can list its members, but miss the timeout for their status and alarms.
+        var isUnread = hosts.Etcd.All(e => e.SizeBytes is null);
+        var probes = readings.View.Probes;
+        var isUnhealthy = probes.Any(p => p.IsEtcdHealthy == false) && probes.All(p => p.IsEtcdHealthy != true);
+        foreach (var earlier in readings.View.Report.Findings.Where(f => f.Key is CorruptKey or SpaceKey or MembersKey))
+        {
+            if (isUnread || isUnhealthy)
+            {
+                yield return earlier;
+            }
         }
 
         if (Strangers(readings) is [_, ..] strangers)

@@ -270,6 +270,24 @@ public sealed class HealthJudgeTests
     }
 
     [Fact]
+    public void Judge_ReadingMissesAnAlarm_StaysDownUntilEtcdIsHealthy()
+    {
+        _cluster = new(masters: 1);
+        var member = Samples.Etcd(_cluster[1]) with { SizeBytes = 1 };
+        _cluster.Hosts(h => h with { Etcd = [Samples.Etcd(_cluster[1], true, new EtcdAlarm(EtcdAlarm.NoSpace, "1a"))] });
+        var full = EtcdConcern.Of(_cluster.Cluster.Spec, _cluster.View.Health!)[0].Text.English;
+        _cluster.Is(Down, full);
+
+        _cluster.Hosts(h => h with { Etcd = [member with { SizeBytes = null }] });
+        _cluster.Is(Down, full);
+        _cluster.Hosts(h => h with { Etcd = [member] });
+        _cluster.Probe(1, ApiServerState.Ready, etcd: false);
+        _cluster.Is(Down, full);
+        _cluster.Probe(1, ApiServerState.Ready);
+        _cluster.Is(Healthy);
+    }
+
+    [Fact]
     public void Judge_OwnPodNetworkIsMissing_SaysSoOnceForAllNodes()
     {
         _cluster.Cluster.Spec = _cluster.Cluster.Spec with { CniManifest = ClusterSpec.OwnNetwork };
