@@ -31,6 +31,7 @@ internal static class HostSnapshot
     private const string Text = $$"""
         export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
         cd /
+        processes=$(ps -eo pid= | tr -d ' ' | paste -sd ,)
         for t in iptables-legacy-save ip6tables-legacy-save iptables-nft-save ip6tables-nft-save; do
           if command -v $t >/dev/null; then $t 2>/dev/null | grep -v {{Counters}} | sed "s/\[[0-9:]*\]//; s/^/$t /"; fi
         done
@@ -42,7 +43,6 @@ internal static class HostSnapshot
         ip route show table all | grep -v -e '^fe80' -e ff00 -e fe80 | sed 's/ expires [^ ]*//; s/^/route /'
         ip netns list | sed 's/^/netns /'
         awk '{ print "mount", $1, $2, $3 }' /proc/mounts | grep -v -e ' /run/user/' -e ' /run/credentials/systemd-tmpfiles-clean[.]service '
-        ps -eo comm= | grep -v {{OwnProcesses}} | sort -u | sed 's/^/process /'
         ss -Hltunp | awk '{ print "port", $1, $5 }'
         systemctl list-unit-files --no-legend --no-pager | awk '$2 != "transient" { print "unit", $1, $2 }'
         {{Units}} | awk '$1 !~ /^({{PassingUnits}})/ && $2 != "not-found" { print "state", $1, $3 }'
@@ -53,6 +53,8 @@ internal static class HostSnapshot
           {{NoState}} ! -path '/etc/machine-id' {{NoSimulator}} \
           -printf '%y %M %u %g %p %l\n' 2>/dev/null | sed 's/^/file /'
         find /etc /root /opt /usr/local /usr/bin /usr/sbin -xdev -type f {{NoSimulator}} -exec sha256sum {} + 2>/dev/null | sed 's/^/sum /'
+        # Only those that have run all this time, because the panel also logs in to hosts without a cluster.
+        ps -o comm= -p "$processes" | grep -v {{OwnProcesses}} | sort -u | sed 's/^/process /'
         """;
 
     /// <summary>The lines, sorted.</summary>
