@@ -127,7 +127,7 @@ public abstract class WebTestContext : BunitContext
                 isSo();
                 return;
             }
-            catch (Exception) when (deadline.Elapsed < TimeSpan.FromSeconds(20))
+            catch (Exception) when (deadline.Elapsed < TimeSpan.FromMinutes(1))
             {
                 Time.Advance(TimeSpan.FromMilliseconds(100));
                 await Task.Yield();

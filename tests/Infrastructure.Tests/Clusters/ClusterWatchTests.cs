@@ -228,7 +228,14 @@ public sealed class ClusterWatchTests : IDisposable
         await _bench.WatchAsync(3);
 
         Assert.Equal(First.Version, View.Edits!.ClusterVersion);
-        await _bench.WatchAsync(600);
+
+        // The next reading can begin only after the thread of the first has ended it.
+        for (var second = 0; second < 600 && View.Certificates == certificates; second++)
+        {
+            await _bench.WatchAsync(1);
+            await Task.Delay(50, TestContext.Current.CancellationToken);
+        }
+
         await NewCertificatesAsync(First, certificates);
     }
 

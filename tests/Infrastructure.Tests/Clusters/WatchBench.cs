@@ -162,7 +162,9 @@ internal sealed class WatchBench : IDisposable
     private async Task<CommandResult> RespondAsync(Host host, HostCommand command, CancellationToken stop)
     {
         var delay = TimeSpan.FromSeconds(Delays.GetValueOrDefault(host.Name));
-        if (delay > TimeSpan.Zero)
+
+        // Certificates are read on another thread. While that one creates a timer, the clock moves without firing any.
+        if (delay > TimeSpan.Zero && command.Summary.English != "Read the node's certificates")
         {
             // A canceled Task.Delay would continue on another thread, while the clock runs ahead.
             var ended = new TaskCompletionSource();

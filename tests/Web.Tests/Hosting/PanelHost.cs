@@ -99,6 +99,10 @@ public partial class PanelHost : WebApplicationFactory<Program>
             builder.UseSetting(name, value);
         }
 
+        // In a test that lasts a minute, it would log in to the addresses of sample hosts, and store that they fail.
+        builder.ConfigureTestServices(s =>
+            s.Where(d => !d.IsKeyedService && d.ImplementationType?.Name == "HostWatch").ToList().ForEach(d => s.Remove(d))
+        );
         if (Time is { } time)
         {
             builder.ConfigureTestServices(s => s.AddSingleton(time));
