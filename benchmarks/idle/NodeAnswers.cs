@@ -19,14 +19,13 @@ internal static class NodeAnswers
             clientURLs = new[] { e.Url + ":2379" },
         });
         var status = etcd.Select(e => new
-            {
-                header = new { cluster_id = 1, member_id = e.Id },
-                version = "3.4.13",
-                dbSize = 20_000_000,
-                leader = 1,
-                raftIndex = 1000,
-            })
-            .ToList();
+        {
+            header = new { cluster_id = 1, member_id = e.Id },
+            version = "3.4.13",
+            dbSize = 20_000_000,
+            leader = 1,
+            raftIndex = 1000,
+        });
         Dictionary<string, string> answers = new()
         {
             ["etcd-list"] = JsonSerializer.Serialize(new { members }),

@@ -26,7 +26,12 @@ internal static partial class ChannelRules
             throw new InvalidInputException("kind", NotificationMessages.KindChanged(kind));
         }
 
-        channel = channel with { Name = channel.Name.Trim(' '), Authorities = channel.Authorities.Trim(), PanelUrl = channel.PanelUrl.Trim() };
+        channel = channel with
+        {
+            Name = channel.Name.Trim(' '),
+            Authorities = channel.Authorities.Trim(),
+            PanelUrl = channel.PanelUrl.Trim(),
+        };
         var secrets = new ChannelSecrets(Given(entered.Url?.Trim()), Given(entered.Secret?.Trim()), Given(entered.Password));
         if (stored is var (before, kept))
         {

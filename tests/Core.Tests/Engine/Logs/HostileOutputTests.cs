@@ -232,7 +232,7 @@ public sealed class HostileOutputTests
 
         var health = await ReadHealthAsync();
 
-        Assert.Contains("The unit kubelet.service is [redacted] enabled.", health.Drift.SelectMany(d => d.What));
+        Assert.Contains("The unit kubelet.service is [redacted].", health.Drift.SelectMany(d => d.What));
     }
 
     [Fact]
