@@ -153,9 +153,13 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
                 d => d.SetProperty(x => x.Status, status).SetProperty(x => x.Reason, reason).SetProperty(x => x.EndedAt, ended),
                 cancellationToken
             );
-        var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
-        await db.NotifyAsync(Notification.OfEnd(deployment), time, cancellationToken);
-        await db.SaveChangesAsync(cancellationToken);
+        if (await db.Channels.AnyAsync(cancellationToken))
+        {
+            var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
+            await db.NotifyAsync(Notification.OfEnd(deployment), time, cancellationToken);
+            await db.SaveChangesAsync(cancellationToken);
+        }
+
         await FreeAsync(db, lease, cancellationToken);
     }
 
