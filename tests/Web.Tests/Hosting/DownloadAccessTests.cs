@@ -41,6 +41,8 @@ public sealed class DownloadAccessTests(PanelHost host) : IClassFixture<PanelHos
             .Select(e => "/" + e.RoutePattern.RawText!.Trim('/'))
             .Where(r =>
                 !r.StartsWith("/api/", StringComparison.Ordinal)
+                // Like the API, it takes only tokens: see MetricsTests.
+                && r != "/metrics"
                 && !r.StartsWith("/_", StringComparison.Ordinal)
                 && !r.StartsWith("/hubs/", StringComparison.Ordinal)
                 && !r.Contains("**", StringComparison.Ordinal)
