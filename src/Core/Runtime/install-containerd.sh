@@ -46,7 +46,7 @@ fi
 for f in "$files/usr/local/bin/"*; do install_program "$f" /usr/local/bin/; done
 for f in "$files/usr/local/sbin/"*; do install_program "$f" /usr/local/sbin/; done
 for f in "$files/opt/cni/bin/"*; do install_program "$f" /opt/cni/bin/; done
-keep "$unit" "$settings" /etc/crictl.yaml
+keep /etc/systemd/system/containerd.service /etc/containerd/config.toml /etc/crictl.yaml
 # If the owner has a link there, its target must not change.
 rm -f /etc/crictl.yaml
 # A node's unit works with every version, and can have its owner's proxy or limits.
