@@ -13,7 +13,7 @@ internal static class HostsApi
 {
     /// <summary>Hosts to add.</summary>
     /// <param name="CredentialId">ID of the credential that the panel uses to log in.</param>
-    /// <param name="List">One host per line, "name address[:port] [user]", or CSV with a header row. A range adds several hosts.</param>
+    /// <param name="List">One host or range per line, "name address[:port] [user]"; CSV with a header; or an installer's file.</param>
     /// <param name="Hosts">Alternative to list: one object per host.</param>
     /// <param name="Password">The credential's password again. Required if an Operator adds hosts outside its scope.</param>
     /// <param name="PrivateKey">The credential's private key again, instead of the password.</param>

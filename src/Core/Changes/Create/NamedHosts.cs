@@ -1,14 +1,15 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Hosts as clients name them: by ID, name, address or range.</summary>
 public static class NamedHosts
 {
-    /// <summary>Finds hosts of the inventory.</summary>
+    /// <summary>Finds hosts of the inventory. Of another installer's file, only those with the role count.</summary>
     /// <exception cref="InvalidInputException">A host is not in the inventory.</exception>
-    public static List<Guid> Find(IReadOnlyList<string>? names, IReadOnlyList<Host> inventory, string field)
+    public static List<Guid> Find(IReadOnlyList<string>? names, IReadOnlyList<Host> inventory, string field, NodeRole? role = null)
     {
         CheckCount(names?.Count, field);
         var ids = new List<Guid>();
@@ -22,7 +23,7 @@ public static class NamedHosts
 
             try
             {
-                var (hosts, unknown) = HostChoice.Find(name, inventory);
+                var (hosts, unknown) = HostChoice.Find(name, inventory, role);
                 ids.AddRange(hosts.Select(h => h.Id));
                 CheckCount(ids.Count, field);
                 if (unknown.Count > 0)
@@ -43,8 +44,8 @@ public static class NamedHosts
     /// <exception cref="InvalidInputException">A host is unknown, or has an address or labels without being one of the nodes.</exception>
     internal static void Choose(ClusterRequest request, INodesDefinition nodes, IReadOnlyList<Host> inventory)
     {
-        request.MasterHostIds = Find(nodes.Masters, inventory, "masters");
-        request.WorkerHostIds = Find(nodes.Workers, inventory, "workers");
+        request.MasterHostIds = Find(nodes.Masters, inventory, "masters", NodeRole.ControlPlane);
+        request.WorkerHostIds = Find(nodes.Workers, inventory, "workers", NodeRole.Worker);
         List<Guid> chosen = [.. request.MasterHostIds, .. request.WorkerHostIds];
         request.Addresses = Choices("addresses", nodes.Addresses, inventory, chosen);
         request.Labels = Choices("labels", nodes.Labels?.ToDictionary(l => l.Key, l => Words(l.Value)), inventory, chosen);

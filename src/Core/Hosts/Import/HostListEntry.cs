@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Hosts;
 
@@ -8,7 +9,8 @@ namespace ClusterPanel.Core.Hosts;
 /// <param name="Address">The address or addresses. A user may precede it, and a port may follow: <c>admin@10.0.0.11:2222</c>.</param>
 /// <param name="Port">The port, or null.</param>
 /// <param name="User">The user, or null.</param>
-internal sealed partial record HostListEntry(string? Name, string Address, string? Port, string? User)
+/// <param name="Role">The role, or null.</param>
+internal sealed partial record HostListEntry(string? Name, string Address, string? Port, string? User, NodeRole? Role = null)
 {
     private const int DefaultPort = 22;
 
@@ -26,6 +28,21 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
         if (isOpen)
         {
             throw new MalformedException(HostsMessages.LineQuotationOpen);
+        }
+
+        if (
+            words is [var key, var value]
+            && key.ToLowerInvariant() is "user:" or "username:" or "port:"
+            && !AddressPattern().IsMatch(value)
+        )
+        {
+            throw new MalformedException(ImportMessages.SettingAlone);
+        }
+
+        // The row's number, before name and address.
+        if (words.Count > 2 && IsNumber(words[0]) && words.FindIndex(w => AddressPattern().IsMatch(w)) == 2)
+        {
+            words.RemoveAt(0);
         }
 
         if (words.Count > 1 && words[0].EndsWith(':') && !words[0].EndsWith("::", StringComparison.Ordinal))
@@ -58,14 +75,14 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
     {
         var at = Address.LastIndexOf('@');
         var (user, (address, port)) = (at < 0 ? null : Address[..at], SplitEndpoint(Address[(at + 1)..]));
-        if ((user ?? User) != (User ?? user) || (port ?? Port) != (Port ?? port))
+        if ((user ?? User) != (User ?? user) || Whole(port ?? Port) != Whole(Port ?? port))
         {
             throw new MalformedException(HostsMessages.LineTooLong);
         }
 
         var number = DefaultPort;
         if (
-            (port ?? Port) is { } digits
+            Whole(port ?? Port) is { } digits
             && (!int.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out number) || number is < 1 or > 65535)
         )
         {
@@ -101,7 +118,11 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
             : throw new MalformedException(HostsMessages.LineTooLong);
     }
 
-    private static bool IsNumber(string word) => word.All(char.IsAsciiDigit);
+    private static bool IsNumber(string word) => Whole(word)!.All(char.IsAsciiDigit);
+
+    // Spreadsheets write 22 as 22.0 or 22,00.
+    private static string? Whole(string? number) =>
+        number?.Split('.', ',') is [[_, ..] whole, [_, ..] decimals] && decimals.Length < 3 && decimals.All(d => d == '0') ? whole : number;
 
     // web1.example.org is the long form of web1.
     private static bool IsLongForm(string name, string shortForm) => name.StartsWith(shortForm + ".", StringComparison.OrdinalIgnoreCase);
@@ -122,7 +143,8 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
                     .PadLeft(digits.Length, '0');
     }
 
-    private static (string Address, string? Port) SplitEndpoint(string text)
+    /// <summary>Separates an address from the port after it, if any.</summary>
+    public static (string Address, string? Port) SplitEndpoint(string text)
     {
         // An IPv6 address without brackets has several colons, and numbers in brackets may have one: node[1:3].
         var colon = text.IndexOf(':', text.LastIndexOf(']') + 1);

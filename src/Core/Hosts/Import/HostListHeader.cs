@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace ClusterPanel.Core.Hosts;
 
-/// <summary>The header row of a host list. It says which columns contain name, address, port and user. All others are ignored.</summary>
+/// <summary>The header row of a host list. It says which columns contain name, address, port, user and role.</summary>
 internal sealed partial class HostListHeader
 {
     private const int LongestTitle = 40;
@@ -16,6 +16,8 @@ internal sealed partial class HostListHeader
     private readonly int _address;
     private readonly int _port;
     private readonly int _user;
+    private readonly int _role;
+    private readonly HashSet<int> _passwords;
 
     private HostListHeader(string row)
     {
@@ -30,6 +32,8 @@ internal sealed partial class HostListHeader
         _columns = titles.Count;
         _port = titles.FindIndex(t => PortPattern().IsMatch(t));
         _user = titles.FindIndex(t => UserPattern().IsMatch(t));
+        _role = titles.FindIndex(t => t is "role" or "roles" or "noderole" or "角色");
+        _passwords = [.. Enumerable.Range(0, _columns).Where(i => PasswordKeys.IsTitle(titles[i]))];
         var names = Enumerable.Range(0, _columns).Where(i => NamePattern().IsMatch(titles[i])).ToList();
         var addresses = Enumerable.Range(0, _columns).Where(i => AddressPattern().IsMatch(titles[i])).ToList();
         if (addresses.Count == 0 && (names.Count > 1 || _port >= 0 || _user >= 0))
@@ -64,7 +68,7 @@ internal sealed partial class HostListHeader
             throw new MalformedException(HostsMessages.LineQuotationOpen);
         }
 
-        if (cells.Count < 2 || (_hasBlanks && cells.Count != _columns) || HasCommentedAddress(cells[0]))
+        if (!Fits(cells))
         {
             return null;
         }
@@ -75,9 +79,43 @@ internal sealed partial class HostListHeader
             Cell(cells, _name),
             Cell(cells, _address) ?? throw new MalformedException(HostsMessages.LineIncomplete),
             Cell(cells, _port),
-            Cell(cells, _user)
+            Cell(cells, _user),
+            RoleWords.Read(Cell(cells, _role))
         );
     }
+
+    /// <summary>The row without its passwords. The other cells stay in their columns.</summary>
+    public string WithoutPasswords(string row)
+    {
+        var cells = Cells(row, out var isOpen);
+        var gap = _isAligned ? "  " : _separator;
+        if (!Fits(cells))
+        {
+            // In a table with blanks, a password that has some too makes additional cells.
+            var words = row.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+            var hasPassword = _hasBlanks && _passwords.Count > 0 && words.Length >= _columns;
+            return PasswordKeys.Remove(
+                hasPassword
+                    ? string.Join(gap, [.. words[.._passwords.Min()], "-", .. words.TakeLast(_columns - 1 - _passwords.Max())])
+                    : row
+            );
+        }
+
+        if (cells[0] != "" && PasswordKeys.Remove(cells[0] + " ") == "" && !DocumentText.HasIPv4(row))
+        {
+            return "";
+        }
+
+        var kept = cells.Select((c, i) => _passwords.Contains(Math.Min(i, _columns - 1)) ? "" : PasswordKeys.Remove(c)).ToList();
+        return kept.SequenceEqual(cells) ? row : string.Join(gap, kept.Select(Quoted)) + (isOpen ? $"{gap}\"" : "");
+    }
+
+    private string Quoted(string cell) =>
+        cell == "" ? "-"
+        : cell.AsSpan().ContainsAny(_separator[0], '"') ? $"\"{cell.Replace("\"", "\"\"", StringComparison.Ordinal)}\""
+        : cell;
+
+    private bool Fits(List<string> cells) => cells.Count > 1 && (!_hasBlanks || cells.Count == _columns) && !HasCommentedAddress(cells[0]);
 
     // "web1 10.0.0.11 # left, 2nd rack": only the comment has the separator.
     private static bool HasCommentedAddress(string cell) => cell.Split('#') is [var text, _, ..] && HostListReader.HasAddress(text);

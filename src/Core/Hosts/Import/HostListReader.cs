@@ -2,6 +2,8 @@ using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Networking;
 
 namespace ClusterPanel.Core.Hosts;
 
@@ -12,31 +14,50 @@ internal sealed partial class HostListReader
     private const int MaximumLinesOfRow = 20;
 
     // Of drawn tables and of a spreadsheet's empty rows.
-    private static readonly SearchValues<char> Lines = SearchValues.Create(" \t,;|+-=_");
+    private static readonly SearchValues<char> Lines = SearchValues.Create(" \t,;|+-=_:");
 
-    private readonly List<NewHost> _hosts = [];
+    private readonly List<ListedHost> _hosts = [];
     private readonly List<FieldError> _errors = [];
     private readonly StringBuilder _rest = new();
     private readonly Dictionary<string, int> _names = new(StringComparer.OrdinalIgnoreCase);
     private readonly Dictionary<string, int> _endpoints = new(StringComparer.OrdinalIgnoreCase);
     private readonly string[] _original;
     private readonly string[] _lines;
+    private readonly int[] _numbers;
     private readonly bool _hasAddresses;
     private readonly bool _isHostsFile;
     private readonly IReadOnlyList<Host> _inventory;
     private HostListHeader? _header;
+    private NodeRole? _role;
+    private string? _podSubnet;
+    private string? _serviceSubnet;
 
     private HostListReader(string text, IReadOnlyList<Host> inventory)
     {
         _inventory = inventory;
-        _original = PastedText.Lines(text);
-        _lines = [.. _original.Select(l => RangePattern().Replace(PastedText.Plain(l), "-").Trim(' '))];
+        var lines = PastedText.Lines(text);
+        var table = InstallerFile.Read(lines)?.Lines;
+        _original = table is null
+            ? DocumentText.Unfenced(lines, l => DocumentText.HasIPv4(l) || RoleOf(l) is not null)
+            : [.. table.Select(l => l.Text)];
+        _numbers = [.. table?.Select(l => l.Number) ?? Enumerable.Range(1, lines.Length)];
+        PasswordKeys.RemoveContinuations(_original);
+        _lines = [.. _original.Select(l => RangePattern().Replace(DocumentText.WithoutEmphasis(PastedText.Plain(l)), "-").Trim(' '))];
         _hasAddresses = _lines.Any(HasAddress);
         _isHostsFile = _lines.Any(l => LocalhostPattern().IsMatch(l));
     }
 
     /// <summary>The hosts of all valid rows, in their order.</summary>
-    public IReadOnlyList<NewHost> Hosts => _hosts;
+    public IReadOnlyList<NewHost> Hosts => _hosts.ConvertAll(h => h.Host);
+
+    /// <summary>The same hosts with their roles, and the CIDRs.</summary>
+    public ListedCluster Cluster => new(_hosts, _podSubnet, _serviceSubnet);
+
+    /// <summary>True if the list has a header row, or was made of another installer's file.</summary>
+    public bool IsTable => _header is not null;
+
+    /// <summary>The list without passwords.</summary>
+    public string Text => string.Join('\n', _original);
 
     /// <summary>The error of each refused row.</summary>
     public IReadOnlyList<FieldError> Errors => _errors;
@@ -45,10 +66,13 @@ internal sealed partial class HostListReader
     public string Rest => _rest.ToString();
 
     /// <summary>Reads the list, up to this number of errors. Hosts of the inventory are refused.</summary>
+    /// <exception cref="InvalidInputException">The text is an invalid file of another installer.</exception>
     public static HostListReader Read(string text, IReadOnlyList<Host> inventory, int maximumErrors)
     {
         var reader = new HostListReader(text, inventory);
         var next = reader.TitleLines();
+        reader.RemovePasswords(0, next);
+        reader._role = reader._lines.Take(next).Select(RoleOf).LastOrDefault(r => r is not null);
         while (next < reader._lines.Length && reader._errors.Count < maximumErrors)
         {
             next = reader.ReadRow(next);
@@ -64,15 +88,23 @@ internal sealed partial class HostListReader
     private int TitleLines()
     {
         var header = _lines.Take(MaximumTitleLines).ToList().FindIndex(l => FindHeader(l) is not null);
-        return header > 0 && !_lines.Take(header).Any(HasAddress) ? header : 0;
+        return header > 0 && !_lines.Take(header).Any(l => HasAddress(PasswordKeys.Remove(l))) ? header : 0;
     }
 
     // Returns the line after the row.
     private int ReadRow(int first)
     {
         var (row, end) = (_lines[first], first + 1);
+        if (RoleOf(row) is { } role)
+        {
+            _role = role;
+            _rest.Append(_original[first]).Append('\n');
+            return end;
+        }
+
         if (IsEmpty(row) || (_isHostsFile && SystemPattern().IsMatch(row)))
         {
+            RemovePasswords(first, end);
             return end;
         }
 
@@ -88,41 +120,97 @@ internal sealed partial class HostListReader
             row += $" {_lines[end++]}";
         }
 
-        if (!InputText.IsPlain(row.Replace('\t', ' ')))
+        row = WithoutPasswords(row, first, end);
+        if (IsEmpty(row))
         {
-            Refuse(first, end, HostsMessages.LineInvalid(first + 1, HostsMessages.LineNotPlain));
             return end;
         }
 
-        if (_hosts.Count == 0 && _errors.Count == 0 && _hasAddresses && IsTitle(row))
+        if (!InputText.IsPlain(row.Replace('\t', ' ')))
+        {
+            Refuse(first, end, HostsMessages.LineInvalid(_numbers[first], HostsMessages.LineNotPlain));
+            return end;
+        }
+
+        if (_hosts.Count == 0 && _errors.Count == 0 && _hasAddresses && IsTitle(row) && DocumentText.WithoutBullet(row) == row)
         {
             return end;
         }
 
         try
         {
-            var hosts = (_header?.Read(row) ?? HostListEntry.Read(row, _isHostsFile)).Hosts();
+            var item = DocumentText.WithoutBullet(row);
+            if (ReadNetwork(item))
+            {
+                return end;
+            }
+
+            var entry = _header?.Read(row) ?? HostListEntry.Read(item, _isHostsFile);
+            var hosts = entry.Hosts();
             if (_hosts.Count + hosts.Count > HostList.MaximumHosts)
             {
+                RemovePasswords(end, _lines.Length);
                 Refuse(first, _lines.Length, HostsMessages.HostListTooLong(HostList.MaximumHosts));
                 return _lines.Length;
             }
 
-            Add(hosts, first + 1);
+            Add(hosts, entry.Role ?? _role, _numbers[first]);
         }
         catch (FormatException e)
         {
-            Refuse(first, end, HostsMessages.LineInvalid(first + 1, e.Reason));
+            Refuse(first, end, HostsMessages.LineInvalid(_numbers[first], e.Reason));
         }
 
         return end;
     }
 
+    private bool ReadNetwork(string row)
+    {
+        if (NetworkPattern().Match(row) is not { Success: true } match)
+        {
+            return false;
+        }
+
+        var network = match.Groups["network"].Value;
+        if (!Ipv4Networks.TryParse(network, out _))
+        {
+            throw new MalformedException(ImportMessages.CidrInvalid);
+        }
+
+        (_podSubnet, _serviceSubnet) = match.Groups["pod"].Success ? (network, _serviceSubnet) : (_podSubnet, network);
+        return true;
+    }
+
+    // Lines that are not read may still be shown.
+    private void RemovePasswords(int first, int end)
+    {
+        for (var i = first; i < end; i++)
+        {
+            WithoutPasswords(_lines[i], i, i + 1);
+        }
+    }
+
+    private string WithoutPasswords(string row, int first, int end)
+    {
+        var kept = _header?.WithoutPasswords(row) ?? PasswordKeys.Remove(row);
+        if (kept != row)
+        {
+            Array.Fill(_original, "", first, end - first);
+            _original[first] = kept;
+        }
+
+        return kept;
+    }
+
+    // A heading such as "Masters:".
+    private static NodeRole? RoleOf(string line) =>
+        DocumentText.WithoutBullet(DocumentText.WithoutEmphasis(line)).Trim() is [.. var words, ':'] ? RoleWords.Read(words) : null;
+
     // A cell with a line break. If it contained an address, a quotation mark would be missing, and a host would be lost.
     private bool Continues(string row, string next) => _header?.IsOpen(row) == true && !HasAddress(QuotationPattern().Match(next).Value);
 
     // Adds all hosts of a row or none.
-    private void Add(IReadOnlyList<NewHost> hosts, int line)
+    private void Add(IReadOnlyList<NewHost> hosts, NodeRole? role, int line)
     {
         for (var i = 0; i < hosts.Count; i++)
         {
@@ -147,7 +235,7 @@ internal sealed partial class HostListReader
             _endpoints[Endpoint(host)] = line;
         }
 
-        _hosts.AddRange(hosts);
+        _hosts.AddRange(hosts.Select(h => new ListedHost(h, role)));
     }
 
     private void Refuse(int first, int end, Message message)
@@ -160,7 +248,8 @@ internal sealed partial class HostListReader
         }
     }
 
-    private static HostListHeader? FindHeader(string line) => HasAddress(line) ? null : HostListHeader.Find(line);
+    private static HostListHeader? FindHeader(string line) =>
+        HasAddress(line) || PasswordKeys.Begins(line) ? null : HostListHeader.Find(line);
 
     private static bool IsSame(Host existing, NewHost host) =>
         existing.Name == host.Name || (existing.Address == host.Address && existing.Port == host.Port);
@@ -173,6 +262,9 @@ internal sealed partial class HostListReader
     private static bool IsTitle(string row) =>
         !row.Any(char.IsAsciiDigit)
         && (row.EndsWith(':') || row.Any(c => !char.IsAscii(c)) || (char.IsAsciiLetterUpper(row[0]) && row.AsSpan().ContainsAny(" \t,;|")));
+
+    [GeneratedRegex(@"^(?:(?<pod>pod)|service|svc) ?cidr: *(?<network>\S*)", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    private static partial Regex NetworkPattern();
 
     // A range with blanks: "10.0.0.11 - 10.0.0.13".
     [GeneratedRegex(@"(?<=\.[0-9]{1,3}) *- *(?=[0-9]{1,3}\.[0-9]{1,3}\.)", RegexOptions.CultureInvariant)]

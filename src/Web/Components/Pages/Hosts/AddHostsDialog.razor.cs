@@ -74,11 +74,11 @@ public sealed partial class AddHostsDialog
         _errors.Clear();
         try
         {
-            AddLines("file", await HostListFile.ReadAsync(e.File));
+            AddLines("file", HostList.WithoutPasswords(await HostListFile.ReadAsync(e.File)));
         }
         catch (InvalidInputException problem)
         {
-            _errors.Set(problem.Errors);
+            _errors.Set([.. problem.Errors.Select(p => p with { Field = "file" })]);
         }
     }
 
@@ -118,7 +118,7 @@ public sealed partial class AddHostsDialog
     // New lines go to the field, where the user sees them and can change them.
     private void AddLines(string source, string lines)
     {
-        var text = string.IsNullOrWhiteSpace(_text) ? lines : $"{_text.TrimEnd()}\n{lines}";
+        var text = string.IsNullOrWhiteSpace(_text) ? lines : $"{HostList.WithoutPasswords(_text).TrimEnd()}\n{lines}";
         _text =
             text.Length <= FieldBase.MaximumLength
                 ? text
@@ -145,20 +145,20 @@ public sealed partial class AddHostsDialog
                 _secrets.Entered,
                 CancellationToken.None
             );
-            Dialog.Close(new AddedHosts(added, rest));
+            Dialog.Close(new AddedHosts(added, rest, HostList.ValidPart(_text ?? "")));
         }
         catch (InvalidInputException e)
         {
             if (!_secrets.Require(Chosen, e))
             {
                 _errors.Set(e.Errors, "list", "credentialId", "bastionId", "password", "privateKey", "sudoPassword");
-                _canSeparate = _errors["list"] is not null && HostList.Separate(_text ?? "", []).Hosts.Count > 0;
+                _canSeparate = _errors["list"] is not null && HostList.ValidPart(_text ?? "").Hosts.Count > 0;
             }
         }
         catch (RefusedException e)
         {
             _errors.SetGeneral(e.Reason.ToString());
-            _canSeparate = e is ConflictException && HostList.Separate(_text ?? "", []).Hosts.Count > 1;
+            _canSeparate = e is ConflictException && HostList.ValidPart(_text ?? "").Hosts.Count > 1;
         }
         finally
         {

@@ -14,9 +14,11 @@ internal static class HostDialogs
     /// <param name="dialogs">The page's dialogs.</param>
     /// <param name="text">The initial text of the list, or null.</param>
     /// <param name="added">Called when the hosts are in the inventory, before their keys are approved.</param>
-    public static async Task AddHostsAsync(this IDialogService dialogs, string? text, Func<Task> added)
+    /// <returns>Roles and CIDRs of the list.</returns>
+    public static async Task<ListedCluster> AddHostsAsync(this IDialogService dialogs, string? text, Func<Task> added)
     {
         Host? previous = null;
+        ListedCluster cluster = new([]);
         do
         {
             var parameters = new DialogParameters<AddHostsDialog> { { d => d.Text, text }, { d => d.Previous, previous } };
@@ -27,13 +29,15 @@ internal static class HostDialogs
             );
             if (await dialog.Result is not { Canceled: false, Data: AddedHosts result })
             {
-                return;
+                break;
             }
 
             await added();
             await dialogs.ApproveKeysAsync(result.Hosts);
-            (text, previous) = (result.Rest, result.Hosts[0]);
+            (text, previous, cluster) = (result.Rest, result.Hosts[0], cluster.And(result.Cluster));
         } while (text.Length > 0);
+
+        return cluster;
     }
 
     /// <summary>Adds and removes labels.</summary>

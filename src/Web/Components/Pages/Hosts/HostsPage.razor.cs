@@ -17,6 +17,7 @@ public sealed partial class HostsPage
     private IReadOnlyList<Credential> _credentials = [];
     private IReadOnlyList<Cluster> _clusters = [];
     private IReadOnlyList<HostRow> _rows = [];
+    private ListedCluster? _listed;
 
     [Inject]
     public required HostService Hosts { get; init; }
@@ -102,9 +103,13 @@ public sealed partial class HostsPage
 
     private async Task AddAsync()
     {
-        await Dialogs.AddHostsAsync(null, LoadAsync);
+        var listed = await Dialogs.AddHostsAsync(null, LoadAsync);
+        _listed = listed.HasOnlyHosts ? _listed : listed;
         await LoadAsync();
     }
+
+    // Hundreds of hosts do not fit into a URL.
+    private void CreateCluster() => Navigation.NavigateTo("/clusters/new", new NavigationOptions { HistoryEntryState = _listed!.ToText() });
 
     private async Task ApproveAsync(IReadOnlyList<Host> hosts)
     {

@@ -80,7 +80,9 @@ public sealed class CreateClusterModel
     /// <summary>Selects the package and the pod network. Also sets the network's Pod CIDR, unless the user has entered another.</summary>
     public void ChooseNetwork(Guid? packageId, string? manifest)
     {
-        var untouched = Request.Settings.PodSubnet == ClusterResolver.Defaults(Package, Request.CniManifest).PodSubnet;
+        var untouched =
+            Request.Settings.PodSubnet != List?.PodSubnet
+            && Request.Settings.PodSubnet == ClusterResolver.Defaults(Package, Request.CniManifest).PodSubnet;
         (Request.PackageId, Request.CniManifest) = (packageId, manifest);
         Request.AddOns = [.. Request.AddOns.Intersect(Package?.Manifest.AddOns.Select(a => a.Name) ?? [])];
         PodNetwork =
@@ -103,6 +105,28 @@ public sealed class CreateClusterModel
     {
         Inventory = hosts;
         Hosts = [.. hosts.Where(h => Request.Members.All(m => m.HostId != h.Id)).OrderBy(h => NotEligible(h) is not null)];
+    }
+
+    /// <summary>The list whose roles were used last, or null.</summary>
+    public ListedCluster? List { get; private set; }
+
+    /// <summary>Gives a list's roles to its eligible hosts. A new cluster also gets its CIDRs.</summary>
+    public void Use(ListedCluster list)
+    {
+        List = Request.Members.Count == 0 ? list : new(list.Hosts);
+        foreach (var listed in list.Hosts)
+        {
+            if (listed.Role is not null && listed.In(Hosts) is { } host && NotEligible(host) is null)
+            {
+                Choose(host.Id, listed.Role);
+            }
+        }
+
+        Request.Settings = Request.Settings with
+        {
+            PodSubnet = List.PodSubnet ?? Request.Settings.PodSubnet,
+            ServiceSubnet = List.ServiceSubnet ?? Request.Settings.ServiceSubnet,
+        };
     }
 
     /// <summary>Sets a host's role, or removes it.</summary>

@@ -68,6 +68,11 @@ public sealed partial class CreateClusterPage
         // A package that cannot be used is selected only if there is no other one, and the page says why.
         var usable = _model.Packages.Where(p => p.Obstacle is null).ToList();
         _model.ChooseNetwork((usable.Count > 0 ? usable : _model.Packages) is [var only] ? only.Id : null, null);
+        if (HostList.ValidPart(Navigation.HistoryEntryState ?? "") is { HasOnlyHosts: false } list)
+        {
+            _model.Use(list);
+        }
+
         _loaded = true;
     }
 
