@@ -67,6 +67,19 @@ public sealed class RestoreTests
         Assert.Distinct(plan.Stages.Select(s => s.Key));
     }
 
+    // The next join or upgrade would bring back those of the backup.
+    [Fact]
+    public async Task InPlace_NamesAndQuotaChangedSince_WritesThePresentOnesToKubeadmsConfigMap()
+    {
+        var restore = await RestoreOfAsync(Samples.Spec() with { ExtraSans = ["old.example.org"] });
+        _bench.Cluster.Spec = Samples.Spec() with { ExtraSans = ["new.example.org"], EtcdQuotaGiB = 4 };
+
+        var plan = await _bench.PlanAsync(restore);
+
+        Assert.Matches("wanted='[^']*new.example.org[^']*' -v gone='old.example.org'", Script(plan, "api-server-names", "write-names"));
+        Assert.Contains("4294967296", Script(plan, "etcd-quota-configuration", "write-configuration"), StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task OntoOtherHosts_AllMastersOff_BuildsOneAndJoinsTheOthers()
     {

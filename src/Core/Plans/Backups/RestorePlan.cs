@@ -61,6 +61,8 @@ public static class RestorePlan
         plan.Then().Run(new StoreSettings(), stored).On(spec.ControlPlane.Last());
         if (built.Count == 0)
         {
+            plan.Then().Run(new UpdateApiServerNames(), then.ExtraSans).On(first).When(!spec.ExtraSans.SequenceEqual(then.ExtraSans));
+            plan.Run(new UpdateEtcdQuotaConfiguration()).On(first).When(spec.EtcdQuotaGiB != then.EtcdQuotaGiB);
             plan.Then().Renew(nodes.Cleaned, bare);
         }
 
