@@ -72,9 +72,7 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
     public async Task<T> ReadAsync<T>(Guid id, Func<Stream, Task<T>> read, CancellationToken cancellationToken)
     {
         var (backup, key) = await RequireAsync(id, cancellationToken);
-        using var folder = await OpenFolderAsync(backup.TargetId, cancellationToken);
-        await using var file = await folder.OpenAsync(backup.FileName, cancellationToken);
-        return await BackupCipher.DecryptAsync(file, key, backup.FileName, read);
+        return await DecryptAsync(backup, key, read, cancellationToken);
     }
 
     /// <summary>Records that a backup was read back and restored.</summary>
@@ -95,8 +93,9 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
     /// <inheritdoc cref="ReadAsync"/>
     internal async Task<BackupArchive> ReadArchiveAsync(Guid id, Func<Stream, long, Task>? snapshot, CancellationToken cancellationToken)
     {
-        var name = (await RequireAsync(id, cancellationToken)).Backup.FileName;
-        var archive = await ReadAsync(id, content => BackupArchive.ReadAsync(content, name, snapshot), cancellationToken);
+        var (backup, key) = await RequireAsync(id, cancellationToken);
+        var name = backup.FileName;
+        var archive = await DecryptAsync(backup, key, content => BackupArchive.ReadAsync(content, name, snapshot), cancellationToken);
         return archive.Manifest.Id == id ? archive : throw new ConflictException(BackupMessages.FileReplaced(name));
     }
 
@@ -107,6 +106,13 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
                 ? (BackupTarget.Disk, new TargetSecrets())
                 : await store.OpenTargetAsync(targetId, cancellationToken) ?? throw new ConflictException(BackupMessages.TargetMissing);
         return new(target, secrets, folders.Open(target, secrets), time);
+    }
+
+    private async Task<T> DecryptAsync<T>(Backup backup, string key, Func<Stream, Task<T>> read, CancellationToken cancellationToken)
+    {
+        using var folder = await OpenFolderAsync(backup.TargetId, cancellationToken);
+        await using var file = await folder.OpenAsync(backup.FileName, cancellationToken);
+        return await BackupCipher.DecryptAsync(file, key, backup.FileName, read);
     }
 
     private async Task<(Backup Backup, string Key)> RequireAsync(Guid id, CancellationToken cancellationToken) =>

@@ -10,6 +10,9 @@ public interface IBackupStore
     /// <summary>The key for new backups, or null until backups are set up.</summary>
     Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken);
 
+    /// <summary>True if there is such a key. Does not decrypt it.</summary>
+    Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken);
+
     /// <summary>Replaces that key. Existing backups keep theirs.</summary>
     Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken);
 

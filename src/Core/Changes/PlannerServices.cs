@@ -21,4 +21,14 @@ internal sealed record PlannerServices(
 
     public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>
         FoundEdits.ReadAsync(clusterId, spec, Health, Secrets, cancellationToken);
+
+    /// <summary>A master that the panel cannot read can still serve the cluster, so a witness tries it too.</summary>
+    public async Task ThrowIfUnreadRespondAsync(HostsHealth health, ClusterMember witness, CancellationToken cancellationToken)
+    {
+        var responding = await Health.FindRespondingAsync([.. health.UnreadMasters.Select(u => u.Master)], witness, cancellationToken);
+        if (responding.Count > 0)
+        {
+            throw new ConflictException(ChangesMessages.LostMastersRespond(responding, witness));
+        }
+    }
 }

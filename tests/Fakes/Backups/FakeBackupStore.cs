@@ -16,6 +16,8 @@ public sealed class FakeBackupStore(FakeClusterStore? clusters = null) : IBackup
 
     public ConcurrentDictionary<Guid, (BackupTarget Target, TargetSecrets Secrets)> Targets { get; } = new();
 
+    public Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken) => Task.FromResult(RecoveryKey is not null);
+
     public Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken) => Task.FromResult(RecoveryKey);
 
     public Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken) =>

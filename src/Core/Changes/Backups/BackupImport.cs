@@ -68,7 +68,7 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
             await AddClusterAsync(actor, archive, file, credentialId, cancellationToken);
         }
 
-        if (await vault.Store.OpenRecoveryKeyAsync(cancellationToken) is null)
+        if (!await vault.Store.HasRecoveryKeyAsync(cancellationToken))
         {
             await vault.Store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
         }

@@ -19,14 +19,14 @@ public sealed class BackupService(
     public async Task<bool> IsSetUpAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return await vault.Store.OpenRecoveryKeyAsync(cancellationToken) is not null;
+        return await vault.Store.HasRecoveryKeyAsync(cancellationToken);
     }
 
     /// <summary>Creates the key of all future backups. It cannot be read again.</summary>
     public async Task<string> CreateRecoveryKeyAsync(CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        if (await vault.Store.OpenRecoveryKeyAsync(cancellationToken) is not null)
+        if (await vault.Store.HasRecoveryKeyAsync(cancellationToken))
         {
             await access.ConfirmAsync(actor, BackupChangeMessages.ReplacingKey, cancellationToken);
         }

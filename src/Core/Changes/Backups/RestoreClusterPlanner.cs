@@ -133,13 +133,9 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             throw new ConflictException(why);
         }
 
-        List<ClusterMember> unread = [.. health.UnreadMasters.Select(u => u.Master)];
-        if (
-            witnesses is [var witness, ..]
-            && await services.Health.FindRespondingAsync(unread, witness, cancellationToken) is [_, ..] responding
-        )
+        if (witnesses is [var witness, ..])
         {
-            throw new ConflictException(ChangesMessages.LostMastersRespond(responding, witness));
+            await services.ThrowIfUnreadRespondAsync(health, witness, cancellationToken);
         }
     }
 

@@ -20,17 +20,8 @@ internal sealed class RecoverEtcdPlanner(PlannerServices services) : ChangePlann
             throw new ConflictException(why);
         }
 
-        // A master can refuse the panel, and still serve the cluster.
         var survivor = current.Survivor!;
-        var responding = await services.Health.FindRespondingAsync(
-            [.. current.UnreadMasters.Select(u => u.Master)],
-            survivor,
-            cancellationToken
-        );
-        if (responding.Count > 0)
-        {
-            throw new ConflictException(ChangesMessages.LostMastersRespond(responding, survivor));
-        }
+        await services.ThrowIfUnreadRespondAsync(current, survivor, cancellationToken);
 
         List<ClusterMember> lost = [.. cluster.Spec.ControlPlane.Where(m => m != survivor)];
         var remaining = LeavingMembers.Without(cluster.Spec, lost, [.. lost.Select(m => m.HostId)]);

@@ -42,7 +42,7 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
             WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable),
             drain,
             edits,
-            backsUp: !spec.IsSimulator && await services.Backups.Store.OpenRecoveryKeyAsync(cancellationToken) is not null
+            backsUp: !spec.IsSimulator && await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken)
         ) with
         {
             Warning = ChangesMessages.Together(

@@ -52,10 +52,7 @@ internal sealed class RegisterNode : IStep
         else
         {
             await context.ChangeAsync(RestartKubelet);
-            await context.UntilAsync(
-                new Wait(NodeStepMessages.NodeRegistration, TimeSpan.FromMinutes(1), NodeStepMessages.KubeletCannotRegister),
-                async () => await context.ReadAsync(FindNode, master) is not null ? null : NodeStepMessages.NodeMissing
-            );
+            await UntilRegisteredAsync(context, master, TimeSpan.FromMinutes(1));
         }
 
         // kubelet may have registered the Node again before, when an earlier step started it.
@@ -66,6 +63,12 @@ internal sealed class RegisterNode : IStep
 
         await SocketAnnotation.RestoreAsync(context, master);
     }
+
+    /// <summary>Waits until a master finds the target's Node. Needs <see cref="PlanFindNode"/>.</summary>
+    public static Task UntilRegisteredAsync(StepContext context, ClusterMember master, TimeSpan limit) =>
+        context.UntilAsync(new Wait(NodeStepMessages.NodeRegistration, limit, NodeStepMessages.KubeletCannotRegister), async () =>
+            await context.ReadAsync(FindNode, master) is not null ? null : NodeStepMessages.NodeMissing
+        );
 
     private static PlannedCommand PlanHasRole(ClusterMember target) =>
         HasRole

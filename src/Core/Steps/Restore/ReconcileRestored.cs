@@ -46,10 +46,7 @@ internal sealed class ReconcileRestored : IStep<IReadOnlyList<ClusterMember>>
         // First, so that the pods of the deleted Nodes do not move to a new master.
         if (context.IsJoining(context.Target))
         {
-            await context.UntilAsync(
-                new Wait(NodeStepMessages.NodeRegistration, TimeSpan.FromMinutes(3), NodeStepMessages.KubeletCannotRegister),
-                async () => await context.ReadAsync(RegisterNode.FindNode) is null ? NodeStepMessages.NodeMissing : null
-            );
+            await RegisterNode.UntilRegisteredAsync(context, context.Target, TimeSpan.FromMinutes(3));
             await context.ChangeAsync(Mark);
         }
 

@@ -21,6 +21,9 @@ internal sealed class BackupStore(
 {
     private const string KeySetting = "recovery-key";
 
+    public async Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken) =>
+        await settings.FindAsync(KeySetting, cancellationToken) is not null;
+
     public async Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken) =>
         await settings.FindAsync(KeySetting, cancellationToken) is { } stored
             ? protector.Unprotect(SecretKind.RecoveryKey, Guid.Empty, Convert.FromBase64String(stored))
@@ -98,12 +101,21 @@ internal sealed class BackupStore(
     public async Task<IReadOnlyList<BackupState>> ListStatesAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
+
+        // Panels ask every few seconds, so one without backups needs only this query.
+        var keys = db.Settings.Where(s => s.Key == KeySetting).Select(s => s.Key);
+        var found = await keys.Union(db.BackupSchedules.Select(_ => "schedule")).ToListAsync(cancellationToken);
+        if (found.Count == 0)
+        {
+            return [];
+        }
+
         var running = db.Clusters.Where(c => c.Status == ClusterStatus.Ready).Select(c => c.Id);
         var schedules = await db
             .BackupSchedules.AsNoTracking()
             .Where(s => s.ClusterId == Backup.OfPanel || running.Contains(s.ClusterId))
             .ToDictionaryAsync(s => s.ClusterId, cancellationToken);
-        if (!await db.Settings.AnyAsync(s => s.Key == KeySetting, cancellationToken))
+        if (!found.Contains(KeySetting))
         {
             return [.. schedules.Values.Select(s => new BackupState(s, null, null, HasKey: false))];
         }
