@@ -37,6 +37,7 @@ public sealed class CanaryTests
         canaries.Add("a webhook's URL and secret", $"{WebhookReceiver.Token}\n{channel.secret}");
         receiver.Answer = WebhookReceiver.Says(404, receiver.Url);
         await SendAsync(api, "notifications/channels", channel);
+        await SetUpBackupsAsync(api, scenario, key, passphrase);
         var deployment = await CreateAsync(api, scenario, key, passphrase);
         await browser.Page.GotoAsync($"/deployments/{deployment}");
         await scenario.EndsAsync(
@@ -151,6 +152,43 @@ public sealed class CanaryTests
         File.Delete(file);
         await scenario.Lab.RunAsync(host, $"mkdir -p -m 700 /root/.ssh; echo '{known.Trim()}' >> /root/.ssh/authorized_keys");
         return (key, passphrase);
+    }
+
+    // The bucket does not exist, so that the secrets pass through a failure too.
+    private static async Task SetUpBackupsAsync(HttpClient api, Scenario scenario, string key, string passphrase)
+    {
+        await using var server = await WebhookReceiver.StartAsync(None);
+        var host = scenario.Lab.Hosts[2].Address;
+        var hostKey = (await SendAsync(api, "backups/targets/host-key", new { host })).GetProperty("hostKey").GetString();
+        var sftp = new
+        {
+            host,
+            hostKey,
+            user = "root",
+            privateKey = key,
+            password = passphrase,
+        };
+        var s3 = new
+        {
+            endpoint = new Uri(server.Url).GetLeftPart(UriPartial.Authority),
+            bucket = "missing",
+            accessKey = "panel",
+            secretKey = Canaries.NewPassword(),
+        };
+        server.Answer = WebhookReceiver.Says(404);
+        scenario.Canaries.Add("a bucket's secret key", s3.secretKey);
+        scenario.Canaries.Add(
+            "the recovery key",
+            (await SendAsync(api, "backups/recovery-key", null)).GetProperty("recoveryKey").GetString()!
+        );
+        foreach (var (target, works) in new (object, bool)[] { (new { name = "sftp", sftp }, true), (new { name = "s3", s3 }, false) })
+        {
+            var id = (await SendAsync(api, "backups/targets", target)).GetProperty("id").GetString();
+            using var answer = await api.PostAsync($"api/v1/backups/targets/{id}/test", null, None);
+            var text = await answer.Content.ReadAsStringAsync(None);
+            Assert.True(answer.IsSuccessStatusCode == works, text);
+            Assert.Empty(scenario.Canaries.In(text));
+        }
     }
 
     private static async Task<Guid> CreateAsync(HttpClient api, Scenario scenario, string key, string passphrase)
