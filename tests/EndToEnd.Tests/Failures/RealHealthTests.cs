@@ -15,6 +15,12 @@ public sealed class RealHealthTests
         ask alarm "{\"action\":\"ACTIVATE\",\"memberID\":\"$member\",\"alarm\":\"NOSPACE\"}"
         """;
 
+    private const string ExpireCertificate = """
+        cd /etc/kubernetes/pki/etcd
+        openssl x509 -in healthcheck-client.crt -CA ca.crt -CAkey ca.key -days 0 -out expired && mv expired healthcheck-client.crt
+        """;
+
+    private const string PauseImage = "ctr -n k8s.io images list -q | grep -m 1 /pause:";
     private const string DropSsh = "INPUT -p tcp --dport 22 -j DROP";
 
     [Fact]
@@ -65,6 +71,44 @@ public sealed class RealHealthTests
         await Task.WhenAll(hosts.Select(h => lab.RunAsync(h.Name, $"iptables -w -D {DropSsh}")));
         await health.RecoversAsync();
         await health.ShowsAsync(browser, "afterwards");
+
+        health.AssertNoMismatch();
+        browser.AssertClean();
+    }
+
+    [Fact]
+    public async Task NetworkAndCertificate_FailWhileAllNodesWork_EachHasOneFindingOneAlarmAndOneEnd()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        var package = await RealPackage.OfAsync("1.34");
+        await using var scenario = await Scenario.BeginAsync(3);
+        var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 2, package);
+        await using var health = await HealthWitness.BeginAsync(scenario, id);
+        await using var browser = await scenario.BrowseAsync();
+        await browser.SignInAsync(scenario.AdministratorPassword);
+
+        var dropWorker = $"INPUT -s {hosts[2].Address} -p tcp --dport 6443 -j DROP";
+        await lab.RunAsync("h2", $"iptables -w -I {dropWorker}");
+        await health.BecomesAsync(Degraded);
+        await health.AlarmsAsync(browser, "balancer", "The load balancer on h3 cannot reach the running API server on h2.", "Diagnose");
+        await lab.RunAsync("h2", $"iptables -w -D {dropWorker}");
+        await health.RecoversAsync();
+
+        await lab.RunAsync("h1", $"{Life.Kubectl} -n kube-system set image deployment/coredns coredns=$({PauseImage})");
+        await health.BecomesAsync(Degraded);
+        await health.AlarmsAsync(browser, "dns", "The cluster's DNS has 1 of 2 pods ready.", "Diagnose");
+        await lab.RunAsync("h1", $"{Life.Kubectl} -n kube-system rollout undo deployment/coredns");
+        await health.RecoversAsync();
+
+        // Without its page, the panel reads certificates once a day.
+        await lab.RunAsync("h1", ExpireCertificate);
+        await browser.Page.GotoAsync($"/clusters/{id}/certificates");
+        await health.BecomesAsync(Degraded);
+        await health.AlarmsAsync(browser, "certificate", "h1: the certificate in /etc/kubernetes/pki/etcd/health", "RenewCertificates");
+        await scenario.DoAsync(new RenewCertificates(id, ["etcd-healthcheck-client"], [hosts[0].Id]), TimeSpan.FromMinutes(5));
+        await health.RecoversAsync();
 
         health.AssertNoMismatch();
         browser.AssertClean();
