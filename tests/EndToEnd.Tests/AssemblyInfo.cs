@@ -10,3 +10,4 @@
 [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("ClusterPanel.Benchmarks.Idle")]
 [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("ClusterPanel.Benchmarks.Log")]
 [assembly: System.Runtime.CompilerServices.InternalsVisibleTo("ClusterPanel.Benchmarks.Upgrade")]
+[assembly: System.Runtime.CompilerServices.InternalsVisibleTo("ClusterPanel.Benchmarks.Backup")]
