@@ -14,6 +14,9 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
     // Lets encryption go on while a target receives a part.
     private const int Buffered = 8 << 20;
 
+    // With the default of 4 KiB, the pipe would need more arrays than the shared pool keeps.
+    private const int Segment = 256 << 10;
+
     /// <summary>The records.</summary>
     public IBackupStore Store => store;
 
@@ -46,7 +49,14 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
 
         // The record comes first, so that retention finds the remains of a panel that is killed now.
         await store.SaveAsync(backup, key, null, cancellationToken);
-        var pipe = new Pipe(new(pauseWriterThreshold: Buffered, resumeWriterThreshold: Buffered / 2, useSynchronizationContext: false));
+        var pipe = new Pipe(
+            new(
+                pauseWriterThreshold: Buffered,
+                resumeWriterThreshold: Buffered / 2,
+                minimumSegmentSize: Segment,
+                useSynchronizationContext: false
+            )
+        );
         var writing = Task.Run(() => EncryptAsync(pipe.Writer, key, write), CancellationToken.None);
         try
         {

@@ -41,9 +41,11 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
         }
 
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        var members = await services.Health.ReadEtcdAsync(spec, cancellationToken);
+        var reading = services.Health.ReadEtcdAsync(spec, cancellationToken);
+        var edited = await WithEditsAsync(services, change, spec, cancellationToken);
+        var members = await reading;
         var master = WithQuorum(spec, members)
             ?? throw new ConflictException(BackupChangeMessages.NoHealthyMember(EtcdMemberList.Describe(members)));
-        return BackUpPlan.Build(cluster.Id, new(change.Origin, await WithEditsAsync(services, change, spec, cancellationToken)), master);
+        return BackUpPlan.Build(cluster.Id, new(change.Origin, edited), master);
     }
 }

@@ -124,7 +124,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
                     stream.Write(preamble);
                     if (writeInput is null)
                     {
-                        stream.Write(command.Input.Span);
+                        WriteInPieces(stream, command.Input.Span);
                     }
                     else
                     {
@@ -241,6 +241,16 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
             {
                 reporting = false;
             }
+        }
+    }
+
+    // The library's stream copies each piece into an array of the shared pool, which would keep several of 16 MiB for a backup.
+    private static void WriteInPieces(Stream stream, ReadOnlySpan<byte> input)
+    {
+        const int Piece = 64 * 1024;
+        for (var offset = 0; offset < input.Length; offset += Piece)
+        {
+            stream.Write(input.Slice(offset, Math.Min(Piece, input.Length - offset)));
         }
     }
 
