@@ -42,6 +42,7 @@ public sealed class BackupsInBrowserTests
 
         await browser.Link("View backups").ClickAsync();
         await browser.Button("Back up now").ClickAsync();
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
         await browser.OpenClusterWhenFinishedAsync();
         await Assertions.Expect(page.Locator(".page-title .status")).ToContainTextAsync("Healthy");
         await page.GotoAsync($"/clusters/{id}/backups");
@@ -51,6 +52,8 @@ public sealed class BackupsInBrowserTests
 
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} delete configmap kept");
         await page.GetByRole(AriaRole.Link, new() { Name = "Restore the backup of" }).First.ClickAsync();
+        await PlanOntoOtherHostAsync(browser);
+        await page.ReloadAsync();
         await browser.OffersAsync("Restore cluster");
         await ShootAsync(browser, "restore");
         await browser.ConfirmAsync("first", "Restore cluster");
@@ -61,6 +64,17 @@ public sealed class BackupsInBrowserTests
 
     private static Task ShootAsync(Browser browser, string name) =>
         browser.ShootInBothThemesAsync(name, async () => Assert.Empty(await browser.FaultsForReadersAsync()));
+
+    private static async Task PlanOntoOtherHostAsync(Browser browser)
+    {
+        await browser.Page.GetByLabel("Onto other hosts").CheckAsync();
+        await browser.Page.GetByLabel("Select h2").CheckAsync();
+        await browser.Button("Run preflight").ClickAsync();
+        await browser.AcceptWarningsAsync();
+        await browser.OffersAsync("Restore cluster");
+        await Assertions.Expect(browser.Page.GetByText("Build the first master").First).ToBeVisibleAsync();
+        await browser.ShootAsync("restore-onto-other-hosts", whole: true);
+    }
 
     private static async Task AddTargetAsync(Browser browser, Scenario scenario)
     {

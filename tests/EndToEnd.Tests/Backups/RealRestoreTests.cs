@@ -92,6 +92,28 @@ public sealed class RealRestoreTests
         await UpgradeLab.RunsAsync(scenario, cluster.Id, old, 2);
     }
 
+    [Fact]
+    public async Task Docker_NameAndQuotaChangedSince_RestoresInPlaceAndKeepsThem()
+    {
+        await using var scenario = await BeginAsync(2);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.WithDockerAsync("1.17"));
+        await OwnersEdits.AreNoneAsync(scenario, id);
+        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create configmap kept");
+        var backup = await new BackedUpCluster(scenario, id, hosts, "h2").BackUpAsync();
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} delete configmap kept");
+        await scenario.DoAsync(new ChangeApiServerNames(id, ["later.example.org"]), Limit);
+        await scenario.DoAsync(new ChangeEtcdQuota(id, 4), Limit);
+
+        await scenario.DoAsync(new RestoreCluster(id, backup.Id), Limit);
+
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get configmap kept");
+        var stored = await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} -n kube-system get configmap kubeadm-config -o yaml");
+        Assert.Matches("(?s)later.example.org.*quota-backend-bytes: \"4294967296", stored);
+        await OwnersEdits.AreNoneAsync(scenario, id);
+    }
+
     private static Task<Scenario> BeginAsync(int hosts)
     {
         Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");

@@ -113,7 +113,7 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
                     await ExpireLeasesAsync();
                 }
 
-                await scenario.Panel.StartAsync();
+                await RestartPanelAsync();
             }
 
             foreach (var point in _waiting.Where(p => _plan.ReachedAt(p.Place) is not null).ToList())
@@ -123,6 +123,19 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
             }
 
             await timer.WaitForNextTickAsync(None);
+        }
+    }
+
+    private async Task RestartPanelAsync()
+    {
+        var kills = points.Where(p => p.Place.Action == FaultAction.Kill && _plan.ReachedAt(p.Place) is null).ToList();
+        try
+        {
+            await scenario.Panel.StartAsync();
+        }
+        catch (InvalidOperationException) when (kills.Exists(p => _plan.ReachedAt(p.Place) is not null))
+        {
+            // Deployments continue before the web server is ready, so the next point can come first.
         }
     }
 
