@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -62,6 +63,13 @@ public static class DeploymentServices
         services.AddScoped<ClusterService>();
         services.AddScoped<HealthHistoryService>();
         services.AddScoped<AuditService>();
+        services.AddScoped<Delegation>();
+        services.AddScoped<FileComparer>();
+        services.AddScoped<FilePlanner>();
+        services.AddScoped<ClusterFileService>();
+        services.AddScoped<ApplyService>();
+        services.AddScoped<ApplyRunner>();
+        services.AddHostedService<ApplyWorker>();
         services.AddBackups();
         services.AddHostedService<BackupWorker>();
         services.AddHostedService<DeploymentWorker>();

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Builds;
+using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
@@ -52,6 +53,7 @@ public static class PersistenceServices
         services.AddSingleton<IMuteStore>(provider => provider.GetRequiredService<AlarmStore>());
         services.AddSingleton<BackupStore>();
         services.AddSingleton<IBackupStore>(provider => provider.GetRequiredService<BackupStore>());
+        services.AddSingleton<IApplyStore, ApplyStore>();
         services.AddSingleton<IHostStore, HostStore>();
         services.AddSingleton<ICredentialStore, CredentialStore>();
         services.AddSingleton<IPackageStore, PackageStore>();

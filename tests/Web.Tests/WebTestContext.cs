@@ -4,6 +4,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -76,6 +77,8 @@ public abstract class WebTestContext : BunitContext
         Services.AddSingleton<HostContacts>().AddTransient<NodeConnections>();
         Services.AddSingleton<IHealthHistoryStore>(History).AddScoped<HealthHistoryService>();
         Services.AddSingleton<DeploymentFeed>();
+        Services.AddSingleton<IApplyStore, NoApplies>().AddScoped<FileComparer>().AddScoped<FilePlanner>();
+        Services.AddScoped<ClusterFileService>().AddScoped<ApplyService>();
         Authorization = AddAuthorization();
         Authorization.SetAuthorized("maria").SetRoles(nameof(Role.Administrator));
     }

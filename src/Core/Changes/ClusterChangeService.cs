@@ -89,21 +89,36 @@ public sealed class ClusterChangeService
             throw new ConflictException(ChangesMessages.ChangePlanOutdated);
         }
 
-        var planner = change.NewPlanner(_services);
-        if (planner.WhatToConfirm(change) is { } act)
-        {
-            await _access.ConfirmAsync(actor, act, cancellationToken);
-        }
-
+        await ConfirmAsync(actor, change, cancellationToken);
         var plan = preview.Plan.Accepting(change.AcceptedWarnings) with { Start = change.Start };
-        return await _queue.ChangeAsync(
+        return await QueueAsync(actor, change, cluster, plan, null, cancellationToken);
+    }
+
+    /// <summary>Requests the user's password if the change needs it.</summary>
+    internal Task ConfirmAsync(Actor actor, ClusterChange change, CancellationToken cancellationToken) =>
+        change.NewPlanner(_services).WhatToConfirm(change) is { } act
+            ? _access.ConfirmAsync(actor, act, cancellationToken)
+            : Task.CompletedTask;
+
+    /// <summary>Stores the deployment of an approved plan, unless the cluster has changed since it was read.</summary>
+    internal Task<Deployment> QueueAsync(
+        Actor actor,
+        ClusterChange change,
+        Cluster cluster,
+        Plan plan,
+        Guid? id,
+        CancellationToken cancellationToken
+    )
+    {
+        var planner = change.NewPlanner(_services);
+        return _queue.ChangeAsync(
             actor,
             cluster,
             planner.Kind,
             plan,
             planner.Action,
             planner.AuditedCommand(change),
-            null,
+            id,
             cancellationToken
         );
     }
@@ -112,8 +127,8 @@ public sealed class ClusterChangeService
     /// <exception cref="ConflictException">The state of the cluster does not allow it, or the ID is taken.</exception>
     internal async Task StartAsPanelAsync(ClusterChange change, Guid id, CancellationToken cancellationToken)
     {
-        var (planner, (cluster, preview)) = (change.NewPlanner(_services), await PlanAsync(change, cancellationToken));
-        await _queue.ChangeAsync(Actor.Panel, cluster, planner.Kind, preview.Plan, planner.Action, null, id, cancellationToken);
+        var (cluster, preview) = await PlanAsync(change, cancellationToken);
+        await QueueAsync(Actor.Panel, change, cluster, preview.Plan, id, cancellationToken);
     }
 
     /// <summary>The package for the masters of a cluster that has none to ask for its version.</summary>

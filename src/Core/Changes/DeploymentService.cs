@@ -94,7 +94,7 @@ public sealed class DeploymentService(
             throw new ConflictException(ChangesMessages.CreationPlanOutdated);
         }
 
-        return await queue.CreateAsync(actor, request.ClusterId, preview.Plan.Accepting(request.AcceptedWarnings), cancellationToken);
+        return await queue.CreateAsync(actor, request.ClusterId, preview.Plan.Accepting(request.AcceptedWarnings), null, cancellationToken);
     }
 
     /// <summary>

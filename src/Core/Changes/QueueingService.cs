@@ -12,7 +12,7 @@ public sealed class QueueingService(IDeploymentStore store, TimeProvider time)
 {
     /// <summary>Stores a new cluster, and the deployment that creates it.</summary>
     /// <exception cref="ConflictException">Another cluster has its name, or one of its hosts.</exception>
-    internal async Task<Deployment> CreateAsync(Actor actor, Guid clusterId, Plan plan, CancellationToken cancellationToken)
+    internal async Task<Deployment> CreateAsync(Actor actor, Guid clusterId, Plan plan, Guid? id, CancellationToken cancellationToken)
     {
         var cluster = new Cluster
         {
@@ -23,7 +23,7 @@ public sealed class QueueingService(IDeploymentStore store, TimeProvider time)
             NeededPackageId = plan.Spec.PackageId,
             CreatedAt = time.GetUtcNow(),
         };
-        var deployment = Deployment.Queued(cluster, CreateClusterPlanner.Kind, actor.Name, cluster.CreatedAt);
+        var deployment = Deployment.Queued(cluster, CreateClusterPlanner.Kind, actor.Name, cluster.CreatedAt, id);
         await store.CreateClusterAsync(
             cluster,
             deployment,

@@ -28,4 +28,7 @@ internal static partial class Log
 
     [LoggerMessage(7, LogLevel.Error, "Could not check the waiting deployments; retrying.")]
     public static partial void WaitingNotChecked(ILogger logger, Exception exception);
+
+    [LoggerMessage(8, LogLevel.Error, "Could not continue to apply a cluster file; retrying.")]
+    public static partial void NotApplied(ILogger logger, Exception exception);
 }

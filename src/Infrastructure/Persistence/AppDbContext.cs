@@ -65,6 +65,8 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
 
     internal DbSet<BackupSchedule> BackupSchedules => Set<BackupSchedule>();
 
+    internal DbSet<ApplyRow> Applies => Set<ApplyRow>();
+
     internal DbSet<ApiToken> ApiTokens => Set<ApiToken>();
 
     internal DbSet<AuditEntry> AuditEntries => Set<AuditEntry>();

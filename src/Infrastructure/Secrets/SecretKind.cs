@@ -16,4 +16,5 @@ internal enum SecretKind
     Channel,
     RecoveryKey,
     BackupTarget,
+    Apply,
 }

@@ -16,6 +16,7 @@ internal sealed class CurrentAccess(
     AuthenticationStateProvider pages,
     IHttpContextAccessor requests,
     HubCaller hubCaller,
+    Delegation delegation,
     IAuditStore audit,
     IOptions<IdentityOptions> identity,
     ConfirmedSessions confirmed,
@@ -30,14 +31,23 @@ internal sealed class CurrentAccess(
 
     public async Task<Actor> RequireAsync(Role role, CancellationToken cancellationToken)
     {
+        if (delegation.Actor is { } approver)
+        {
+            return approver.Role >= role
+                ? approver
+                : throw new AccessDeniedException(true, SessionMessages.RoleMissing(role, approver.Role));
+        }
+
         var user = await UserAsync();
-        var actor = user.FindFirstValue(identity.Value.ClaimsIdentity.UserIdClaimType) is { } id
-            ? await rights.FindAsync(
-                id,
-                user.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType),
-                Guid.TryParse(user.FindFirstValue(TokenClaim), out var token) ? token : null,
-                cancellationToken
-            )
+        var actor =
+            user.HasClaim(TokenFile.Claim, "") ? TokenFile.Actor
+            : user.FindFirstValue(identity.Value.ClaimsIdentity.UserIdClaimType) is { } id
+                ? await rights.FindAsync(
+                    id,
+                    user.FindFirstValue(identity.Value.ClaimsIdentity.SecurityStampClaimType),
+                    Guid.TryParse(user.FindFirstValue(TokenClaim), out var token) ? token : null,
+                    cancellationToken
+                )
             : null;
         if (actor is null)
         {

@@ -93,4 +93,6 @@ internal static class ApiMessages
     public static Message BackupUnknown => Texts.Get();
 
     public static Message RemoveByForce => Texts.Get();
+
+    public static Message FileOrApply => Texts.Get();
 }

@@ -50,12 +50,23 @@ internal static class ApiProblems
                 denied.Reason
             ),
             TooManyTriesException => Plain(StatusCodes.Status429TooManyRequests, e.Reason),
-            ConflictException => Plain(StatusCodes.Status409Conflict, e.Reason),
+            ConflictException conflict => Conflict(conflict),
             KeyNotFoundException => Plain(StatusCodes.Status404NotFound, e.Reason),
             HostException => Plain(StatusCodes.Status503ServiceUnavailable, e.Reason),
             BadHttpRequestException bad => UnreadableRequest.Field(bad) is { } field ? Fields([field]) : Plain(bad.StatusCode),
             _ => null,
         };
+
+    private static ProblemDetails Conflict(ConflictException conflict)
+    {
+        var problem = Plain(StatusCodes.Status409Conflict, conflict.Reason);
+        if (conflict.Risks.Count > 0)
+        {
+            problem.Extensions["risks"] = conflict.Risks.Select(r => new Contracts.RiskAnswer(r.Name, r.What.English)).ToList();
+        }
+
+        return problem;
+    }
 
     private static ProblemDetails Fields(IReadOnlyList<FieldError> errors) =>
         new()

@@ -45,6 +45,7 @@ internal static class ApiRoutes
         DeploymentsApi.Map(api.MapGroup("/deployments").WithTags("Deployments"));
         NotificationsApi.Map(api);
         BackupsApi.Map(api);
+        AppliesApi.Map(api);
         AccountsApi.Map(api.MapGroup("/accounts").WithTags("Accounts").WithMetadata(new NeedsRole(Role.Administrator)));
         TokensApi.Map(api.MapGroup("/tokens").WithTags("Tokens"));
         AuditApi.Map(api.MapGroup("/audit").WithTags("Audit log").WithMetadata(new NeedsRole(Role.Administrator)));

@@ -98,7 +98,8 @@ internal static class HostsApi
 
     /// <summary>Host keys to approve.</summary>
     /// <param name="KnownHosts">The text of a known_hosts file, or the output of ssh-keyscan.</param>
-    internal sealed record ApproveKnown(string? KnownHosts);
+    /// <param name="HostIds">The hosts to approve. Default: all.</param>
+    internal sealed record ApproveKnown(string? KnownHosts, IReadOnlyList<Guid>? HostIds = null);
 
     public static void Map(RouteGroupBuilder group)
     {
@@ -199,7 +200,7 @@ internal static class HostsApi
         ApproveKnown body,
         HostService hosts,
         CancellationToken stop
-    ) => [.. (await hosts.ApproveKnownAsync(body.KnownHosts ?? "", null, stop)).Select(KnownHostAnswer.Of)];
+    ) => [.. (await hosts.ApproveKnownAsync(body.KnownHosts ?? "", body.HostIds, stop)).Select(KnownHostAnswer.Of)];
 
     private static async Task<HostAnswer> RefreshAsync(Guid id, HostService hosts, CancellationToken stop) =>
         HostAnswer.Of(await hosts.ProbeAsync(id, stop));

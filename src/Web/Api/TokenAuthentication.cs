@@ -18,6 +18,7 @@ internal sealed class TokenAuthentication(
     ILoggerFactory loggers,
     UrlEncoder encoder,
     ITokenStore tokens,
+    TokenFile tokenFile,
     IOptions<IdentityOptions> identity
 ) : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
 {
@@ -45,6 +46,11 @@ internal sealed class TokenAuthentication(
         if (secret is null)
         {
             return AuthenticateResult.NoResult();
+        }
+
+        if (tokenFile.Accepts(secret))
+        {
+            return AuthenticateResult.Success(new(new(new ClaimsIdentity([new Claim(TokenFile.Claim, "")], SchemeName)), SchemeName));
         }
 
         if (

@@ -49,6 +49,7 @@ internal static class PanelWeb
         services.AddSingleton<ConfirmedSessions>();
         services.AddScoped<IOwnPassword, OwnPassword<TUser>>();
         services.AddSingleton<KnownBrowser>();
+        services.AddSingleton<TokenFile>();
         services.AddScoped<IAccess, CurrentAccess>();
         services
             .AddSignalR()
@@ -147,6 +148,7 @@ internal static class PanelWeb
         app.MapHostsDownload();
         app.MapKubeconfigDownload();
         app.MapBackupDownload();
+        app.MapClusterFileDownload();
         app.MapPackageUpload();
         app.MapThirdPartySoftware();
         app.MapOpenIdConnectSignIn();

@@ -136,6 +136,17 @@ public sealed class ServiceAccessTests
         ["BackupTargetService.ReadHostKeyAsync"] = Role.Administrator,
         ["BackupImport.UploadAsync"] = Role.Administrator,
         ["BackupImport.ImportAsync"] = Role.Administrator,
+        ["ClusterFileService.ExportAsync"] = Role.Viewer,
+        ["ClusterFileService.CompareAsync"] = Role.Viewer,
+        ["ClusterFileService.WriteDraftAsync"] = Role.Operator,
+        ["ClusterFileService.ReadDraftAsync"] = Role.Operator,
+        ["ClusterFileService.AddHostsAsync"] = Role.Operator,
+        ["ApplyService.ListOpenAsync"] = Role.Viewer,
+        ["ApplyService.GetAsync"] = Role.Viewer,
+        ["ApplyService.OpenRequestAsync"] = Role.Operator,
+        ["ApplyService.PreviewAsync"] = Role.Operator,
+        ["ApplyService.StartAsync"] = Role.Operator,
+        ["ApplyService.CancelAsync"] = Role.Operator,
         ["HostLeftovers.ListAsync"] = Role.Operator,
     };
 

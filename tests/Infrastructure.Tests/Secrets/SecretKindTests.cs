@@ -22,6 +22,7 @@ public sealed class SecretKindTests
                 "Channel",
                 "RecoveryKey",
                 "BackupTarget",
+                "Apply",
             ],
             Enum.GetNames<SecretKind>()
         );

@@ -38,6 +38,7 @@ public sealed class LayerTests
             "Monitoring",
             "Notifications",
             "Changes",
+            "ClusterFiles",
         ],
         ["Infrastructure"] =
         [

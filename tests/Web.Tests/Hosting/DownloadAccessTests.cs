@@ -17,6 +17,8 @@ public sealed class DownloadAccessTests(PanelHost host) : IClassFixture<PanelHos
     {
         ["/healthz"] = null,
         ["/error"] = null,
+        ["/cluster.schema.json"] = null,
+        ["/clusters/{id:guid}/file"] = Role.Viewer,
         ["/audit.csv"] = Role.Administrator,
         ["/audit.jsonl"] = Role.Administrator,
         ["/backups/{id:guid}/file"] = Role.Administrator,

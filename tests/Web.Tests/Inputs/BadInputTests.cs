@@ -38,6 +38,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         BadAccounts.Rows(),
         BadNotifications.Rows(),
         BadBackups.Rows(),
+        BadApplies.Rows(),
         BadRequests.Rows(),
     }
         .SelectMany(r => r)

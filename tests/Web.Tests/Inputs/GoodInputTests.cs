@@ -10,6 +10,10 @@ public sealed class GoodInputTests(SeededPanel panel) : IClassFixture<SeededPane
             ApiRequest.Post("/hosts", """{"credentialId":"{credential}","list":"Servers\r\nIP;Name;Rack\r\n10.0.1.51;fresh51;4\r\n"}"""),
             201
         ),
+        ["add hosts from another installer's file"] = (
+            ApiRequest.Post("/hosts", """{"credentialId":"{credential}","list":"masters:\n- 10.0.1.61:22\nuser: root\npasswd: a b\n"}"""),
+            201
+        ),
         ["add an account"] = (BadAccounts.Add, 201),
         ["change an account"] = (BadAccounts.Change, 204),
         ["set a password"] = (BadAccounts.Password, 204),

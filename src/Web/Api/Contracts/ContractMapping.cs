@@ -94,6 +94,8 @@ internal static partial class ContractMapping
 
     public static partial BackupOrigin ToContract(this Core.Backups.BackupOrigin origin);
 
+    public static partial ApplyStatus ToContract(this Core.ClusterFiles.ApplyStatus status);
+
     public static partial StepStatus ToContract(this Core.Engine.StepStatus status);
 
     public static partial Core.Kubernetes.LoadBalancerKind ToCore(this LoadBalancerKind kind);

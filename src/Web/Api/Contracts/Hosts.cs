@@ -65,8 +65,9 @@ internal sealed record HostAnswer(
 /// <param name="Name">Its name in the inventory.</param>
 /// <param name="TrustedFingerprint">Fingerprint of the host key that is approved now, or null.</param>
 /// <param name="Problem">Why no key was approved, or null.</param>
-internal sealed record KnownHostAnswer(Guid Id, string Name, string? TrustedFingerprint, string? Problem)
+/// <param name="Code">The problem's code. Hosts.KnownHostMissing means that the file says nothing about the host.</param>
+internal sealed record KnownHostAnswer(Guid Id, string Name, string? TrustedFingerprint, string? Problem, string? Code)
 {
     public static KnownHostAnswer Of(Core.Hosts.KnownHostResult result) =>
-        new(result.Host.Id, result.Host.Name, result.Host.TrustedKey?.Fingerprint, result.Problem?.English);
+        new(result.Host.Id, result.Host.Name, result.Host.TrustedKey?.Fingerprint, result.Problem?.English, result.Problem?.Code);
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Checks;
+using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -27,6 +28,17 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
             DeploymentStatus.Canceled => new("Stopped", Icons.Material.Filled.StopCircle, Severity.Warning),
             DeploymentStatus.Interrupted => new("Interrupted", Icons.Material.Filled.Warning, Severity.Warning),
             DeploymentStatus.Waiting => new("Waiting", Icons.Material.Outlined.HourglassEmpty, Severity.Normal),
+            _ => throw new ArgumentOutOfRangeException(nameof(status)),
+        };
+
+    public static StatusStyle Of(ApplyStatus status) =>
+        status switch
+        {
+            ApplyStatus.Running => Of(DeploymentStatus.Running),
+            ApplyStatus.AwaitingApproval => Of(DeploymentStatus.Interrupted) with { Text = "Awaiting approval" },
+            ApplyStatus.Stopped => Of(DeploymentStatus.Canceled),
+            ApplyStatus.Succeeded => Of(DeploymentStatus.Succeeded),
+            ApplyStatus.Canceled => Of(StepStatus.Skipped) with { Text = "Dropped" },
             _ => throw new ArgumentOutOfRangeException(nameof(status)),
         };
 

@@ -119,7 +119,7 @@ internal sealed class CanarySearch(Canaries canaries)
                 .Append("/metrics")
                 .Where(p => !p.EndsWith("/kubeconfig", StringComparison.Ordinal))
                 // A package is compressed, and too large for a text.
-                .Where(p => !p.EndsWith("/file", StringComparison.Ordinal))
+                .Where(p => !p.EndsWith("/file", StringComparison.Ordinal) || p.Contains("/clusters/", StringComparison.Ordinal))
         )
         {
             var kind = path[..Math.Max(0, path.IndexOf("/{id}", StringComparison.Ordinal))].TrimStart('/');

@@ -627,6 +627,32 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                     b.ToTable("Alarms");
                 });
 
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.ApplyRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid");
+
+                    b.Property<string>("Apply")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.Property<Guid>("ClusterId")
+                        .HasColumnType("uuid");
+
+                    b.Property<byte[]>("Request")
+                        .HasColumnType("bytea");
+
+                    b.Property<int>("Version")
+                        .IsConcurrencyToken()
+                        .HasColumnType("integer");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ClusterId");
+
+                    b.ToTable("Applies");
+                });
+
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.BackupRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1169,6 +1195,15 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                 });
 
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.AlarmRow", b =>
+                {
+                    b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
+                        .WithMany()
+                        .HasForeignKey("ClusterId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.ApplyRow", b =>
                 {
                     b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
                         .WithMany()

@@ -614,6 +614,32 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                     b.ToTable("Alarms");
                 });
 
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.ApplyRow", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("Apply")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("ClusterId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<byte[]>("Request")
+                        .HasColumnType("BLOB");
+
+                    b.Property<int>("Version")
+                        .IsConcurrencyToken()
+                        .HasColumnType("INTEGER");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ClusterId");
+
+                    b.ToTable("Applies");
+                });
+
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.BackupRow", b =>
                 {
                     b.Property<Guid>("Id")
@@ -1150,6 +1176,15 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                 });
 
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.AlarmRow", b =>
+                {
+                    b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
+                        .WithMany()
+                        .HasForeignKey("ClusterId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.Rows.ApplyRow", b =>
                 {
                     b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
                         .WithMany()

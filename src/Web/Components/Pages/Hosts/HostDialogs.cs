@@ -48,6 +48,21 @@ internal static class HostDialogs
         await dialog.Result;
     }
 
+    /// <summary>Shows the keys that are not approved, and reads the facts of the other hosts.</summary>
+    public static async Task PrepareAsync(
+        this IDialogService dialogs,
+        IReadOnlyList<Host> hosts,
+        HostService service,
+        CancellationToken stop
+    )
+    {
+        await Task.WhenAll(hosts.Where(h => h.TrustedKey is not null).Select(h => service.ProbeAsync(h.Id, stop)));
+        if (hosts.Where(h => h.TrustedKey is null).ToList() is [_, ..] unknown)
+        {
+            await dialogs.ApproveKeysAsync(unknown);
+        }
+    }
+
     /// <summary>Shows host keys for approval.</summary>
     public static async Task ApproveKeysAsync(this IDialogService dialogs, IReadOnlyList<Host> hosts)
     {

@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -74,8 +75,27 @@ public sealed class CreateClusterModel
         SetHosts(hosts);
     }
 
-    /// <summary>True if the new cluster gets a schedule for daily backups.</summary>
-    public bool BacksUpDaily { get; set; } = true;
+    /// <summary>Replaces all values with those of a cluster file.</summary>
+    public void BeginWith(ClusterRequest request, BackupSchedule? schedule)
+    {
+        (Request, FileSchedule, BacksUp, Preflight, Preview) = (request, schedule, schedule is not null, null, null);
+        Errors.Clear();
+        Hosts.Where(h => NotEligible(h) is not null).ToList().ForEach(h => Choose(h.Id, null));
+        if (Package is not null)
+        {
+            ChooseNetwork(request.PackageId, request.CniManifest);
+        }
+    }
+
+    /// <summary>The schedule of the file that the wizard has started from, or null.</summary>
+    public BackupSchedule? FileSchedule { get; private set; }
+
+    /// <summary>The schedule that the new cluster gets, or null.</summary>
+    public BackupSchedule? Schedule(TimeProvider time) =>
+        BacksUp && !IsSimulator ? FileSchedule ?? BackupSchedule.Proposed(Request.ClusterId, time.LocalTimeZone) : null;
+
+    /// <summary>True if the new cluster gets a schedule for backups.</summary>
+    public bool BacksUp { get; set; } = true;
 
     /// <summary>Selects the package and the pod network. Also sets the network's Pod CIDR, unless the user has entered another.</summary>
     public void ChooseNetwork(Guid? packageId, string? manifest)

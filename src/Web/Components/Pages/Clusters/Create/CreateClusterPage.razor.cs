@@ -1,5 +1,4 @@
 using ClusterPanel.Core;
-using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -133,9 +132,9 @@ public sealed partial class CreateClusterPage
         try
         {
             var deployment = await Deployments.StartAsync(_model.Request, _model.Preview!.Hash, CancellationToken.None);
-            if (_model is { BacksUpDaily: true, IsSimulator: false })
+            if (_model.Schedule(Time) is { } schedule)
             {
-                await Backups.SaveScheduleAsync(BackupSchedule.Proposed(deployment.ClusterId, Time.LocalTimeZone), CancellationToken.None);
+                await Backups.SaveScheduleAsync(schedule, CancellationToken.None);
             }
 
             // Stays busy, because the user leaves the page.
