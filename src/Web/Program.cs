@@ -22,7 +22,14 @@ try
 {
     if (CommandLine.NameOf(args) is not null)
     {
-        return await CommandLine.RunAsync(args, RunAsync, new PackageReader(TimeProvider.System), Console.Out, Console.Error);
+        return await CommandLine.RunAsync(
+            args,
+            RunAsync,
+            DataDirectory,
+            new PackageReader(TimeProvider.System),
+            Console.Out,
+            Console.Error
+        );
     }
 
     var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = ContentRoot.Of(args) });
@@ -74,6 +81,7 @@ try
     var setupCode = await app.Services.GetRequiredService<SetupCode>().EnsureAsync(CancellationToken.None);
     await app.StartAsync();
     started = true;
+    LocalAccess.Offer(app, app.Services.GetRequiredService<IOptions<PanelOptions>>().Value.EffectiveDataDirectory);
     await StartMessage.WriteAsync(
         app,
         setupCode,
@@ -109,6 +117,12 @@ catch (IOException e) when (CommandLine.NameOf(args) is { } name)
 {
     return await StartMessage.RefuseAsync(e.Message, name);
 }
+
+static string DataDirectory(string[] settings) =>
+    new PanelOptions
+    {
+        DataDirectory = InstalledSettings.Read(AppContext.BaseDirectory, settings)["Panel:DataDirectory"] ?? "",
+    }.EffectiveDataDirectory;
 
 static async Task<int> RunAsync(PanelCommand command)
 {

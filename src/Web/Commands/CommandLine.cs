@@ -7,10 +7,18 @@ namespace ClusterPanel.Web.Commands;
 /// <summary>Command lines that do something else than start the panel.</summary>
 internal static class CommandLine
 {
-    private const string Package = "package";
     private const string About = """
+        Creates and maintains Kubernetes clusters. On the panel's server, root needs no login.
         An installed panel runs as the service clusterpanel. Without a command, this program starts a panel in the terminal.
         Commands also take settings, such as --Panel:DataDirectory=/srv/clusterpanel.
+
+        Examples:
+          clusterpanel init --master 10.0.0.11-10.0.0.13 --node 10.0.0.21 --version 1.34
+          clusterpanel export > cluster.yaml
+          clusterpanel apply -f cluster.yaml
+
+        Exit codes of the commands for clusters:
+          0 done   1 failed, or diff found a difference   2 refused   3 awaits approval   130 interrupted
         """;
 
     /// <summary>The command's name, or null if the command line starts the panel. A misspelled command must not start one.</summary>
@@ -24,6 +32,7 @@ internal static class CommandLine
     public static Task<int> RunAsync(
         string[] args,
         Func<PanelCommand, Task<int>> run,
+        Func<string[], string> dataDirectory,
         IPackageReader reader,
         TextWriter output,
         TextWriter error
@@ -34,6 +43,7 @@ internal static class CommandLine
         var prepare = new Option<bool>(PanelCommand.Prepare) { Description = "Only prepare the key file", Arity = ArgumentArity.Zero };
         var rotate = Panel(PanelCommand.RotateMasterKey, "Change the master key", r => r.GetValue(prepare) ? prepare.Name : "");
         rotate.Add(prepare);
+        var clients = new ClientCommands(() => dataDirectory(settings)).Create();
         var root = new Command("clusterpanel", About)
         {
             Panel(PanelCommand.SetupCode, "Print a new setup code for the first administrator", _ => ""),
@@ -41,17 +51,28 @@ internal static class CommandLine
             With("FILE", PanelCommand.BackUp, "Save the database, without the master key; \"-\" is standard output"),
             With("FILE", PanelCommand.Restore, "Replace the database with a backup; \"-\" is standard input"),
             rotate,
-            new Command(Package, "Build offline packages") { new BuildCommand(reader, settings).Create() },
+            new Command("package", "Build offline packages") { new BuildCommand(reader, settings).Create() },
             new Option<bool>("--version") { Description = "Print the version", Arity = ArgumentArity.Zero },
-            new HelpOption("--help", "-h"),
+            new HelpOption("--help", "-h") { Action = new HelpWithExamples() },
         };
+        foreach (var (index, client) in clients.Index())
+        {
+            root.Subcommands.Insert(index, client);
+        }
+
+        root.Add(Completion.Create(root));
         root.SetAction(_ => output.WriteLine(PanelVersion.Current));
 
         // A file's name can begin with @.
         var parsed = root.Parse([.. words[false]], new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parsed.Errors.Count > 0)
         {
-            throw new WrongSettingException($"{string.Join(' ', parsed.Errors.Select(e => e.Message))} --help lists what is possible.");
+            var reason = $"{string.Join(' ', parsed.Errors.Select(e => e.Message))} --help lists what is possible.";
+
+            // Scripts must not take a misspelled diff for a difference.
+            return clients.Any(c => c.Name == args[0])
+                ? Task.FromResult(Terminal.Stop(args[0], new(reason)))
+                : throw new WrongSettingException(reason);
         }
 
         if (args[0] == "--version" && parsed.CommandResult.Command != root)
@@ -92,7 +113,9 @@ internal static class CommandLine
         }
     }
 
-    // The options of a build can have both characters too, as in --image=busybox:1.37.
+    // The options of the other commands can have both characters too, as in --image=busybox:1.37.
     private static bool IsSetting(string word, string command) =>
-        word is ['-', '-', ..] && word.Contains('=') && (command == Package ? word.Split('=')[0] : word).Contains(':');
+        word is ['-', '-', ..]
+        && word.Contains('=')
+        && (PanelCommand.Names.Contains(command) || command[0] == '-' ? word : word.Split('=')[0]).Contains(':');
 }

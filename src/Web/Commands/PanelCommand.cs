@@ -14,4 +14,6 @@ internal sealed record PanelCommand(string Name, string Argument, string[] Setti
 
     /// <summary>The option of <see cref="RotateMasterKey"/> that only prepares the key file.</summary>
     public const string Prepare = "--prepare";
+
+    public static readonly string[] Names = [SetupCode, BackUp, Restore, Listen, RotateMasterKey];
 }

@@ -39,6 +39,17 @@ internal static class InstalledSettings
         File.WriteAllText(path, settings.ToJsonString(Indented) + "\n");
     }
 
+    /// <summary>The settings that a panel in this directory would have, without starting one.</summary>
+    /// <exception cref="UnauthorizedAccessException">The file is not for this user.</exception>
+    public static IConfiguration Read(string directory, string[] commandLine) =>
+        new ConfigurationBuilder()
+            .SetBasePath(directory)
+            .AddJsonFile("appsettings.json", optional: true)
+            .AddJsonFile(Link, optional: true)
+            .AddEnvironmentVariables()
+            .AddCommandLine(commandLine)
+            .Build();
+
     private static JsonObject Parse(string text) =>
         JsonNode
             .Parse(

@@ -89,7 +89,14 @@ public sealed class CommandLineTests : IDisposable
     private async Task<(int Code, string Text)> RunAsync(params string[] args)
     {
         await using var text = new StringWriter();
-        var code = await CommandLine.RunAsync(args, Record, new FakePackageReader(() => throw new NotSupportedException()), text, text);
+        var code = await CommandLine.RunAsync(
+            args,
+            Record,
+            _ => _folder,
+            new FakePackageReader(() => throw new NotSupportedException()),
+            text,
+            text
+        );
         return (code, text.ToString());
 
         Task<int> Record(PanelCommand command)

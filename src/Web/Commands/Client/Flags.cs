@@ -1,0 +1,68 @@
+using System.CommandLine;
+using ClusterPanel.Core.Hosts;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary>Creates and reads options, and has those that several commands share.</summary>
+internal sealed class Flags
+{
+    private const int LargestFile = 1 << 20;
+
+    public Option<string> Cluster { get; } = New<string>("--cluster", "NAME", "The cluster; required if the panel has several");
+
+    public Option<bool> Yes { get; } = Switch("--yes", "Confirm the plan and its warnings without asking", "-y");
+
+    public Option<bool> DryRun { get; } = Switch("--dry-run", "Show the plan with every command, and start nothing");
+
+    public Option<bool> Detach { get; } = Switch("--detach", "Return once the work has started");
+
+    public Option<string[]> Accept { get; } = New<string[]>("--accept", "RISK", "Accept a risk that the plan names");
+
+    public Option<string[]> PoweredOff { get; } = New<string[]>("--powered-off", "HOST", "Confirm that a leaving host is powered off");
+
+    public Option<int?> DrainMinutes { get; } = New<int?>("--drain-minutes", "N", "The timeout of each drain [default: 5]");
+
+    public Option<int?> WorkersAtOnce { get; } = New<int?>("--workers-at-once", "N", "Workers to upgrade at once [default: 1]");
+
+    public Option<int> Verbosity { get; } = New<int>("--vlog", "N", "Above 0, print the hosts' output too");
+
+    public Option<string> Version { get; } = New<string>("--version", "VERSION", "Kubernetes: v1.34.3, or 1.34 for any patch");
+
+    public Option<string> Package { get; } = New<string>("--pkg-url", "FILE|URL", "The package [default: a registered or newly built one]");
+
+    /// <summary>Those of every command that changes a cluster.</summary>
+    public Option[] OfChanges => [Yes, DryRun, Detach, Accept, Verbosity];
+
+    public static Option<T> New<T>(string name, string word, string description, params string[] aliases) =>
+        new(name, aliases) { HelpName = word, Description = description };
+
+    public static Option<bool> Switch(string name, string description, params string[] aliases) =>
+        new(name, aliases) { Description = description };
+
+    /// <summary>As in Sealos, a list is a repeated option, values with commas, or both.</summary>
+    public static string[] List(ParseResult line, Option<string[]> option) =>
+        [
+            .. (line.GetValue(option) ?? []).SelectMany(v =>
+                v.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            ),
+        ];
+
+    public static string ReadText(string what, string path) => PastedText.Decode(Read(what, path));
+
+    /// <param name="what">The option or field that names the file, for errors.</param>
+    /// <param name="path">The file, or "-" for standard input.</param>
+    public static byte[] Read(string what, string path)
+    {
+        try
+        {
+            using var stream = path == "-" ? Console.OpenStandardInput() : File.OpenRead(path);
+            var bytes = new byte[LargestFile + 1];
+            var length = stream.ReadAtLeast(bytes, bytes.Length, throwOnEndOfStream: false);
+            return length <= LargestFile ? bytes[..length] : throw new CommandException($"{what}: {path} is larger than 1 MiB.");
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            throw new CommandException($"{what}: {e.Message}");
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using System.CommandLine;
+using System.Text.Json;
+using ClusterPanel.Web.Api.Contracts;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary>One run of a command, and what all changes have in common: they show a plan, take the user's consent, and follow it.</summary>
+internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
+{
+    public bool Yes { get; init; } = Line.GetValue(Flags.Yes);
+
+    public List<string> Accepted { get; } = [.. Line.GetValue(Flags.Accept) ?? []];
+
+    public bool Detaches => Line.GetValue(Flags.Detach);
+
+    public DeploymentView View => new(Api, Line.GetValue(Flags.Verbosity) > 0);
+
+    public Task<ClusterAnswer> ClusterAsync() => Api.ClusterAsync(Line.GetValue(Flags.Cluster));
+
+    /// <summary>Runs one change of a cluster.</summary>
+    /// <param name="path">Its route.</param>
+    /// <param name="body">Its request, without the plan's hash.</param>
+    /// <param name="name">What the user must type, or null.</param>
+    public async Task ChangeAsync(string path, object body, string? name = null)
+    {
+        PlanAnswer? plan = null;
+        while (plan is null || AcceptMore(plan.Risks))
+        {
+            try
+            {
+                plan = await Api.PostAsync<PlanAnswer>($"{path}?dryRun=true", body);
+            }
+            catch (CommandException e) when (e.Risks.Any(r => !Accepted.Contains(r.Name)))
+            {
+                plan = null;
+                AcceptMore(e.Risks);
+            }
+        }
+
+        if (Approves(plan, plan.Warnings, name))
+        {
+            var approved = JsonSerializer.SerializeToNode(body, PanelClient.Json)!;
+            approved["planHash"] = plan.Hash;
+            await FollowAsync(await Api.PostAsync<DeploymentAnswer>(path, approved));
+        }
+    }
+
+    public Task FollowAsync(DeploymentAnswer deployment)
+    {
+        Terminal.Say($"Started: {Api.Url}/deployments/{deployment.Id}");
+        return Detaches ? Task.CompletedTask : View.FollowAsync(deployment.Id);
+    }
+
+    /// <summary>Asks for each risk, which --yes does not cover. True if the plan must be requested again.</summary>
+    public bool AcceptMore(IEnumerable<RiskAnswer> risks)
+    {
+        var open = risks.ExceptBy(Accepted, r => r.Name).ToList();
+        if (open.Count > 0)
+        {
+            open.ForEach(r => Terminal.Print($"Risk: {r.What}", "red"));
+            Terminal.Confirm("Accept these risks?", string.Join(' ', open.Select(r => $"--accept '{r.Name}'")));
+            Accepted.AddRange(open.Select(r => r.Name));
+        }
+
+        return open.Count > 0;
+    }
+
+    /// <summary>Shows a plan, and takes the consent. False in a dry run.</summary>
+    public bool Approves(PlanAnswer? plan, IEnumerable<string> warnings, string? name = null)
+    {
+        var isDry = Line.GetValue(Flags.DryRun);
+        if (plan is not null)
+        {
+            Print(plan, isDry);
+        }
+
+        foreach (var warning in warnings)
+        {
+            Terminal.Print($"Warning: {warning}", "yellow");
+        }
+
+        if (!isDry && !Yes)
+        {
+            Terminal.Confirm("Start?", "--yes", name);
+        }
+
+        return !isDry;
+    }
+
+    private static void Print(PlanAnswer plan, bool withCommands)
+    {
+        Terminal.Print($"Plan: {plan.Title}", "bold");
+        Terminal.PrintDifference(plan.Difference);
+        foreach (var (index, stage) in plan.Stages.Index())
+        {
+            var hosts = stage.Hosts.Count > 3 ? $"{stage.Hosts.Count} hosts" : string.Join(", ", stage.Hosts.Select(h => h.Host));
+            Terminal.Print($"{index + 1, 4}. {stage.Title} ({hosts})");
+            foreach (var (host, command) in stage.Hosts.Where(_ => withCommands).SelectMany(h => h.Commands, (h, c) => (h.Host, c)))
+            {
+                Terminal.Print($"      # {host}: {command.Sentence}\n{command.Script}".TrimEnd().ReplaceLineEndings("\n      "));
+            }
+        }
+
+        plan.Restarts.ToList().ForEach(restart => Terminal.Print($"Restart: {restart}"));
+    }
+}

@@ -1,0 +1,157 @@
+using System.CommandLine;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Web.Accounts;
+using ClusterPanel.Web.Api.Contracts;
+using DeploymentStatus = ClusterPanel.Web.Api.Contracts.DeploymentStatus;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary>Daily work with one cluster.</summary>
+internal sealed class ClusterCommands(ClientCommands commands)
+{
+    private readonly Flags _flags = commands.Flags;
+    private readonly Argument<Guid?> _deployment = new("ID")
+    {
+        Description = "The deployment [default: the cluster's newest]",
+        Arity = ArgumentArity.ZeroOrOne,
+    };
+    private readonly Option<bool> _follow = Flags.Switch("--follow", "Follow it to its end; exit with 1 unless it succeeds", "-f");
+    private readonly Option<string> _host = Flags.New<string>("--host", "NAME", "Only the lines of this host");
+    private readonly Option<string> _server = Flags.New<string>(
+        "--server",
+        "ADDRESS",
+        "The API server's address [default: the first master's]"
+    );
+    private readonly Option<string> _output = Flags.New<string>("--output", "FILE", "Write a new file that only you can read", "-o");
+
+    public IEnumerable<Command> Create() =>
+        [
+            commands.New(
+                "logs",
+                "Print the log of a deployment",
+                [_deployment, _follow, _host, _flags.Cluster],
+                LogsAsync,
+                "logs -f",
+                "logs --host worker1"
+            ),
+            commands.New(
+                "resume",
+                "Continue a change that has stopped, or that awaits another approval",
+                [_flags.Cluster, .. _flags.OfChanges],
+                ResumeAsync,
+                "resume"
+            ),
+            commands.New(
+                "kubeconfig",
+                "Print the kubeconfig of a cluster's administrator",
+                [_server, _output, _flags.Cluster],
+                KubeconfigAsync,
+                "kubeconfig -o prod.kubeconfig"
+            ),
+            commands.New(
+                "upgrade",
+                "Upgrade Kubernetes",
+                [_flags.Version, _flags.Package, _flags.WorkersAtOnce, _flags.DrainMinutes, _flags.Cluster, .. _flags.OfChanges],
+                UpgradeAsync,
+                "upgrade --version 1.34",
+                "upgrade --pkg-url kube1.34.3.tar.gz"
+            ),
+        ];
+
+    private async Task LogsAsync(Session session)
+    {
+        var id = session.Line.GetValue(_deployment)
+            ?? (await DeploymentsAsync(session, await session.ClusterAsync())).FirstOrDefault()?.Id
+            ?? throw new CommandException("The cluster has no deployment.");
+        var (view, follows) = (new DeploymentView(session.Api, withOutput: true), session.Line.GetValue(_follow));
+        await view.PrintLogAsync(id, follows, session.Line.GetValue(_host));
+        await (follows ? view.ReportAsync(id) : Task.CompletedTask);
+    }
+
+    private async Task ResumeAsync(Session session)
+    {
+        var (cluster, flow) = (await session.ClusterAsync(), new ApplyFlow(session, commands.Hosts));
+        var apply = (await session.Api.ListAsync<ApplyAnswer>("/applies", $"clusterId={cluster.Id}")).MaxBy(a => a.CreatedAt);
+        if (apply?.Status == ApplyStatus.AwaitingApproval)
+        {
+            await flow.RunAsync(new ApplyBody(Continues: apply.Id), showsNotes: false);
+            return;
+        }
+
+        var last = apply is null
+            ? (await DeploymentsAsync(session, cluster)).Find(d => d.Kind.SupersedesStopped())
+            : apply.Changes[apply.Done].Deployment;
+        if (last is { Finished: true, Status: not DeploymentStatus.Succeeded })
+        {
+            // It was approved before, but not necessarily by this user, or today.
+            if (!session.Approves(await session.Api.GetAsync<PlanAnswer>($"/deployments/{last.Id}/plan"), []))
+            {
+                return;
+            }
+
+            last = await session.Api.PostAsync<DeploymentAnswer>($"/deployments/{last.Id}/resume");
+        }
+
+        await (
+            apply is not null ? flow.FollowAsync(apply)
+            : last is { Finished: false } ? session.FollowAsync(last)
+            : throw new CommandException($"No change of cluster {cluster.Name} has stopped.")
+        );
+    }
+
+    private async Task KubeconfigAsync(Session session)
+    {
+        var query = session.Line.GetValue(_server) is { } server ? $"?server={Uri.EscapeDataString(server)}" : "";
+        await SaveAsync(
+            session.Api,
+            $"/clusters/{(await session.ClusterAsync()).Id}/kubeconfig{query}",
+            session.Line.GetValue(_output) ?? "-"
+        );
+    }
+
+    /// <summary>Downloads into a new private file, or with "-" to standard output. It overwrites nothing, and leaves no part.</summary>
+    public static async Task SaveAsync(PanelClient api, string route, string path)
+    {
+        await using var output = path == "-" ? Console.OpenStandardOutput() : PrivateFile.Create(path);
+        try
+        {
+            await api.DownloadAsync(route, output);
+        }
+        catch when (path != "-")
+        {
+            File.Delete(path);
+            throw;
+        }
+    }
+
+    private async Task UpgradeAsync(Session session)
+    {
+        var (cluster, version) = (await session.ClusterAsync(), session.Line.GetValue(_flags.Version));
+        var package = await new PackageSupply(session.Api).BringAsync(session.Line.GetValue(_flags.Package));
+        var wanted = version
+            ?? package?.Version
+            ?? throw new CommandException($"Cluster {cluster.Name} runs {cluster.Version}. Name another with --version or --pkg-url.");
+
+        // A worker that was skipped still has the old version, which the panel's record does not show.
+        var route = $"/clusters/{cluster.Id}/upgrade";
+        var targets = $"{cluster.Version}.".StartsWith($"v{wanted.TrimStart('v')}.", StringComparison.Ordinal)
+            ? await session.Api.GetAsync<List<UpgradeTargetAnswer>>($"{route}s")
+            : [];
+        await (
+            targets.Find(t => t.Version == cluster.Version) is { } rest
+                ? session.ChangeAsync(
+                    route,
+                    new
+                    {
+                        packages = rest.Hops,
+                        accept = session.Accepted,
+                        drainMinutes = session.Line.GetValue(_flags.DrainMinutes),
+                    }
+                )
+                : new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id })
+        );
+    }
+
+    private static Task<List<DeploymentAnswer>> DeploymentsAsync(Session session, ClusterAnswer cluster) =>
+        session.Api.ListAsync<DeploymentAnswer>("/deployments", $"cluster={cluster.Id}");
+}

@@ -1,0 +1,103 @@
+using System.CommandLine;
+using System.Text.Json;
+using ClusterPanel.Core;
+using ClusterPanel.Web.Api.Contracts;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary><c>clusterpanel get</c>. JSON and YAML have the objects of the API.</summary>
+internal sealed class GetCommand(ClientCommands commands)
+{
+    private readonly Argument<string> _what = new Argument<string>("WHAT") { HelpName = "WHAT" }.AcceptOnlyFromAmong(
+        "clusters",
+        "nodes",
+        "hosts",
+        "packages",
+        "deployments",
+        "backups"
+    );
+    private readonly Option<string> _output = new Option<string>("--output", "-o")
+    {
+        Description = "The format [default: table]",
+    }.AcceptOnlyFromAmong("table", "json", "yaml");
+
+    public Command Create() =>
+        commands.New(
+            "get",
+            "List clusters, nodes, hosts, packages, deployments or backups",
+            [_what, _output, commands.Flags.Cluster],
+            RunAsync,
+            "get clusters",
+            "get nodes --cluster prod -o json"
+        );
+
+    private async Task RunAsync(Session session)
+    {
+        var (api, what) = (session.Api, session.Line.GetRequiredValue(_what));
+        var cluster = what == "nodes" || session.Line.GetValue(commands.Flags.Cluster) is not null ? await session.ClusterAsync() : null;
+        switch (what)
+        {
+            case "clusters":
+                Print(cluster is null ? await api.ClustersAsync() : [cluster], "NAME STATUS HEALTH VERSION MASTERS WORKERS", c =>
+                    [c.Name, c.Status, c.Health.Level, c.Version, Count(c, NodeRole.ControlPlane), Count(c, NodeRole.Worker)]
+                );
+                break;
+            case "nodes":
+                var state = await api.GetAsync<StateAnswer>($"/clusters/{cluster!.Id}/state");
+                var nodes = state is { Error: null, Nodes: { } fresh }
+                    ? fresh
+                    : throw new CommandException(state.Error ?? "The panel has not read the nodes yet.", CommandException.Failed);
+                Print(nodes, "NAME STATUS ROLE VERSION ADDRESS", n =>
+                    [n.Name, Status(n), n.Role == NodeRole.Worker ? "worker" : "master", n.Version, n.Address]
+                );
+                break;
+            case "hosts":
+                var hosts = (await api.ListAsync<HostAnswer>("/hosts")).FindAll(h => cluster?.Members.Any(m => m.HostId == h.Id) != false);
+                Print(hosts, "NAME ADDRESS PORT KEY ANSWERED PROBLEM", h => [h.Name, h.Address, h.Port, Key(h), h.AnsweredAt, h.LastError]);
+                break;
+            case "packages":
+                Print(await api.ListAsync<PackageAnswer>("/packages"), "FILE VERSION ARCH MIB PROBLEM", p =>
+                    [p.FileName, p.Version, p.Architecture, p.Size >> 20, p.Obstacle]
+                );
+                break;
+            case "deployments":
+                Print(await api.ListAsync<DeploymentAnswer>("/deployments", Filter("cluster")), "ID CLUSTER KIND STATUS STARTED BY", d =>
+                    [d.Id, d.Cluster, d.Kind, d.Status, d.CreatedAt, d.CreatedBy]
+                );
+                break;
+            default:
+                Print(await api.ListAsync<BackupAnswer>("/backups", Filter("clusterId")), "ID CLUSTER TAKEN VERSION KIB VERIFIED", b =>
+                    [b.Id, b.Name, b.TakenAt, b.Version, b.Size >> 10, b.VerifiedAt]
+                );
+                break;
+        }
+
+        string Filter(string name) => cluster is null ? "" : $"{name}={cluster.Id}";
+
+        void Print<T>(IReadOnlyList<T> items, string heading, Func<T, object?[]> row)
+        {
+            if (session.Line.GetValue(_output) is var format && format is null or "table")
+            {
+                Terminal.PrintTable(heading, items.Select(row));
+                return;
+            }
+
+            var json = JsonSerializer.SerializeToNode(items, PanelClient.Json)!;
+            Console.Out.Write(format == "json" ? json.ToJsonString(PanelClient.Json) + "\n" : YamlOutput.Write(json));
+        }
+    }
+
+    private static int Count(ClusterAnswer cluster, NodeRole role) => cluster.Members.Count(m => m.Role == role);
+
+    private static string Status(NodeState node) =>
+        (
+            node.Ready is null ? "Unknown"
+            : node.Ready.Value ? "Ready"
+            : "NotReady"
+        ) + (node.Schedulable ? "" : ",SchedulingDisabled");
+
+    private static string Key(HostAnswer host) =>
+        host.TrustedFingerprint is null ? "unapproved"
+        : host.TrustedFingerprint == host.SeenFingerprint ? "approved"
+        : "changed";
+}
