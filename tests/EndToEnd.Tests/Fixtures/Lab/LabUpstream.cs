@@ -1,3 +1,4 @@
+using System.Net.Http.Json;
 using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests.Fixtures;
@@ -13,16 +14,38 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
     /// <summary>For <c>clusterpanel package build</c>.</summary>
     public IReadOnlyList<string> Options => options;
 
+    private string Password => File.ReadAllText($"{folder}/passwords").Trim().Split('}')[1];
+
     public static async Task<LabUpstream> UpAsync(string package, params string[] versions)
     {
         var folder = Directory.CreateTempSubdirectory("clusterpanel-upstream-").FullName;
         return new(folder, (await LabPackage.MakeAsync("upstream", ["up", folder, package, .. versions])).Split('\n'));
     }
 
+    /// <summary>Saves these servers as the panel's sources.</summary>
+    public async Task UseAsSourcesAsync(HttpClient api)
+    {
+        var sources = new
+        {
+            mirrors = Option("mirror").Split('\n'),
+            authorities = await File.ReadAllTextAsync(Option("ca")),
+            credentials = new[]
+            {
+                new
+                {
+                    server = Option("mirror=images"),
+                    user = "lab",
+                    Password,
+                },
+            },
+        };
+        (await api.PutAsJsonAsync("api/v1/packages/sources", sources)).EnsureSuccessStatusCode();
+    }
+
     /// <summary>Enters, tests and saves these servers as the panel's sources.</summary>
     public async Task UseAsSourcesAsync(Browser browser, Canaries canaries)
     {
-        var (page, password) = (browser.Page, (await File.ReadAllTextAsync($"{folder}/passwords")).Trim().Split('}')[1]);
+        var (page, password) = (browser.Page, Password);
         canaries.Add("the registry's password", password);
         await page.GotoAsync("/packages/sources");
         await page.GetByLabel("Own rules").FillAsync(Option("mirror"));
