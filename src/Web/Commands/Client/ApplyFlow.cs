@@ -98,7 +98,8 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
     public async Task FollowAsync(ApplyAnswer apply)
     {
         Terminal.Say($"The panel continues without this terminal: {_api.Url}/applies/{apply.Id}");
-        for (var shown = apply.Done; !session.Detaches; )
+        var shown = apply.Done;
+        while (!session.Detaches)
         {
             var before = apply.Reason;
             apply = await _api.WatchAsync<ApplyAnswer>($"/applies/{apply.Id}");

@@ -18,7 +18,8 @@ internal sealed class DeploymentView(PanelClient api, bool withOutput)
     public async Task PrintLogAsync(Guid id, bool follows, string? host = null)
     {
         var filter = host is null ? "" : $"&host={Uri.EscapeDataString(host)}";
-        for (var after = 0L; ; )
+        var after = 0L;
+        while (true)
         {
             var part = await api.WatchAsync<LogAnswer>($"/deployments/{id}/logs?after={after}{filter}");
             foreach (var line in part.Lines.Where(l => withOutput || l.Stream == LineSource.Panel))
@@ -72,7 +73,8 @@ internal sealed class DeploymentView(PanelClient api, bool withOutput)
             .Cropping(VerticalOverflowCropping.Bottom)
             .StartAsync(async live =>
             {
-                for (var ended = false; !ended; )
+                var ended = false;
+                while (!ended)
                 {
                     await api.PauseAsync();
                     ended = (await api.WatchAsync<DeploymentAnswer>($"/deployments/{id}")).Finished;

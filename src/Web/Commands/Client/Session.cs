@@ -94,7 +94,7 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
         foreach (var (index, stage) in plan.Stages.Index())
         {
             var hosts = stage.Hosts.Count > 3 ? $"{stage.Hosts.Count} hosts" : string.Join(", ", stage.Hosts.Select(h => h.Host));
-            Terminal.Print($"{index + 1, 4}. {stage.Title} ({hosts})");
+            Terminal.Print($"  {index + 1:00}. {stage.Title} ({hosts})");
             foreach (var (host, command) in stage.Hosts.Where(_ => withCommands).SelectMany(h => h.Commands, (h, c) => (h.Host, c)))
             {
                 Terminal.Print($"      # {host}: {command.Sentence}\n{command.Script}".TrimEnd().ReplaceLineEndings("\n      "));
