@@ -43,7 +43,7 @@ public sealed class SignInTests(PanelHost host) : IClassFixture<PanelHost>, IAsy
             .Distinct()
             .Order(StringComparer.Ordinal);
 
-        Assert.Equal(["/api/v1/setup", "/error", "/healthz", "/login", "/login/code", "/setup"], open);
+        Assert.Equal(["/api/v1/setup", "/cluster.schema.json", "/error", "/healthz", "/login", "/login/code", "/setup"], open);
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
     {
         var page = Render<CreateClusterPage>();
 
-        Assert.Equal(["/hosts", "/packages/build", "/packages"], page.FindAll(".empty a").Select(a => a.GetAttribute("href")));
+        Assert.Equal(["/hosts", "/packages/build", "/packages", "/apply"], page.FindAll(".empty a").Select(a => a.GetAttribute("href")));
     }
 
     [Fact]
