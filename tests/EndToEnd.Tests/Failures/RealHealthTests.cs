@@ -17,7 +17,8 @@ public sealed class RealHealthTests
 
     private const string ExpireCertificate = """
         cd /etc/kubernetes/pki/etcd
-        openssl x509 -in healthcheck-client.crt -CA ca.crt -CAkey ca.key -days 0 -out expired && mv expired healthcheck-client.crt
+        openssl x509 -x509toreq -in healthcheck-client.crt -key healthcheck-client.key -copy_extensions copy |
+          openssl x509 -req -copy_extensions copy -CA ca.crt -CAkey ca.key -days 0 -out expired && mv expired healthcheck-client.crt
         """;
 
     private const string PauseImage = "ctr -n k8s.io images list -q | grep -m 1 /pause:";
