@@ -7,6 +7,7 @@ using ClusterPanel.Web.Components.Controls;
 using ClusterPanel.Web.Endpoints;
 using ClusterPanel.Web.Feeds;
 using ClusterPanel.Web.Hubs;
+using ClusterPanel.Web.Languages;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Authorization;
@@ -119,7 +120,11 @@ internal static class PanelWeb
         app.UseSameOrigin();
         app.UseWhen(
             c => !ApiRoutes.IsApi(c) && !TokenAuthentication.IsHub(c),
-            pages => pages.UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true).UseRefusedForms()
+            pages =>
+                pages
+                    .Use(Reader.ServeAsync)
+                    .UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true)
+                    .UseRefusedForms()
         );
         app.UseWhen(ApiRoutes.IsApi, api => api.UseApiProblems());
         app.UseMiddleware<FirstRunRedirect>();

@@ -13,8 +13,8 @@ internal static class PrefixedCookies
     private const string Secure = "__Secure-";
     private const string Host = "__Host-";
 
-    // Set by the page's script, and not a secret.
-    private const string Theme = "theme";
+    // Set by the page's scripts, and no secrets.
+    private static readonly string[] Preferences = ["theme", "language", "zone"];
 
     public static IApplicationBuilder UsePrefixedCookies(this IApplicationBuilder app) =>
         app.Use(
@@ -44,7 +44,7 @@ internal static class PrefixedCookies
     private static string? Plain(string cookie) =>
         cookie.StartsWith(Host, StringComparison.Ordinal) ? cookie[Host.Length..]
         : cookie.StartsWith(Secure, StringComparison.Ordinal) ? cookie[Secure.Length..]
-        : cookie.StartsWith(Theme + "=", StringComparison.Ordinal) ? cookie
+        : Preferences.Contains(cookie.Split('=')[0]) ? cookie
         : null;
 
     private static string Sent(string cookie) =>

@@ -54,7 +54,7 @@ public sealed class LayerTests
             "Clusters",
             "Backups",
         ],
-        ["Web"] = ["Accounts", "Feeds", "Api", "Endpoints", "Hubs", "Components", "Hosting", "Commands"],
+        ["Web"] = ["Languages", "Accounts", "Feeds", "Api", "Endpoints", "Hubs", "Components", "Hosting", "Commands"],
         ["Builder"] = ["Sources", "Parts", "Archives"],
     };
 

@@ -1,0 +1,27 @@
+using System.Globalization;
+
+namespace ClusterPanel.Web.Languages;
+
+/// <summary>Gives a request, and the page that it keeps open, the language and the time zone of the person who reads it.</summary>
+internal static class Reader
+{
+    private static readonly AsyncLocal<TimeZoneInfo?> CurrentZone = new();
+
+    /// <summary>The browser's time zone, or UTC if the panel does not know it.</summary>
+    public static TimeZoneInfo Zone => CurrentZone.Value ?? TimeZoneInfo.Utc;
+
+    public static async Task ServeAsync(HttpContext context, RequestDelegate next)
+    {
+        CultureInfo.CurrentUICulture = Language.Of(context.Request);
+        CurrentZone.Value = ZoneOf(context.Request.Cookies["zone"]);
+        await next(context);
+    }
+
+    // The cookie has the name and today's offset in minutes, because a server may lack the zone, or all of tzdata.
+    private static TimeZoneInfo? ZoneOf(string? cookie) =>
+        cookie?.Split('|') is not [{ Length: > 0 and < 64 } name, var offset] ? null
+        : TimeZoneInfo.TryFindSystemTimeZoneById(name, out var zone) ? zone
+        : int.TryParse(offset, CultureInfo.InvariantCulture, out var minutes) && minutes is >= -14 * 60 and <= 14 * 60
+            ? TimeZoneInfo.CreateCustomTimeZone(name, TimeSpan.FromMinutes(minutes), name, name)
+        : null;
+}
