@@ -66,9 +66,9 @@ internal sealed class DatabaseStart(
         }
 
         var pending = known.Except(applied).ToList();
-        foreach (var migration in pending)
+        if (applied.Count > 0 && pending is [.., var newest])
         {
-            Log.Migrating(logger, migration);
+            Log.Migrating(logger, newest);
         }
 
         // Even with nothing to do, EF Core would build two more models and compare them, which delays the start.

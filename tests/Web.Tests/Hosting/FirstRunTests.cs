@@ -1,11 +1,12 @@
 using System.Net;
+using System.Text.RegularExpressions;
 
 namespace ClusterPanel.Web.Tests.Hosting;
 
 public sealed class FirstRunTests
 {
     [Fact]
-    public async Task Panel_NoDatabaseYet_CreatesItWithoutWarnings()
+    public async Task Panel_NoDatabaseYet_CreatesItQuietly()
     {
         using var log = new Fakes.MemoryLog();
         await using var host = new PanelHost { Log = log };
@@ -13,8 +14,20 @@ public sealed class FirstRunTests
 
         Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/healthz", Xunit.TestContext.Current.CancellationToken)).StatusCode);
 
-        Assert.Contains(log.Lines, l => l.Contains("Migrating the database to schema", StringComparison.Ordinal));
-        Assert.DoesNotContain(log.Lines, l => l.Contains("partially applied state", StringComparison.Ordinal));
+        Assert.Empty(log.Lines);
+    }
+
+    [Fact]
+    public async Task FirstPage_StylesAndScripts_AreCompressed()
+    {
+        var token = Xunit.TestContext.Current.CancellationToken;
+        await using var host = new PanelHost();
+        using var client = host.NewClient();
+        var files = Regex.Matches(await client.GetStringAsync("/setup", token), @"[\w./]+\.(css|js)\b").Select(m => m.Value).ToList();
+        client.DefaultRequestHeaders.Add("Accept-Encoding", "gzip");
+
+        Assert.Contains(files, f => f.Contains("MudBlazor", StringComparison.Ordinal));
+        await Assert.AllAsync(files, async f => Assert.Equal(["gzip"], (await client.GetAsync(f, token)).Content.Headers.ContentEncoding));
     }
 
     [Fact]
