@@ -31,6 +31,8 @@ internal static class AccessMessages
 
     public static Message AuditCountInvalid(int maximum) => Texts.Get([maximum]);
 
+    public static Message AuditPeriodEmpty => Texts.Get();
+
     public static Message AuditNumberInvalid => Texts.Get();
 
     public static Message AuditSearchInvalid(int maximumLength) => Texts.Get([maximumLength]);

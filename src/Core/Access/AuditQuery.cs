@@ -4,4 +4,12 @@ namespace ClusterPanel.Core.Access;
 /// <param name="Take">The maximum number of entries.</param>
 /// <param name="Before">Return only entries with a smaller number. Null returns the newest.</param>
 /// <param name="Search">Text that the user, action, object, state, address or result contains, or null.</param>
-public sealed record AuditQuery(int Take, long? Before = null, string? Search = null);
+/// <param name="Since">The earliest time, or null.</param>
+/// <param name="Until">The first time that is too late, or null.</param>
+public sealed record AuditQuery(
+    int Take,
+    long? Before = null,
+    string? Search = null,
+    DateTimeOffset? Since = null,
+    DateTimeOffset? Until = null
+);

@@ -32,6 +32,11 @@ public sealed class AuditService(IAccess access, IAuditStore store)
             errors.Add(new("before", AccessMessages.AuditNumberInvalid));
         }
 
+        if (query.Since >= query.Until)
+        {
+            errors.Add(new("until", AccessMessages.AuditPeriodEmpty));
+        }
+
         // The entry for this read contains the text.
         if (query.Search is { } search && (search.Length > MaximumSearchLength || !InputText.IsPlain(search)))
         {

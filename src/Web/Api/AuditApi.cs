@@ -11,15 +11,11 @@ internal static class AuditApi
             .MapGet("", ReadAsync)
             .WithSummary("List entries, newest first; to get older ones, send the last entry's number as \"before\"");
         group
-            .MapGet("/export.csv", (string? search, AuditService audit, HttpContext context) =>
-                AuditExport.Csv.WriteAsync(context, audit, search)
-            )
+            .MapGet("/export.csv", AuditExport.Csv.WriteAsync)
             .WithSummary("Export all entries as CSV, newest first")
             .Produces<string>(StatusCodes.Status200OK, AuditExport.Csv.ContentType);
         group
-            .MapGet("/export.jsonl", (string? search, AuditService audit, HttpContext context) =>
-                AuditExport.JsonLines.WriteAsync(context, audit, search)
-            )
+            .MapGet("/export.jsonl", AuditExport.JsonLines.WriteAsync)
             .WithSummary("Export all entries as JSON lines, newest first")
             .Produces<string>(StatusCodes.Status200OK, AuditExport.JsonLines.ContentType);
     }
@@ -28,7 +24,14 @@ internal static class AuditApi
         long? before,
         int? take,
         string? search,
+        DateTimeOffset? since,
+        DateTimeOffset? until,
         AuditService audit,
         CancellationToken stop
-    ) => [.. (await audit.ReadAsync(new AuditQuery(take ?? 100, before, search), stop)).Select(Contracts.ContractMapping.ToContract)];
+    ) =>
+        [
+            .. (await audit.ReadAsync(new AuditQuery(take ?? 100, before, search, since, until), stop)).Select(
+                Contracts.ContractMapping.ToContract
+            ),
+        ];
 }

@@ -32,10 +32,11 @@ internal sealed class AuditExport
     /// <summary>Sends the log as the response. Throws errors of the request before it sends anything.</summary>
     /// <exception cref="Core.InvalidInputException">The search is invalid.</exception>
     /// <exception cref="Core.Access.AccessDeniedException">The caller is not an administrator.</exception>
-    public async Task WriteAsync(HttpContext context, AuditService audit, string? search)
+    public async Task WriteAsync(HttpContext context, AuditService audit, string? search, DateTimeOffset? since, DateTimeOffset? until)
     {
         var (stop, response) = (context.RequestAborted, context.Response);
-        var part = await audit.ReadAsync(new AuditQuery(AuditService.MostAtOnce, null, search), stop);
+        var query = new AuditQuery(AuditService.MostAtOnce, null, search, since, until);
+        var part = await audit.ReadAsync(query, stop);
         (response.ContentType, response.Headers.CacheControl, response.Headers.ContentDisposition) = (
             $"{ContentType}; charset=utf-8",
             "no-store",
@@ -54,7 +55,7 @@ internal sealed class AuditExport
                 await writer.WriteLineAsync(_line(entry).AsMemory(), stop);
             }
 
-            part = await audit.ReadAsync(new AuditQuery(AuditService.MostAtOnce, part[^1].Number, search), stop);
+            part = await audit.ReadAsync(query with { Before = part[^1].Number }, stop);
         }
     }
 

@@ -1,6 +1,7 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Web.Api;
+using ClusterPanel.Web.Languages;
 
 namespace ClusterPanel.Web.Endpoints;
 
@@ -9,19 +10,20 @@ internal static class AuditDownload
 {
     public static void MapAuditDownload(this IEndpointRouteBuilder endpoints)
     {
-        endpoints.MapGet("/audit.csv", (string? q, AuditService audit, HttpContext context) =>
-            WriteAsync(AuditExport.Csv, q, audit, context)
-        );
-        endpoints.MapGet("/audit.jsonl", (string? q, AuditService audit, HttpContext context) =>
-            WriteAsync(AuditExport.JsonLines, q, audit, context)
-        );
+        Map("/audit.csv", AuditExport.Csv);
+        Map("/audit.jsonl", AuditExport.JsonLines);
+
+        void Map(string path, AuditExport export) =>
+            endpoints.MapGet(path, (string? q, string? from, string? to, AuditService audit, HttpContext context) =>
+                AnswerAsync(context, export.WriteAsync(context, audit, q, Reader.StartOfDay(from), Reader.StartOfDay(to, daysLater: 1)))
+            );
     }
 
-    private static async Task WriteAsync(AuditExport export, string? q, AuditService audit, HttpContext context)
+    private static async Task AnswerAsync(HttpContext context, Task writing)
     {
         try
         {
-            await export.WriteAsync(context, audit, q);
+            await writing;
         }
         catch (AccessDeniedException e) when (!context.Response.HasStarted)
         {

@@ -10,6 +10,13 @@ internal static class Reader
     /// <summary>The browser's time zone, or UTC if the panel does not know it.</summary>
     public static TimeZoneInfo Zone => CurrentZone.Value ?? TimeZoneInfo.Utc;
 
+    /// <summary>When the day of a date field begins for the reader. Null if the field has no date.</summary>
+    public static DateTimeOffset? StartOfDay(string? date, int daysLater = 0) =>
+        DateTime.TryParseExact(date, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
+        && day.Year is > 1970 and < 9999
+            ? new(day.AddDays(daysLater), Zone.GetUtcOffset(day.AddDays(daysLater)))
+            : null;
+
     public static async Task ServeAsync(HttpContext context, RequestDelegate next)
     {
         CultureInfo.CurrentUICulture = Language.Of(context.Request);

@@ -120,6 +120,19 @@ public abstract class AccessTests(IDatabases databases) : DatabaseTests(database
     }
 
     [Fact]
+    public async Task Audit_PeriodInAnotherZone_IncludesItsStartButNotItsEnd()
+    {
+        var audit = Panel.Get<AuditStore>();
+        await audit.AddAsync(Actor.Panel.Did("audit.read", "needle"), Stop);
+        var query = new AuditQuery(10, null, "needle");
+        var at = (await audit.ReadAsync(query, Stop))[0].At.ToOffset(TimeSpan.FromHours(8));
+
+        Assert.Single(await audit.ReadAsync(query with { Since = at, Until = at.AddSeconds(1) }, Stop));
+        Assert.Empty(await audit.ReadAsync(query with { Until = at }, Stop));
+        Assert.Empty(await audit.ReadAsync(query with { Since = at.AddSeconds(1) }, Stop));
+    }
+
+    [Fact]
     public async Task Audit_OldEntries_AreDeletedAndNumbersContinue()
     {
         var audit = Panel.Get<AuditStore>();

@@ -1,12 +1,30 @@
 using System.Text.Json;
 using ClusterPanel.Core.Access;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ClusterPanel.Web.Tests.Hosting;
 
 public sealed class AuditExportTests(PanelHost host) : IClassFixture<PanelHost>
 {
     private static CancellationToken Token => Xunit.TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("UTC|0", "2090-01-01", true)]
+    [InlineData("Asia/Shanghai|480", "2090-01-01", false)]
+    [InlineData("Asia/Shanghai|480", "2090-01-02", true)]
+    public async Task Export_OneDay_IsThatOfTheReadersZone(string zone, string day, bool isFound)
+    {
+        await using var panel = new PanelHost { Time = new FakeTimeProvider(new(2090, 1, 1, 20, 0, 0, TimeSpan.Zero)) };
+        await panel.EnsureUserAsync(Token);
+        using var client = panel.NewClient();
+        await PanelHost.SignInAsync(client, PanelHost.Password, Token);
+        client.DefaultRequestHeaders.Add("Cookie", $"zone={zone}");
+
+        var lines = await client.GetStringAsync($"/audit.jsonl?from={day}&to={day}", Token);
+
+        Assert.Equal(isFound, lines.Contains("sign-in", StringComparison.Ordinal));
+    }
 
     [Theory]
     [InlineData("=1+1", "'=1+1")]

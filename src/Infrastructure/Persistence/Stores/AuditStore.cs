@@ -47,6 +47,8 @@ internal sealed class AuditStore(IDbContextFactory<AppDbContext> factory, TimePr
             entries = entries.Where(e => e.Number < before);
         }
 
+        entries = query.Since is { } since ? entries.Where(e => e.At >= since) : entries;
+        entries = query.Until is { } until ? entries.Where(e => e.At < until) : entries;
         if (query.Search is { Length: > 0 } search)
         {
             var text = search.ToLowerInvariant();

@@ -1,6 +1,7 @@
 using System.Globalization;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Web.Languages;
 
 namespace ClusterPanel.Web.Components.Controls;
 
@@ -11,22 +12,22 @@ public static class Show
     public static string Duration(TimeSpan time) =>
         time switch
         {
-            _ when time < TimeSpan.Zero => "0 s",
-            _ when time.TotalSeconds < 10 => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.0} s"),
-            _ when time.TotalMinutes < 1 => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalSeconds} s"),
-            _ when time.TotalHours < 1 => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalMinutes} min {time.Seconds:00} s"),
-            _ when time.TotalDays >= 2 => string.Create(CultureInfo.InvariantCulture, $"{time.Days} d {time.Hours} h"),
-            _ => string.Create(CultureInfo.InvariantCulture, $"{(int)time.TotalHours} h {time.Minutes:00} min"),
+            _ when time < TimeSpan.Zero => T("{0} s", 0),
+            _ when time.TotalSeconds < 10 => T("{0:0.0} s", time.TotalSeconds),
+            _ when time.TotalMinutes < 1 => T("{0} s", (int)time.TotalSeconds),
+            _ when time.TotalHours < 1 => T("{0} min {1:00} s", (int)time.TotalMinutes, time.Seconds),
+            _ when time.TotalDays >= 2 => T("{0} d {1} h", time.Days, time.Hours),
+            _ => T("{0} h {1:00} min", (int)time.TotalHours, time.Minutes),
         };
 
     /// <summary>"4 s ago", "3 min ago", "2 h ago", "5 days ago".</summary>
     public static string Ago(DateTimeOffset moment, TimeProvider time) =>
         (time.GetUtcNow() - moment) switch
         {
-            { TotalMinutes: < 1 } age => string.Create(CultureInfo.InvariantCulture, $"{Math.Max(0, age.Seconds)} s ago"),
-            { TotalHours: < 1 } age => string.Create(CultureInfo.InvariantCulture, $"{age.Minutes} min ago"),
-            { TotalDays: < 2 } age => string.Create(CultureInfo.InvariantCulture, $"{(int)age.TotalHours} h ago"),
-            var age => string.Create(CultureInfo.InvariantCulture, $"{age.Days} days ago"),
+            { TotalMinutes: < 1 } age => T("{0} s ago", Math.Max(0, age.Seconds)),
+            { TotalHours: < 1 } age => T("{0} min ago", age.Minutes),
+            { TotalDays: < 2 } age => T("{0} h ago", (int)age.TotalHours),
+            var age => T("{0} days ago", age.Days),
         };
 
     /// <summary>"253.1 MB".</summary>
@@ -45,23 +46,32 @@ public static class Show
             ? string.Create(CultureInfo.InvariantCulture, $"{mib} MiB")
             : string.Create(CultureInfo.InvariantCulture, $"{mib / 1024.0:0.0} GiB");
 
-    /// <summary>Date and time to the minute, in the panel's time zone.</summary>
+    /// <summary>Date and time to the minute, in the reader's time zone.</summary>
     public static string Moment(DateTimeOffset moment, TimeProvider time) =>
-        Local(moment, time).ToString("yyyy-MM-dd HH:mm", CultureInfo.InvariantCulture);
+        Local(moment, time).ToString("yyyy-MM-dd HH:mm ", CultureInfo.InvariantCulture) + Zone(moment);
+
+    /// <summary>The reader's time zone at a moment: "UTC", "UTC+8" or "UTC-03:30".</summary>
+    public static string Zone(DateTimeOffset moment)
+    {
+        var local = TimeZoneInfo.ConvertTime(moment, Reader.Zone);
+        return local.Offset == TimeSpan.Zero
+            ? "UTC"
+            : local.ToString(local.Offset.Minutes == 0 ? "UTCz" : "UTCzzz", CultureInfo.InvariantCulture);
+    }
 
     /// <summary>Until when the Kubernetes project publishes patches: "until 2027-02-28", "ended on 2022-02-28" or "unknown".</summary>
     public static string Support(KubernetesVersion version, TimeProvider time)
     {
         if (version.Release.SupportEnds is not { } end)
         {
-            return "unknown";
+            return T("unknown");
         }
 
         var over = end < DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
-        return string.Create(CultureInfo.InvariantCulture, $"{(over ? "ended on" : "until")} {end:yyyy-MM-dd}");
+        return over ? T("ended on {0:yyyy-MM-dd}", end) : T("until {0:yyyy-MM-dd}", end);
     }
 
-    /// <summary>Time of day to the millisecond, in the panel's time zone.</summary>
+    /// <summary>Time of day to the millisecond, in the reader's time zone.</summary>
     public static string Clock(DateTimeOffset moment, TimeProvider time) =>
         Local(moment, time).ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
 
@@ -69,15 +79,15 @@ public static class Show
     public static string Hosts(IEnumerable<string> names)
     {
         var all = names.ToList();
-        return all.Count <= 4 ? string.Join(", ", all) : string.Create(CultureInfo.InvariantCulture, $"{all.Count} hosts");
+        return all.Count <= 4 ? string.Join(", ", all) : T("{0} hosts", all.Count);
     }
 
     /// <summary>"Master" or "Worker".</summary>
-    public static string Role(NodeRole role) => role == NodeRole.ControlPlane ? "Master" : "Worker";
+    public static string Role(NodeRole role) => role == NodeRole.ControlPlane ? T("Master") : T("Worker");
 
     /// <summary>A node's name, and its host's name in the inventory if that differs.</summary>
     public static string Node(ClusterMember member) =>
         member.NodeName == member.HostName ? member.NodeName : $"{member.NodeName} ({member.HostName})";
 
-    private static DateTimeOffset Local(DateTimeOffset moment, TimeProvider time) => TimeZoneInfo.ConvertTime(moment, time.LocalTimeZone);
+    private static DateTimeOffset Local(DateTimeOffset moment, TimeProvider time) => TimeZoneInfo.ConvertTime(moment, Reader.Zone);
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Web.Languages;
 using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Audit;
@@ -8,7 +9,7 @@ public sealed partial class AuditPage
 {
     private const int PageSize = 100;
     private List<AuditEntry>? _entries;
-    private string? _shown;
+    private AuditQuery? _shown;
     private string? _error;
     private bool _more;
 
@@ -25,14 +26,23 @@ public sealed partial class AuditPage
     [SupplyParameterFromQuery]
     public string? Q { get; set; }
 
+    /// <summary>The first day.</summary>
+    [SupplyParameterFromQuery]
+    public string? From { get; set; }
+
+    /// <summary>The last day.</summary>
+    [SupplyParameterFromQuery]
+    public string? To { get; set; }
+
     protected override async Task OnParametersSetAsync()
     {
-        if (_entries is null || _shown != Q)
+        var query = new AuditQuery(PageSize, null, Q, Reader.StartOfDay(From), Reader.StartOfDay(To, daysLater: 1));
+        if (_shown != query)
         {
-            (_entries, _shown, _error) = (null, Q, null);
+            (_entries, _shown, _error) = (null, query, null);
             try
             {
-                Take(await Audit.ReadAsync(new AuditQuery(PageSize, null, Q), Leaving));
+                await LoadAsync();
             }
             catch (InvalidInputException e)
             {
@@ -41,17 +51,24 @@ public sealed partial class AuditPage
         }
     }
 
-    private async Task OlderAsync() => Take(await Audit.ReadAsync(new AuditQuery(PageSize, _entries![^1].Number, Q), Leaving));
-
-    private void Take(IReadOnlyList<AuditEntry> part)
+    private async Task LoadAsync()
     {
-        (_entries ??= []).AddRange(part);
-        _more = part.Count == PageSize;
+        var query = Next();
+        var part = await Audit.ReadAsync(query, Leaving);
+
+        // A date changes with every key, so the answer to an earlier one can come last.
+        if (query == Next())
+        {
+            (_entries ??= []).AddRange(part);
+            _more = part.Count == PageSize;
+        }
+
+        AuditQuery Next() => _shown! with { Before = _entries?.LastOrDefault()?.Number };
     }
 
-    private void Filter(string? text) =>
+    private void Filter(string name, string? text) =>
         Navigation.NavigateTo(
-            Navigation.GetUriWithQueryParameter("q", string.IsNullOrWhiteSpace(text) ? null : text.Trim()),
+            Navigation.GetUriWithQueryParameter(name, string.IsNullOrWhiteSpace(text) ? null : text.Trim()),
             replace: true
         );
 }
