@@ -155,6 +155,7 @@ internal static class PanelWeb
         app.MapBackupDownload();
         app.MapClusterFileDownload();
         app.MapPackageUpload();
+        app.MapManual();
         app.MapThirdPartySoftware();
         app.MapOpenIdConnectSignIn();
         app.MapRazorComponents<App>().AddInteractiveServerRenderMode(o => o.ContentSecurityFrameAncestorsPolicy = null);

@@ -1,4 +1,4 @@
-namespace ClusterPanel.Web.Components.Layout;
+namespace ClusterPanel.Web;
 
 /// <summary>The user's choice between light and dark, in a cookie that <c>theme.js</c> writes. Null follows the system.</summary>
 internal static class ThemeChoice
