@@ -142,7 +142,7 @@ internal static class ChangesMessages
 
     public static Message HostNotPoweredOff(ClusterMember member) => Texts.Get([member.HostName]);
 
-    public static Message HostUnreachable(ClusterMember member, string why) => Texts.Get([member.HostName, why]);
+    public static Message HostUnreachable(ClusterMember member, Message why) => Texts.Get([member.HostName, why]);
 
     public static Message NoNodeChosen => Texts.Get();
 
@@ -203,7 +203,7 @@ internal static class ChangesMessages
 
     public static Message CommandLineReserved(string beginning) => Texts.Get([beginning]);
 
-    public static Message HostNotMaintainable(ClusterMember node, string why) => Texts.Get([node.HostName, why]);
+    public static Message HostNotMaintainable(ClusterMember node, Message why) => Texts.Get([node.HostName, why]);
 
     public static Message MasterNotMaintainable(ClusterMember master, Message why) => Texts.Get([master.HostName, why]);
 

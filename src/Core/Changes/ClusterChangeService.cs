@@ -166,7 +166,7 @@ public sealed class ClusterChangeService
         await _access.RequireAsync(Role.Operator, cancellationToken);
         var member = (await _clusters.RequireAsync(clusterId, cancellationToken)).Spec.Members.FirstOrDefault(m => m.HostId == hostId)
             ?? throw new ConflictException(ChangesMessages.HostNotMember);
-        return (await _services.Health.ReachAsync([member], cancellationToken))[0].Why;
+        return (await _services.Health.ReachAsync([member], cancellationToken))[0].Why?.ToString();
     }
 
     private async Task<Actor> RequireAsync(ClusterChange change, CancellationToken cancellationToken)

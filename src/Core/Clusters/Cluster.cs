@@ -101,6 +101,20 @@ public sealed class Cluster
         Version++;
     }
 
+    /// <summary>Gives a member the name of its Node. Returns false for any other name.</summary>
+    public bool TryRename(Guid hostId, string name)
+    {
+        if (Spec.Members.FirstOrDefault(m => m.HostId == hostId && m.NodeName == name) is not { } member)
+        {
+            return false;
+        }
+
+        var renamed = member with { HostName = name, GeneratedName = member.GeneratedName ?? member.HostName };
+        Spec = Spec with { Members = [.. Spec.Members.Select(m => m == member ? renamed : m)] };
+        Version++;
+        return true;
+    }
+
     /// <summary>Refuses changes that need a completed creation or reset.</summary>
     /// <exception cref="ConflictException">The creation or the reset is incomplete.</exception>
     public void ThrowIfIncomplete()

@@ -30,6 +30,10 @@ public sealed record ClusterMember(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Labels { get; init; }
 
+    /// <summary>The host's <see cref="HostFacts.GeneratedName"/>, which clients can still use, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? GeneratedName { get; init; }
+
     /// <summary>The name that a host has as a node.</summary>
     // kubeadm converts the hostname to lowercase (GetHostname in kubeadm's node utilities). A capital would create another Node.
     public static string NodeNameOf(HostFacts facts) => facts.HostName.ToLowerInvariant();

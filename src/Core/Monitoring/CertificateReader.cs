@@ -74,7 +74,7 @@ public sealed class CertificateReader(
         );
         var certificates = new ClusterCertificates(
             [.. results.SelectMany(a => a.Answer ?? [])],
-            [.. results.Where(a => a.Error is not null).Select(a => (a.Member, a.Error!.Message))],
+            [.. results.Where(a => a.Error is not null).Select(a => (a.Member, a.Error!.Reason))],
             time.GetUtcNow()
         );
 
@@ -111,7 +111,7 @@ public sealed class CertificateReader(
                 using var certificate = await ReadServedAsync(session, port, name, cancellationToken);
                 if (certificate is not null)
                 {
-                    certificates.Add(CertificateScript.Of(member, what.English, true, certificate, result.Redactor));
+                    certificates.Add(CertificateScript.Of(member, what.English, true, certificate, result.Redactor) with { Place = what });
                 }
             }
         }

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="ReadAt">When the certificates were read.</param>
 public sealed record ClusterCertificates(
     IReadOnlyList<NodeCertificate> All,
-    IReadOnlyList<(ClusterMember Host, string Why)> Unreachable,
+    IReadOnlyList<(ClusterMember Host, Message Why)> Unreachable,
     DateTimeOffset ReadAt
 )
 {

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="State">The last response of the cluster's API, or null if there was none.</param>
 /// <param name="Error">Why the API does not respond, or null. Otherwise <paramref name="State"/> is outdated.</param>
 /// <param name="Health">The last known health of the hosts, or null.</param>
-public sealed record ClusterView(ClusterState? State, string? Error, HostsHealth? Health)
+public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealth? Health)
 {
     /// <summary>The last known certificates, or null.</summary>
     public Monitoring.ClusterCertificates? Certificates { get; init; }
@@ -31,6 +31,9 @@ public sealed record ClusterView(ClusterState? State, string? Error, HostsHealth
 
     /// <summary>The health that follows from the readings.</summary>
     public HealthReport Report { get; init; } = HealthReport.NotRead;
+
+    /// <summary>True if the panel has tried to see the cluster, and cannot.</summary>
+    public bool IsUnseen => Report is { Level: HealthLevel.Unknown, Findings: [_, ..] };
 
     /// <summary>The view of a cluster that has not been read yet.</summary>
     public static ClusterView Nothing { get; } = new(null, null, null);
@@ -87,7 +90,7 @@ public sealed record ClusterView(ClusterState? State, string? Error, HostsHealth
     }
 
     /// <summary>Members that do not respond to SSH. Their configuration is unknown, whatever state their Nodes have.</summary>
-    public IReadOnlyList<(ClusterMember Host, string Why)> Unreachable(ClusterSpec spec) =>
+    public IReadOnlyList<(ClusterMember Host, Message Why)> Unreachable(ClusterSpec spec) =>
         [.. Health?.Unreachable.Where(s => spec.Members.Any(m => m.HostId == s.Host.HostId)) ?? []];
 
     /// <summary>Nodes that are not members: hosts that left and came back, or others.</summary>

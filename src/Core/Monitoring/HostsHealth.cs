@@ -17,7 +17,7 @@ public sealed record HostsHealth(
     Message? EtcdError,
     IReadOnlyList<BalancerState> Balancers,
     IReadOnlyList<NodeDrift> Drift,
-    IReadOnlyList<(ClusterMember Host, string Why)> Unreachable,
+    IReadOnlyList<(ClusterMember Host, Message Why)> Unreachable,
     IReadOnlyCollection<Guid> ReachableNotCleaned,
     DateTimeOffset ReadAt
 )
@@ -78,7 +78,7 @@ public sealed record HostsHealth(
     /// <summary>
     /// Hosts that left without being cleaned and do not respond, with the reason. The reason can also be a changed host key.
     /// </summary>
-    public IReadOnlyList<(ClusterMember Host, string Why)> UnreachableNotCleaned { get; init; } = [];
+    public IReadOnlyList<(ClusterMember Host, Message Why)> UnreachableNotCleaned { get; init; } = [];
 
     /// <summary>
     /// The last known members of etcd with the time. Outdated while <see cref="Etcd"/> is empty. Null if no etcd has responded yet.

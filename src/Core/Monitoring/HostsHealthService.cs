@@ -40,7 +40,7 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
         HostsHealth? last,
         IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)> nodes,
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,
-        IReadOnlyList<(ClusterMember Member, string? Why)> notCleaned,
+        IReadOnlyList<(ClusterMember Member, Message? Why)> notCleaned,
         DateTimeOffset now
     )
     {
@@ -51,7 +51,7 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
             error,
             [.. readings.Select(n => n.Balancer).OfType<BalancerState>()],
             [.. readings.Select(n => n.Drift).Where(d => d.What.Count > 0)],
-            [.. nodes.Where(n => n.Error is not null).Select(n => (n.Member, n.Error!.Message))],
+            [.. nodes.Where(n => n.Error is not null).Select(n => (n.Member, n.Error!.Reason))],
             [.. notCleaned.Where(l => l.Why is null).Select(l => l.Member.HostId)],
             now
         );
@@ -183,13 +183,13 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
     }
 
     /// <summary>Checks whether hosts can run commands. The reason is null for those that can.</summary>
-    public async Task<IReadOnlyList<(ClusterMember Member, string? Why)>> ReachAsync(
+    public async Task<IReadOnlyList<(ClusterMember Member, Message? Why)>> ReachAsync(
         IEnumerable<ClusterMember> members,
         CancellationToken cancellationToken
     ) =>
         [
             .. (await RunAsync(members, MonitoringMessages.CheckReachability, _ => "true", cancellationToken)).Select(a =>
-                (a.Member, a.Error?.Message)
+                (a.Member, a.Error?.Reason)
             ),
         ];
 
@@ -345,7 +345,7 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
                     );
                 }
 
-                errors.Add($"{member.HostName}: {error?.Message ?? result!.LastLine}");
+                errors.Add(member.HostName + ": " + (error?.Reason ?? result!.LastLine));
             }
             catch (HostAnswerException e)
             {

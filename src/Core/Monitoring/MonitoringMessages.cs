@@ -70,7 +70,7 @@ internal static class MonitoringMessages
                 : certificate.Ends < now
                     ? "FilePast"
                     : "File",
-            [certificate.HostName, certificate.File, certificate.Ends]
+            [certificate.HostName, certificate.Place, certificate.Ends]
         );
 
     public static Message CertificatesShort(IReadOnlyList<NodeCertificate> certificates, int years) =>

@@ -29,6 +29,13 @@ public sealed record NodeCertificate(
     /// <summary>A certificate in memory is valid for a year. The panel warns after 300 days, so that a restart can be planned.</summary>
     private const int DaysInMemory = 65;
 
+    /// <summary><see cref="File"/> for readers of any language.</summary>
+    public Message Place
+    {
+        get => field ?? File;
+        init;
+    }
+
     /// <summary>
     /// The name for renewing the certificate (<see cref="RenewableCertificate"/>). Null for a CA, which the panel does not renew.
     /// </summary>

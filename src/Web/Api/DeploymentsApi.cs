@@ -147,7 +147,9 @@ internal static class DeploymentsApi
     }
 
     private static Guid Member(Plan plan, string? name) =>
-        plan.Members().FirstOrDefault(m => m.HostId.ToString() == name || m.HostName == name)?.HostId
+        plan.Members()
+            .FirstOrDefault(m => m.HostId.ToString() == name || m.HostName == name || (m.GeneratedName ?? m.HostName) == name)
+            ?.HostId
         ?? throw new Core.InvalidInputException("host", ApiMessages.HostNotInDeployment(Core.InputText.Shown(name)));
 
     private static async Task<Deployment> RequireAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>

@@ -87,7 +87,7 @@ public sealed class HostsHealthTests
 
         var health = await ReadAsync();
 
-        Assert.Equal([("h4", why)], health.Unreachable.Select(s => (s.Host.HostName, s.Why)));
+        Assert.Equal([("h4", why)], health.Unreachable.Select(s => (s.Host.HostName, s.Why.English)));
         Assert.Equal("h5", Assert.Single(health.Balancers).Worker.HostName);
         Assert.True(health.HasQuorum);
     }

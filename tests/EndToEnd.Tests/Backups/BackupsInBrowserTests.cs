@@ -35,7 +35,7 @@ public sealed class BackupsInBrowserTests
         await Assertions.Expect(page.GetByRole(AriaRole.Alert)).ToContainTextAsync("Its disk may be full", new() { Timeout = 180_000 });
         await ScheduleAsync(browser, BackupSchedule.Daily);
         await ShootAsync(browser, "backups-failed");
-        await browser.Link("first").ClickAsync();
+        await browser.OpenTabAsync("Overview");
         await Assertions.Expect(page.Locator(".page-title .status")).ToContainTextAsync("Degraded");
         await browser.ShootAsync("cluster-with-failed-backup");
         Assert.Empty(await scenario.Lab.RunAsync("h2", "ls -A /srv/backups; mount -o remount,size=100m /srv/backups"));

@@ -50,6 +50,7 @@ public sealed class ClassicExampleTests
 
         await use(scenario, browser);
 
+        await browser.OpenTabAsync("Settings");
         await browser.Link("Reset cluster").ClickAsync();
         await browser.ConfirmAsync("classic", "Reset cluster");
         await browser.FinishedAsync();

@@ -98,7 +98,7 @@ public sealed partial class RealClusterTests
         await Assertions.Expect(browser.Page.GetByText("No schedule")).ToBeVisibleAsync();
         await browser.Button("Create the recovery key").ClickAsync();
         await browser.Button("I have saved it").ClickAsync();
-        await browser.Link("first").ClickAsync();
+        await browser.OpenTabAsync("Overview");
     }
 
     private static async Task AssertLossIsShownAsync(Browser browser)
@@ -172,7 +172,10 @@ public sealed partial class RealClusterTests
     private static async Task RenewAsync(Browser browser)
     {
         var page = browser.Page;
-        await browser.Link("Certificates").ClickAsync();
+        await browser.OpenTabAsync("Certificates");
+        await Assertions.Expect(browser.Button("Refresh")).ToBeEnabledAsync(new() { Timeout = 60_000 });
+        await page.Locator(".disclosure", new() { HasText = "h5" }).ClickAsync();
+        await page.Locator(".disclosure", new() { HasText = "h1" }).ClickAsync();
         await Assertions
             .Expect(page.GetByRole(AriaRole.Table, new() { Name = "Certificates of h5" }))
             .ToBeVisibleAsync(new() { Timeout = 60_000 });

@@ -260,7 +260,7 @@ internal sealed class Scenario : IAsyncDisposable
         }
     }
 
-    private async Task<Host> ApproveAsync(Host host)
+    public async Task<Host> ApproveAsync(Host host)
     {
         var seen = await Backend.Hosts.ReadKeyAsync(host.Id, None);
         Assert.Null(seen.LastError);

@@ -94,9 +94,12 @@ public sealed class ChangeInBrowserTests
         await scenario.Lab.DoAsync("start", "h2");
         await scenario.Lab.RunAsync("h4", "systemctl stop clusterpanel-apilb");
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} cordon h5");
-        await browser.Button("Uncordon h5").ClickAsync();
+        await browser.OpenTabAsync("Nodes");
+        await Assertions.Expect(page.GetByText("Ready, cordoned")).ToBeVisibleAsync();
+        await browser.ChooseForNodeAsync("h5", "Uncordon");
         await page.GetByRole(AriaRole.Dialog).GetByRole(AriaRole.Button, new() { Name = "Uncordon", Exact = true }).ClickAsync();
-        await Assertions.Expect(browser.Button("Uncordon h5")).ToHaveCountAsync(0);
+        await Assertions.Expect(page.GetByText("Ready, cordoned")).ToHaveCountAsync(0);
+        await browser.OpenTabAsync("Overview");
         await Assertions.Expect(page.GetByText("Reachable again: clean it")).ToBeVisibleAsync();
         await browser.Link("Repair h4").ClickAsync();
         await Assertions.Expect(browser.Button("Repair node")).ToBeEnabledAsync();

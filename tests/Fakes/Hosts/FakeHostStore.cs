@@ -67,6 +67,21 @@ public sealed class FakeHostStore(params IEnumerable<Host> hosts) : IHostStore
         return Task.CompletedTask;
     }
 
+    public Task<bool> TryRenameAsync(Guid id, string name, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        lock (_gate)
+        {
+            var isFree = Hosts.TrueForAll(h => h.Name != name);
+            if (isFree)
+            {
+                Hosts.Single(h => h.Id == id).Rename(name);
+                Entries.Add(entry);
+            }
+
+            return Task.FromResult(isFree);
+        }
+    }
+
     public Task NoteAnswersAsync(IReadOnlyCollection<Guid> ids, DateTimeOffset at, CancellationToken cancellationToken)
     {
         lock (_gate)

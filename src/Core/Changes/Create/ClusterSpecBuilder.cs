@@ -202,6 +202,7 @@ public static class ClusterSpecBuilder
             (balancer?.Reason ?? "").English
         )
         {
+            GeneratedName = host.Facts!.GeneratedName,
             Labels = NodeLabels.Change(null, request.Labels.GetValueOrDefault(host.Id, "")),
         };
 

@@ -77,7 +77,14 @@ public static class NamedHosts
     {
         CheckCount(names?.Count, field);
         // The name in the inventory takes precedence over the node's name.
-        Func<ClusterMember, string>[] keys = [m => m.HostId.ToString(), m => m.HostName, m => m.NodeName, m => m.Address];
+        Func<ClusterMember, string>[] keys =
+        [
+            m => m.HostId.ToString(),
+            m => m.HostName,
+            m => m.GeneratedName ?? m.HostName,
+            m => m.NodeName,
+            m => m.Address,
+        ];
         return
         [
             .. (names ?? []).Select(name =>

@@ -8,7 +8,10 @@ namespace ClusterPanel.Core.ClusterFiles;
 /// <summary>Finds the hosts of a file in the inventory.</summary>
 internal sealed class FileHosts(ClusterFile file, IReadOnlyList<Host> inventory, ClusterSpec? cluster)
 {
-    private readonly ILookup<string, Host> _byName = inventory.ToLookup(h => h.Name, StringComparer.OrdinalIgnoreCase);
+    private readonly ILookup<string, Host> _byName = inventory
+        .Select(h => (h.Name, Host: h))
+        .Concat(inventory.Select(h => (Name: h.Facts?.GeneratedName ?? h.Name, Host: h)))
+        .ToLookup(h => h.Name, h => h.Host, StringComparer.OrdinalIgnoreCase);
     private readonly ILookup<string, Host> _byAddress = inventory.ToLookup(h => h.Address, StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Masters, then workers, with ranges expanded.</summary>

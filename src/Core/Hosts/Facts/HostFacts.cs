@@ -6,6 +6,9 @@ public sealed record HostFacts
     /// <summary>The hostname, as <c>hostname</c> prints it.</summary>
     public required string HostName { get; init; }
 
+    /// <summary>The name from the host's address that <see cref="HostName"/> has replaced in the inventory, or null.</summary>
+    public string? GeneratedName { get; init; }
+
     /// <summary>PRETTY_NAME of <c>/etc/os-release</c>.</summary>
     public required string OperatingSystem { get; init; }
 

@@ -8,5 +8,5 @@ public sealed record ListedHost(NewHost Host, NodeRole? Role)
     /// <summary>This host in the inventory, or null. Many files have a node1, so a name counts only in place of an address.</summary>
     public Host? In(IReadOnlyList<Host> inventory) =>
         inventory.FirstOrDefault(h => h.Port == Host.Port && h.Address.Equals(Host.Address, StringComparison.OrdinalIgnoreCase))
-        ?? inventory.FirstOrDefault(h => h.Name.Equals(Host.Address, StringComparison.OrdinalIgnoreCase));
+        ?? inventory.FirstOrDefault(h => h.IsCalled(Host.Address));
 }

@@ -68,4 +68,12 @@ public sealed class Host
         Port == 22 ? Address
         : Address.Contains(':') ? $"[{Address}]:{Port}"
         : $"{Address}:{Port}";
+
+    /// <summary>Replaces a generated name, which clients can still use (<see cref="HostNaming"/>). The host must have facts.</summary>
+    public void Rename(string name)
+    {
+        Facts = Facts! with { GeneratedName = Facts.GeneratedName ?? Name };
+        Name = name;
+        Version++;
+    }
 }

@@ -49,12 +49,7 @@ public static class HostChoice
 
         foreach (var word in words.Distinct(StringComparer.OrdinalIgnoreCase))
         {
-            if (
-                hosts.FirstOrDefault(h =>
-                    h.Address.Equals(word, StringComparison.OrdinalIgnoreCase) || h.Name.Equals(word, StringComparison.OrdinalIgnoreCase)
-                ) is
-                { } host
-            )
+            if (hosts.FirstOrDefault(h => h.Address.Equals(word, StringComparison.OrdinalIgnoreCase) || h.IsCalled(word)) is { } host)
             {
                 found.Add(host);
             }

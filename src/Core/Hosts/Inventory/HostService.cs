@@ -302,6 +302,7 @@ public sealed class HostService(
             result = await session.RunAsync(command, cancellationToken);
             host.Facts = HostFactsScript.Parse(host.Name, result, result.StartedAt ?? time.GetUtcNow()).Clean(result.Redactor) with
             {
+                GeneratedName = host.Facts?.GeneratedName,
                 OldSshAlgorithms = session.OldAlgorithms,
                 ForbidsForwarding = !await session.AllowsForwardingAsync(cancellationToken),
             };
@@ -318,7 +319,7 @@ public sealed class HostService(
         }
 
         await store.UpdateAsync(host, null, cancellationToken);
-        return (host, result);
+        return (await store.AdoptHostNameAsync(host, cancellationToken) ? await RequireAsync(id, cancellationToken) : host, result);
     }
 
     private async Task<Credential> CheckAsync(

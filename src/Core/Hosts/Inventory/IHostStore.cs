@@ -22,6 +22,13 @@ public interface IHostStore
     /// <exception cref="ConflictException">Somebody else changed the host in the meantime, or another one has this name.</exception>
     Task UpdateAsync(Host host, AuditEntry? entry, CancellationToken cancellationToken);
 
+    /// <summary>Renames a host, also in its cluster.</summary>
+    /// <returns>
+    /// False if another host has the name, if its Node has another one, or if its cluster has a deployment that can still continue: that
+    /// plan would bring the previous name back.
+    /// </returns>
+    Task<bool> TryRenameAsync(Guid id, string name, AuditEntry entry, CancellationToken cancellationToken);
+
     /// <summary>Stores that hosts have answered, and deletes their errors. Versions stay, so that no user's change conflicts.</summary>
     Task NoteAnswersAsync(IReadOnlyCollection<Guid> ids, DateTimeOffset at, CancellationToken cancellationToken);
 

@@ -19,7 +19,7 @@ internal static class HealthMessages
 
     public static Message EtcdUnread(Message error) => Texts.Get([error]);
 
-    public static Message NodesUnread(string error) => Texts.Get([error]);
+    public static Message NodesUnread(Message error) => Texts.Get([error]);
 
     public static Message PodsUnread => Texts.Get();
 

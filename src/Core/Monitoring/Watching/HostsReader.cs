@@ -44,7 +44,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
             views.Of(cluster.Id).Health,
             await nodes,
             await etcd,
-            [.. (await left).Select(l => (l.Member, l.Error?.Message))],
+            [.. (await left).Select(l => (l.Member, l.Error?.Reason))],
             time.GetUtcNow()
         );
 

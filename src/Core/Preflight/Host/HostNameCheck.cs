@@ -54,7 +54,7 @@ internal sealed partial record HostNameCheck() : PreflightCheck("hostname")
     // To the host's name in the inventory, where names are unique.
     public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts)
     {
-        var (old, name) = (facts.HostName, host.Name.ToLowerInvariant());
+        var (old, name) = (facts.HostName, UniqueName(host));
         return DnsName.IsServer(name) && old.Length > 0 && old != name && !IsHidden(old)
             ? [new HostFix(SetHostName(name), SetHostName(old))]
             : [];
@@ -62,12 +62,14 @@ internal sealed partial record HostNameCheck() : PreflightCheck("hostname")
 
     private IReadOnlyList<HostFix> Rename(PreflightSubject subject)
     {
-        var name = subject.Host.Name.ToLowerInvariant();
+        var name = UniqueName(subject.Host);
         var isFree =
             WhoseName(subject.Request, name, subject.Role) is null
             && !subject.Others.Any(o => string.Equals(o.Facts?.HostName, name, StringComparison.OrdinalIgnoreCase));
         return isFree ? [.. Fixes(subject.Host, subject.Facts)] : [];
     }
+
+    private static string UniqueName(Host host) => (host.Facts?.GeneratedName ?? host.Name).ToLowerInvariant();
 
     private static string SetHostName(string name) => ShellScript.Text("set-hostname", ("NAME", ShellText.Quote(name)));
 

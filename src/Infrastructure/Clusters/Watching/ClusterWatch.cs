@@ -32,6 +32,7 @@ public sealed class ClusterWatch(
     private static readonly TimeSpan Catalog = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Hosts = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan Certificates = TimeSpan.FromDays(1);
+    private static readonly TimeSpan UnreadCertificates = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan UnwatchedEdits = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan QuietJudgement = TimeSpan.FromSeconds(10);
 
@@ -185,8 +186,9 @@ public sealed class ClusterWatch(
             watched.Hosts.Begin(now, watched.ReadHostsAsync, stop);
         }
 
-        // The other two use the same logins.
-        if (watched.IsReady && begins && watched.Certificates.IsDue(now, Certificates))
+        // The other two use the same logins. Certificates that could not be read do not wait for the next day.
+        var isIncomplete = watched.View is { Certificates: null or { Unreachable.Count: > 0 }, Health.Unreachable.Count: 0 };
+        if (watched.IsReady && begins && watched.Certificates.IsDue(now, isIncomplete ? UnreadCertificates : Certificates))
         {
             watched.Certificates.Begin(now, watched.ReadCertificatesAsync, stop);
         }

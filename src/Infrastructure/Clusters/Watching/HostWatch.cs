@@ -51,10 +51,18 @@ internal sealed class HostWatch(
         if (now - _listedAt >= Round)
         {
             _listedAt = now;
-            var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched);
+            var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched).ToList();
+            var inventory = await hosts.ListAsync(stop);
+
+            // A host gets its name when its facts are read. For a node, that may never happen again.
+            var nodes = watched.SelectMany(c => c.Spec.Members).ExceptBy(inventory.Select(h => h.Name), m => m.NodeName);
+            foreach (var host in inventory.IntersectBy(nodes.Select(m => m.HostId), h => h.Id))
+            {
+                await hosts.AdoptHostNameAsync(host, stop);
+            }
 
             // Only hosts with facts: the first login is up to a user.
-            _visits = (await hosts.ListAsync(stop))
+            _visits = inventory
                 .Where(h => h is { Facts: not null, Condition: HostCondition.Usable or HostCondition.Failing })
                 .Select(h => h.Id)
                 .Except(watched.SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned)).Select(m => m.HostId))

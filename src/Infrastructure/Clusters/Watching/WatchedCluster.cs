@@ -181,7 +181,7 @@ internal sealed class WatchedCluster(
         }
         catch (HostException e)
         {
-            Set(v => v with { Error = e.Message, NodesBeganAt = began });
+            Set(v => v with { Error = e.Reason, NodesBeganAt = began });
         }
 
         if (before.NodesBeganAt != default && !Readiness(before).SequenceEqual(Readiness(View)))

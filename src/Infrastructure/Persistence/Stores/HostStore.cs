@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using Microsoft.EntityFrameworkCore;
 
@@ -42,6 +43,40 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
         {
             host.Version--;
             throw;
+        }
+    }
+
+    public async Task<bool> TryRenameAsync(Guid id, string name, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return await factory.InTransactionAsync(
+                async db =>
+                {
+                    var others = await db
+                        .Hosts.Where(h => h.Id != id)
+                        .Select(h => new { h.Name, h.Address })
+                        .ToListAsync(cancellationToken);
+                    if (
+                        others.Exists(h => Names.Order.Equals(h.Name, name) || Names.Order.Equals(h.Address, name))
+                        || await db.Hosts.SingleOrDefaultAsync(h => h.Id == id, cancellationToken) is not { } host
+                        || !await TryRenameMemberAsync(db, id, name, cancellationToken)
+                    )
+                    {
+                        return false;
+                    }
+
+                    host.Rename(name);
+                    db.Note(entry, time);
+                    await db.SaveChangesAsync(cancellationToken);
+                    return true;
+                },
+                cancellationToken
+            );
+        }
+        catch (DbUpdateException e) when (e is DbUpdateConcurrencyException || e.IsTaken())
+        {
+            return false;
         }
     }
 
@@ -91,6 +126,21 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
                 e
             );
         }
+    }
+
+    private static async Task<bool> TryRenameMemberAsync(AppDbContext db, Guid id, string name, CancellationToken cancellationToken)
+    {
+        if (await db.ClusterHosts.FirstOrDefaultAsync(r => r.HostId == id, cancellationToken) is not { } row)
+        {
+            return true;
+        }
+
+        await db.LockClusterAsync(row.ClusterId, cancellationToken);
+        var own = db.Deployments.AsNoTracking().Where(d => d.ClusterId == row.ClusterId).OrderByDescending(d => d.CreatedAt);
+        return !await own.WhereContinuing().AnyAsync(cancellationToken)
+            && await own.WhereSuperseding().FirstOrDefaultAsync(cancellationToken) is null or { Status: DeploymentStatus.Succeeded }
+            && await db.Clusters.SingleOrDefaultAsync(c => c.Id == row.ClusterId, cancellationToken) is { } cluster
+            && cluster.TryRename(id, name);
     }
 
     private async Task SaveAsync(AppDbContext db, IReadOnlyCollection<Host> hosts, CancellationToken cancellationToken)

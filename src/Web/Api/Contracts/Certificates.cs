@@ -13,7 +13,7 @@ internal sealed record CertificatesAnswer(
     public static CertificatesAnswer Of(Core.Monitoring.ClusterCertificates read) =>
         new(
             [.. read.All.Select(ContractMapping.ToContract)],
-            [.. read.Unreachable.Select(s => new SilentAnswer(s.Host.HostName, s.Why))],
+            [.. read.Unreachable.Select(s => new SilentAnswer(s.Host.HostName, s.Why.English))],
             read.ReadAt
         );
 }

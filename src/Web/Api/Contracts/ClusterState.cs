@@ -21,17 +21,17 @@ internal sealed record StateAnswer(
     public static StateAnswer Of(Core.Clusters.ClusterSpec spec, Core.Monitoring.ClusterView view) =>
         new(
             view.State?.Nodes.Select(ContractMapping.ToContract).ToList(),
-            view.Error,
+            view.Error?.English,
             view.State?.ReadAt,
             [
                 .. view
                     .Report.Findings.Where(f => f.Key != Core.Monitoring.HealthFinding.WorkKey)
                     .Select(f => (string?)f.Text.English)
-                    .DefaultIfEmpty(view.Error)
+                    .DefaultIfEmpty(view.Error?.English)
                     .OfType<string>(),
             ],
             [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, [.. d.What.Select(m => m.English)], d.CanBeRepaired))],
-            [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why))],
+            [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why.English))],
             view.Edits?.ToContract()
         );
 }

@@ -37,7 +37,7 @@ internal sealed record BalancerAnswer(
             )),
             .. health
                 .Unreachable.Where(s => s.Host.Role == Core.Kubernetes.NodeRole.Worker)
-                .Select(s => new BalancerAnswer(s.Host.NodeName, "", s.Host.LoadBalancerReason, [], health.ReadAt, s.Why)),
+                .Select(s => new BalancerAnswer(s.Host.NodeName, "", s.Host.LoadBalancerReason, [], health.ReadAt, s.Why.English)),
         ];
 }
 

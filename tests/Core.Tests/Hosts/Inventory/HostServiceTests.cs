@@ -283,6 +283,36 @@ public sealed class HostServiceTests
         Assert.Equal(0, _sessions.Open);
     }
 
+    [Theory]
+    [InlineData("host-10-0-0-11", "Web1", "web1")]
+    [InlineData("host-10-0-0-11", "host-7", "host-7")]
+    [InlineData("chosen", "web1", null)]
+    [InlineData("host-10-0-0-11", "localhost.localdomain", null)]
+    [InlineData("host-10-0-0-11", "web_1", null)]
+    [InlineData("host-10-0-0-11", "10.0.0.12", null)]
+    [InlineData("host-10-0-0-11", "host-10-0-0-12", null)]
+    public async Task ProbeAsync_UsableHostname_ReplacesOnlyAGeneratedName(string name, string hostname, string? renamed)
+    {
+        _host.Name = name;
+        _sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok($"hostname {hostname}\nend ok\n"));
+
+        Assert.Equal(renamed ?? name, (await _service.ProbeAsync(_host.Id, Stop)).Name);
+    }
+
+    [Fact]
+    public async Task ProbeAsync_HostnameChanges_NameFollowsAndTheGeneratedOneStillWorks()
+    {
+        _host.Name = "host-10-0-0-11";
+        foreach (var hostname in (string[])["debian", "web1", "web1"])
+        {
+            _sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok($"hostname {hostname}\nend ok\n"));
+            await _service.ProbeAsync(_host.Id, Stop);
+        }
+
+        Assert.Equal(["debian", "web1"], _store.Entries.Select(e => e.After));
+        Assert.Equal("web1", Assert.Single(HostChoice.Find("host-10-0-0-11", [_host]).Hosts).Name);
+    }
+
     [Fact]
     public async Task ProbeAsync_SudoTakesSeconds_DoesNotCountThemAsADifferenceOfTheClocks()
     {

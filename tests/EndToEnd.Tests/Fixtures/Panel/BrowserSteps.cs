@@ -140,6 +140,19 @@ internal static class BrowserSteps
         }
     }
 
+    public static async Task OpenTabAsync(this Browser browser, string name)
+    {
+        var tab = browser.Page.GetByRole(AriaRole.Navigation, new() { Name = "Pages of the cluster" }).GetByText(name);
+        await tab.ClickAsync();
+        await Assertions.Expect(tab).ToHaveAttributeAsync("aria-current", "page");
+    }
+
+    public static async Task ChooseForNodeAsync(this Browser browser, string node, string action)
+    {
+        await browser.Button($"Actions for {node}").ClickAsync();
+        await browser.Page.Locator(".mud-menu-item").GetByText(action, new() { Exact = true }).ClickAsync();
+    }
+
     public static Task ShowsReadyAsync(this Browser browser, int nodes) =>
         Assertions.Expect(browser.Page.GetByText($"{nodes} of {nodes} ready")).ToBeVisibleAsync();
 }

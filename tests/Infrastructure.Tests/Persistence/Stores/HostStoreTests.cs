@@ -1,4 +1,6 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
@@ -23,6 +25,31 @@ public abstract class HostStoreTests(IDatabases databases) : DatabaseTests(datab
 
         Assert.Equivalent(host, found, strict: true);
         Assert.Equal(Sample.Noon, found!.FactsAt);
+    }
+
+    [Theory]
+    [InlineData(DeploymentStatus.Succeeded, "node-1", "other", true)]
+    [InlineData(DeploymentStatus.Succeeded, "node-1", "NODE-1", false)]
+    [InlineData(DeploymentStatus.Succeeded, "reinstalled", "other", false)]
+    [InlineData(DeploymentStatus.Failed, "node-1", "other", false)]
+    public async Task TryRename_Node_ChangesHostAndClusterOrNeither(DeploymentStatus status, string name, string other, bool renames)
+    {
+        var (host, package) = (Sample.Host((await Panel.AddCredentialAsync()).Id), Sample.Package());
+        host.Facts = Sample.Facts();
+        await Panel.Hosts.AddAsync([host, Sample.Host(host.CredentialId, other)], TestPanel.Seeded, Stop);
+        await Panel.Packages.AddAsync(package, TestPanel.Seeded, Stop);
+        var cluster = Sample.Cluster(package, [host]);
+        cluster.Spec = cluster.Spec with { Members = [cluster.Spec.Members[0] with { NodeName = "node-1" }] };
+        await Panel.CreateClusterAsync(cluster);
+        Assert.False(await Panel.Hosts.TryRenameAsync(host.Id, name, TestPanel.Seeded, Stop));
+        await Panel.FinishAsync(status);
+
+        Assert.Equal(renames, await Panel.Hosts.TryRenameAsync(host.Id, name, TestPanel.Seeded, Stop));
+
+        cluster = (await Panel.Clusters.FindAsync(cluster.Id, Stop))!;
+        Assert.Equal(renames ? name : host.Name, cluster.Spec.Members[0].HostName);
+        Assert.Equal([host.Id], NamedHosts.Members([host.Name], cluster, "hosts"));
+        Assert.Equal(renames ? name : host.Name, Assert.Single(await Panel.Hosts.ListAsync(Stop), h => h.IsCalled(host.Name)).Name);
     }
 
     [Fact]

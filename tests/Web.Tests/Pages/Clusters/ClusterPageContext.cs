@@ -18,6 +18,9 @@ public abstract class ClusterPageContext : WebTestContext
         return Render<ClusterPage>(p => p.Add(c => c.Id, cluster.Id));
     }
 
-    protected static string Row(IRenderedComponent<ClusterPage> page, string node) =>
-        page.FindAll("table[aria-label='Nodes'] tbody tr").Single(r => r.Children[0].TextContent == node).TextContent;
+    protected IRenderedComponent<NodesPage> NodesTab(IRenderedComponent<ClusterPage> overview) =>
+        Render<NodesPage>(p => p.Add(c => c.Id, overview.Instance.Id));
+
+    protected static string Row(IRenderedComponent<NodesPage> page, string node) =>
+        page.FindAll("table[aria-label='Nodes'] tbody tr").Single(r => r.QuerySelector("strong")!.TextContent == node).TextContent;
 }

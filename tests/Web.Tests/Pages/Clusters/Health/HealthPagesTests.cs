@@ -27,7 +27,7 @@ public sealed class HealthPagesTests : ClusterPageContext
         IElement[] labels = [page.Find(".page-title .with"), home.Find("td:nth-child(2)"), Render<ClustersPage>().Find("td:nth-child(2)")];
         Assert.All(labels, l => Assert.Equal([$"{level}", "checked 7 s ago"], l.QuerySelectorAll(".status, .age").Select(Text)));
         Assert.All([page.Find(".finding"), home.Find(".finding")], f => Assert.Equal("<b>Lost</b>", f.TextContent));
-        Assert.Contains("Last seen: Ready", Row(page, "worker1"), StringComparison.Ordinal);
+        Assert.Contains("Last seen: Ready", Row(NodesTab(page), "worker1"), StringComparison.Ordinal);
         Assert.Empty(page.FindAll("section[aria-label=Nodes] .tone-ok"));
     }
 

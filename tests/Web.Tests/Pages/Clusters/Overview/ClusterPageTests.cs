@@ -1,5 +1,6 @@
 using Bunit;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Web.Components.Pages.Clusters;
 using Microsoft.AspNetCore.Components;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -80,7 +81,9 @@ public sealed class ClusterPageTests : ClusterPageContext
     public async Task Remove_NameNotEntered_DoesNothing()
     {
         var dialogs = RenderDialogs();
-        var page = await OpenReadyAsync();
+        var overview = await OpenReadyAsync();
+        Assert.Empty(overview.FindAll("[aria-label='Danger zone']"));
+        var page = Render<SettingsPage>(p => p.Add(c => c.Id, overview.Instance.Id));
 
         var click = ClickAsync(page, "Remove from panel");
         dialogs.WaitForElement("input");

@@ -122,7 +122,7 @@ public sealed class IncompleteClusterTests : ClusterPageContext
         Deployments.Set(added.Id, DeploymentStatus.Interrupted, "This version of the panel cannot continue it.");
 
         await UntilAsync(() => Assert.Contains("This version of the panel cannot continue it.", page.Markup, StringComparison.Ordinal));
-        Assert.NotNull(Button(page, "Reset cluster"));
+        Assert.NotNull(Button(page, "Resume"));
     }
 
     private Deployment AddChange(Cluster cluster, Plan? plan)

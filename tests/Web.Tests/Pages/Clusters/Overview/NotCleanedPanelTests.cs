@@ -17,8 +17,9 @@ public sealed class NotCleanedPanelTests : ClusterPageContext
 
         await UntilAsync(() => Assert.Contains("Its Node registered again, cordoned", Left(page), StringComparison.Ordinal));
         Assert.Equal(["worker2"], Reader.Cordoned);
-        Assert.Contains("removed: see above", Row(page, "worker2"), StringComparison.Ordinal);
-        Assert.DoesNotContain("Uncordon", Row(page, "worker2"), StringComparison.Ordinal);
+        var nodes = NodesTab(page);
+        Assert.Contains("removed, not cleaned", Row(nodes, "worker2"), StringComparison.Ordinal);
+        Assert.Empty(nodes.FindAll("[aria-label='Actions for worker2'], [aria-label='Select worker2']"));
     }
 
     [Fact]

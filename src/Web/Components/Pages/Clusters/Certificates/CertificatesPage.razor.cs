@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
@@ -10,6 +9,10 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class CertificatesPage
 {
+    private const int MostNodes = 10;
+    private const int MostUnreachable = 3;
+
+    private bool _showsAll;
     private ClusterCertificates? _certificates;
     private string? _error;
     private bool _reading;
@@ -23,9 +26,10 @@ public sealed partial class CertificatesPage
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    private double MaxDaysLeft => Math.Max(1, (_certificates?.All ?? []).Select(Left).DefaultIfEmpty(1).Max());
+    internal static Crumb CrumbOf(Guid cluster) => new(T("Certificates"), $"/clusters/{cluster}/certificates");
 
-    internal static Crumb CrumbOf(Guid cluster) => new("Certificates", $"/clusters/{cluster}/certificates");
+    // A dead host delays the new reading.
+    protected override void OnLoaded() => _certificates = Views.Of(Id).Certificates;
 
     protected override Task OnShownAsync() => ReadAsync();
 
@@ -40,7 +44,7 @@ public sealed partial class CertificatesPage
         }
         catch (RefusedException e)
         {
-            _error = e.Reason.ToString();
+            (_certificates, _error) = (null, e.Reason.ToString());
         }
         finally
         {
@@ -57,29 +61,33 @@ public sealed partial class CertificatesPage
         );
 
     private string ValidForLess(int certificates) =>
-        $"{certificates} {(certificates == 1 ? "certificate is" : "certificates are")} "
-        + $"valid for less than {Cluster.Spec.CertificateYears} years.";
+        certificates == 1
+            ? T("1 certificate is valid for less than {0}.", Years(Cluster.Spec.CertificateYears))
+            : T("{0} certificates are valid for less than {1}.", certificates, Years(Cluster.Spec.CertificateYears));
 
-    private double Left(NodeCertificate certificate) => Math.Max(0, (certificate.Ends - Time.GetUtcNow()).TotalDays);
+    private static string Years(int years) => years == 1 ? T("1 year") : T("{0} years", years);
 
-    private static string Day(DateTimeOffset moment) => moment.UtcDateTime.ToString("yyyy-MM-dd", CultureInfo.InvariantCulture);
+    private bool EndsSoon(NodeCertificate certificate) => certificate.EndsSoon(Time.GetUtcNow(), Limits.WarnDays);
+
+    private string Day(DateTimeOffset moment) => Show.Moment(moment, Time)[..10];
 
     private StatusStyle Style(NodeCertificate certificate)
     {
         var left = certificate.Ends - Time.GetUtcNow();
         var text =
-            left < TimeSpan.Zero ? "expired"
-            : left.TotalDays < 730 ? string.Create(CultureInfo.InvariantCulture, $"{left.TotalDays:0} days")
-            : string.Create(CultureInfo.InvariantCulture, $"{left.TotalDays / 365.25:0} years");
+            left < TimeSpan.Zero ? T("expired")
+            : Math.Round(left.TotalDays) == 1 ? T("1 day")
+            : left.TotalDays < 730 ? T("{0} days", Math.Round(left.TotalDays))
+            : Years((int)Math.Round(left.TotalDays / 365.25));
         return certificate switch
         {
             _ when left < TimeSpan.Zero => new(text, Icons.Material.Filled.Report, Severity.Error),
-            _ when certificate.EndsSoon(Time.GetUtcNow(), Limits.WarnDays) => new(
-                certificate.InMemory ? $"{text}: restart it" : text,
+            _ when EndsSoon(certificate) => new(
+                certificate.InMemory ? T("{0}: restart it", text) : text,
                 Icons.Material.Filled.Warning,
                 Severity.Warning
             ),
-            { InMemory: true } => new($"{text}, renewed by a restart", Icons.Material.Filled.CheckCircle, Severity.Success),
+            { InMemory: true } => new(T("{0}, renewed by a restart", text), Icons.Material.Filled.CheckCircle, Severity.Success),
             _ => new(text, Icons.Material.Filled.CheckCircle, Severity.Success),
         };
     }

@@ -7,9 +7,11 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class RenewCertificatesPage
 {
-    private const string Lead =
-        "The cluster's existing CAs sign new certificates. On one master at a time, the panel backs up and renews the certificates, "
-        + "restarts the components that use them, and verifies what they serve.";
+    private static string Lead =>
+        T(
+            "The cluster's existing CAs sign new certificates. On one master at a time, the panel backs up and renews the "
+                + "certificates, restarts the components that use them, and verifies what they serve."
+        );
 
     private readonly HashSet<string> _names = [];
     private readonly HashSet<Guid> _hosts = [];
@@ -33,13 +35,22 @@ public sealed partial class RenewCertificatesPage
     private static string Effect(string name) =>
         name switch
         {
-            RenewableCertificate.Kubelet => "serving and client certificates, on every node",
-            RenewableCertificate.InMemory => "certificates that API server, controller manager and scheduler keep in memory: restarts them",
+            RenewableCertificate.Kubelet => T("serving and client certificates, on every node"),
+            RenewableCertificate.InMemory => T(
+                "certificates that API server, controller manager and scheduler keep in memory: restarts them"
+            ),
             "admin.conf" or "super-admin.conf" => "kubeconfig",
-            _ => RenewableCertificate.All.First(c => c.Name == name).Component is { } component ? $"restarts {component}" : "",
+            _ => RenewableCertificate.All.First(c => c.Name == name).Component is { } component ? T("restarts {0}", component) : "",
         };
 
-    private void Toggle<T>(HashSet<T> chosen, T item)
+    private void SelectAll(bool isSelected)
+    {
+        _hosts.Clear();
+        _hosts.UnionWith(isSelected ? Nodes.Select(m => m.HostId) : []);
+        Plan();
+    }
+
+    private void Toggle<TItem>(HashSet<TItem> chosen, TItem item)
     {
         if (!chosen.Remove(item))
         {

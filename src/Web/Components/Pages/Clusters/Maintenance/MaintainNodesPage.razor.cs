@@ -14,13 +14,18 @@ public sealed partial class MaintainNodesPage
     private const string IfNeeded = "needed";
     private const string Always = "always";
 
-    private const string Lead =
-        "Drains nodes, runs a command on their hosts, or restarts them. Each node must be Ready again before the next one starts.";
+    private static string Lead =>
+        T("Drains nodes, runs a command on their hosts, or restarts them. Each node must be Ready again before the next one starts.");
 
-    private const string CommandHint =
-        "Runs as root with /bin/sh, once on each host. The plan and the audit log show it, so it must not contain secrets.";
+    private static string CommandHint =>
+        T(
+            "Runs as root with /bin/sh, once on each host. The plan and the audit log show it, so it must not contain secrets. "
+                + "At most {0} characters.",
+            CommandOptions.MostCharacters
+        );
 
-    private const string RestartHint = "Some updates need a restart, for example those of the kernel. Nodes are uncordoned afterwards.";
+    private static string RestartHint =>
+        T("Some updates need a restart, for example those of the kernel. Nodes are uncordoned afterwards.");
 
     private readonly HashSet<Guid> _hosts = [];
     private readonly FieldErrors _errors = new();
@@ -37,10 +42,18 @@ public sealed partial class MaintainNodesPage
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    protected override void OnLoaded() => _hosts.UnionWith(Nodes.Select(m => m.HostId).Intersect(Hosts ?? []));
+    /// <summary>The same as a <see cref="NodeSelection"/>.</summary>
+    [SupplyParameterFromQuery]
+    public string? Selected { get; set; }
+
+    protected override void OnLoaded()
+    {
+        var all = Nodes.Select(m => m.HostId);
+        _hosts.UnionWith(Nodes.Count == 1 ? all : all.Intersect([.. Hosts ?? [], .. NodeSelection.Read(Selected, Cluster)]));
+    }
 
     // The plan and the errors on the page are for the previous values.
-    private void Set<T>(ref T field, T value)
+    private void Set<TValue>(ref TValue field, TValue value)
     {
         (field, _change) = (value, null);
         _errors.Clear();

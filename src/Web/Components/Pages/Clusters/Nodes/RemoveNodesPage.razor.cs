@@ -10,6 +10,7 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 public sealed partial class RemoveNodesPage
 {
     private IReadOnlyList<RemoveRow> _rows = [];
+    private HashSet<Guid> _asked = [];
     private RemoveNodes? _change;
     private DrainOptions? _drain = new();
 
@@ -20,11 +21,19 @@ public sealed partial class RemoveNodesPage
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
+    /// <summary>The same as a <see cref="NodeSelection"/>.</summary>
+    [SupplyParameterFromQuery]
+    public string? Selected { get; set; }
+
     private IReadOnlyList<RemoveRow> Chosen => [.. _rows.Where(r => r.Chosen)];
 
-    protected override void OnLoaded() => _rows = [.. Cluster.Spec.Members.Select(m => new RemoveRow(m))];
+    protected override void OnLoaded()
+    {
+        _asked = [.. Hosts ?? [], .. NodeSelection.Read(Selected, Cluster)];
+        _rows = [.. Cluster.Spec.Members.OrderBy(m => !_asked.Contains(m.HostId)).Select(m => new RemoveRow(m))];
+    }
 
-    protected override Task OnShownAsync() => Task.WhenAll(_rows.Where(r => Hosts?.Contains(r.Member.HostId) == true).Select(ChooseAsync));
+    protected override Task OnShownAsync() => Task.WhenAll(_rows.Where(r => _asked.Contains(r.Member.HostId)).Select(ChooseAsync));
 
     private async Task ChooseAsync(RemoveRow row)
     {

@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
@@ -17,8 +16,8 @@ public sealed partial class ResetPage
 
     private string Progress =>
         _rows.Count(r => r.Left is null && r.Error is null) is > 0 and var open
-            ? string.Create(CultureInfo.InvariantCulture, $"checking {open} of {_rows.Count} hosts…")
-            : string.Create(CultureInfo.InvariantCulture, $"{_rows.Count(r => r.Error is not null)} of {_rows.Count} unreachable");
+            ? T("checking {0} of {1} hosts…", open, _rows.Count)
+            : T("{0} of {1} unreachable", _rows.Count(r => r.Error is not null), _rows.Count);
 
     protected override void OnLoaded()
     {

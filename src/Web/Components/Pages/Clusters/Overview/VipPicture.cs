@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Monitoring;
 using MudBlazor;
@@ -18,7 +17,8 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
 
     /// <summary>Describes the diagram as text.</summary>
     public string Sentence =>
-        $"{Masters.Count(m => m.Severity == Severity.Success)} of {Masters.Count} masters are healthy. "
+        T("{0} of {1} masters are healthy.", Masters.Count(m => m.Severity == Severity.Success), Masters.Count)
+        + " "
         + string.Join(" ", Workers.Concat(Masters).Select(b => $"{b.Name}: {b.State}."));
 
     /// <summary>Creates the diagram of the last known state.</summary>
@@ -34,9 +34,9 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
             [
                 .. unhealthy,
                 new Box(
-                    $"{others.Count} {(unhealthy.Count > 0 ? "more " : "")}workers",
+                    unhealthy.Count > 0 ? T("{0} more workers", others.Count) : T("{0} workers", others.Count),
                     "",
-                    rest == 0 ? "all healthy" : $"{rest} unhealthy",
+                    rest == 0 ? T("all healthy") : T("{0} unhealthy", rest),
                     rest == 0 ? Severity.Success : Severity.Error
                 ),
             ];
@@ -59,12 +59,12 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
     {
         if (health.Balancers.FirstOrDefault(b => b.Worker.HostId == worker.HostId) is not { } balancer)
         {
-            return new Box(worker.NodeName, "", "unreachable", Severity.Error);
+            return new Box(worker.NodeName, "", T("unreachable"), Severity.Error);
         }
 
         var open = balancer.Masters.Sum(m => (long)m.Connections);
         return health.Drift.Any(d => d.Node.HostId == worker.HostId)
-            ? new Box(worker.NodeName, Mode(balancer.Mode), "needs repair", Severity.Error)
+            ? new Box(worker.NodeName, Mode(balancer.Mode), T("needs repair"), Severity.Error)
             : new Box(worker.NodeName, Mode(balancer.Mode), Connections(open), Severity.Success);
     }
 
@@ -77,17 +77,12 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
         var below = name == address ? "" : address;
         return seen switch
         {
-            [] when health.Balancers.Count == 0 => new Box(name, below, "unknown", Severity.Warning),
-            [] => new Box(name, below, "in no worker's list", Severity.Error),
-            _ when served == seen.Count && !isReady => new Box(name, below, "not ready", Severity.Warning),
+            [] when health.Balancers.Count == 0 => new Box(name, below, T("unknown"), Severity.Warning),
+            [] => new Box(name, below, T("in no worker's list"), Severity.Error),
+            _ when served == seen.Count && !isReady => new Box(name, below, T("not ready"), Severity.Warning),
             _ when served == seen.Count && seen.Count == health.Balancers.Count => new Box(name, below, open, Severity.Success),
-            _ when served > 0 => new Box(
-                name,
-                below,
-                string.Create(CultureInfo.InvariantCulture, $"used by {served} of {health.Balancers.Count} workers"),
-                Severity.Warning
-            ),
-            _ when seen.Any(m => m.State == BalancedState.Leaving) => new Box(name, below, $"draining, {open}", Severity.Warning),
+            _ when served > 0 => new Box(name, below, T("used by {0} of {1} workers", served, health.Balancers.Count), Severity.Warning),
+            _ when seen.Any(m => m.State == BalancedState.Leaving) => new Box(name, below, T("draining, {0}", open), Severity.Warning),
             _ => new Box(name, below, Answer(seen[0].Answer), Severity.Error),
         };
     }
@@ -99,13 +94,12 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
     public static string Answer(string code) =>
         code switch
         {
-            "000" => "down: no response",
-            "200" or "401" or "403" or "429" => "busy: no new connections",
-            _ => $"down: status {code}",
+            "000" => T("down: no response"),
+            "200" or "401" or "403" or "429" => T("busy: no new connections"),
+            _ => T("down: status {0}", code),
         };
 
-    private static string Connections(long count) =>
-        count == 1 ? "1 connection" : string.Create(CultureInfo.InvariantCulture, $"{count} connections");
+    private static string Connections(long count) => count == 1 ? T("1 connection") : T("{0} connections", count);
 
     /// <summary>A worker or a master.</summary>
     /// <param name="Name">Its name.</param>

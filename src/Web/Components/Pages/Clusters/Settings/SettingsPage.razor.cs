@@ -11,8 +11,11 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class SettingsPage
 {
-    private const string Lead =
-        "The plan shows the difference and what restarts. Masters change one at a time, and a component that does not come up goes back.";
+    private static string Lead =>
+        T(
+            "The plan shows the difference and what restarts. Masters change one at a time, and a component that does not come up "
+                + "goes back."
+        );
 
     private readonly FieldErrors _errors = new();
     private ClusterSettings _loaded = new();

@@ -1,0 +1,62 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Web.Components.Controls;
+using MudBlazor;
+
+namespace ClusterPanel.Web.Components.Pages.Clusters;
+
+/// <summary>The members of a cluster, together with what was last seen of their Nodes.</summary>
+public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
+{
+    public Cluster Cluster => cluster;
+
+    public ClusterView View => view;
+
+    public bool CanChange => !busy && cluster.Status == ClusterStatus.Ready;
+
+    // A cluster that is down may still list its nodes, but they cannot report to it.
+    public bool IsOld => view.Error is not null || view.IsUnseen || view.Report.Level == HealthLevel.Down;
+
+    public IReadOnlyList<ListedNode> All => field ??= [.. Members(), .. view.UnmanagedNodes(cluster.Spec).Select(Unmanaged)];
+
+    public string PageOf(ClusterMember member) =>
+        cluster.Status == ClusterStatus.Ready ? $"/clusters/{cluster.Id}/diagnosis/{member.HostId}" : $"/hosts/{member.HostId}";
+
+    private IEnumerable<ListedNode> Members()
+    {
+        var nodes = (view.State?.Nodes ?? []).ToLookup(n => n.Name);
+        var drift = view.Drift(cluster.Spec).Where(d => d.CanBeRepaired && CanChange).ToLookup(d => d.Node.HostId);
+        var joined = (busy ? cluster.Spec.Members : view.Existing(cluster.Spec)).ToHashSet();
+        return from member in cluster.Spec.Members
+            let node = nodes[member.NodeName].FirstOrDefault(n => n.Address != cluster.Spec.TwinOf(member)?.Address)
+            where node is not null || joined.Contains(member)
+            select Row(member, node) with
+            {
+                Drift = drift[member.HostId].FirstOrDefault(),
+                Remark =
+                    !joined.Contains(member) ? T("Not joined")
+                    : member.HostName != member.NodeName ? T("on host {0}", member.HostName)
+                    : null,
+            };
+    }
+
+    private ListedNode Unmanaged(NodeState node) =>
+        Row(null, node) with
+        {
+            Remark = cluster.Spec.NotCleaned.Any(m => m.NodeName == node.Name) ? T("removed, not cleaned") : T("not managed by the panel"),
+        };
+
+    private ListedNode Row(ClusterMember? member, NodeState? node)
+    {
+        if (node is null)
+        {
+            var text = view.State is null ? T("not checked yet") : T("not in the cluster");
+            return new(member, null, new(text, Icons.Material.Outlined.HelpOutline, Severity.Normal));
+        }
+
+        // Kubernetes reports a dead node as Ready for almost a minute.
+        return view.Probes.Any(p => p.IsDead && p.Master.Address == node.Address)
+            ? new(member, node, StatusStyle.Of(HealthLevel.Down) with { Text = T("Unreachable") })
+            : new(member, node, StatusStyle.Of(node).Past(IsOld)) { IsReady = node.Ready == true, Since = IsOld ? null : node.Since };
+    }
+}
