@@ -8,8 +8,6 @@ namespace ClusterPanel.Infrastructure;
 
 public static class IdentityServices
 {
-    private const int MinimumPasswordLength = 12;
-
     /// <summary>Registers Identity. The web project adds the cookies.</summary>
     /// <remarks>Needs <see cref="PersistenceServices.AddPersistence"/>.</remarks>
     public static IServiceCollection AddPanelIdentity(this IServiceCollection services)
@@ -42,7 +40,7 @@ public static class IdentityServices
         options.Lockout.MaxFailedAccessAttempts = int.MaxValue;
 
         // Length, not composition (NIST SP 800-63B §3.1.1.2).
-        options.Password.RequiredLength = MinimumPasswordLength;
+        options.Password.RequiredLength = AccountRules.MinimumPasswordLength;
         options.Password.RequiredUniqueChars = 1;
         options.Password.RequireDigit = false;
         options.Password.RequireLowercase = false;

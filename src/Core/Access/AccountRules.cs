@@ -8,6 +8,9 @@ public static class AccountRules
     /// <summary>The maximum length of a name, in characters.</summary>
     public const int MaximumNameLength = 64;
 
+    /// <summary>The minimum length of a password, in characters.</summary>
+    public const int MinimumPasswordLength = 12;
+
     /// <summary>The maximum length of a password, in characters.</summary>
     public const int MaximumPasswordLength = 256;
 

@@ -9,8 +9,11 @@ public sealed record BackupSchedule(Guid ClusterId)
     /// <summary>Every day at 02:00.</summary>
     public const string Daily = "0 2 * * *";
 
-    private const int MostKept = 1000;
-    private const int MostDays = 3650;
+    /// <summary>The largest <see cref="KeepCount"/>.</summary>
+    public const int MostKept = 1000;
+
+    /// <summary>The largest <see cref="KeepDays"/>.</summary>
+    public const int MostDays = 3650;
 
     /// <summary>A cron expression with five fields. Null if backups are only made on request, and before upgrades and restores.</summary>
     public string? Cron { get; init; }

@@ -195,7 +195,7 @@ internal sealed partial class IdentityAccounts<TUser>(
     {
         if (await users.GetUserAsync(user) is not { } account)
         {
-            return [new("current", "This account no longer exists.")];
+            return [new("current", T("This account no longer exists."))];
         }
 
         if (AccountRules.CheckPassword(password) is { Count: > 0 } problems)
@@ -208,7 +208,7 @@ internal sealed partial class IdentityAccounts<TUser>(
         if (!await users.CheckPasswordAsync(account, current))
         {
             audit.Count(Entry("account.own-password", user.Identity?.Name ?? "", AuditEntry.Denied));
-            return [new("current", "Wrong password.")];
+            return [new("current", T("Wrong password."))];
         }
 
         attempt.WasRight();

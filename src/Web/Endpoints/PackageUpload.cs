@@ -29,25 +29,25 @@ internal static class PackageUpload
         catch (AntiforgeryValidationException)
         {
             return Results.Text(
-                "Another user has signed in since this page was opened. Reload it and choose the file again. The received part is kept.",
+                T("Another user has signed in since this page was opened. Reload it and choose the file again. The received part is kept."),
                 statusCode: StatusCodes.Status400BadRequest
             );
         }
         catch (AccessDeniedException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status403Forbidden);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status403Forbidden);
         }
         catch (InvalidInputException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status400BadRequest);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status400BadRequest);
         }
         catch (KeyNotFoundException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status404NotFound);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status404NotFound);
         }
         catch (ConflictException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status409Conflict);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status409Conflict);
         }
     }
 }

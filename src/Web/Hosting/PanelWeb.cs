@@ -43,6 +43,7 @@ internal static class PanelWeb
             options.SnackbarConfiguration.ShowTransitionDuration = 150;
         });
 
+        services.AddTransient<MudLocalizer, MudTexts>().AddScoped<IdentityErrorDescriber, IdentityTexts>();
         services.AddCascadingAuthenticationState();
         services.AddHttpContextAccessor();
         services.AddScoped<HubCaller>();
@@ -138,7 +139,7 @@ internal static class PanelWeb
         // A form that fails is executed again here, with POST.
         app.MapMethods("/error", [HttpMethods.Get, HttpMethods.Post], () =>
                 Results.Text(
-                    "Something went wrong in the panel. Deployments are not affected. The panel's log has the details.",
+                    T("Something went wrong in the panel. Deployments are not affected. The panel's log has the details."),
                     statusCode: 500
                 )
             )

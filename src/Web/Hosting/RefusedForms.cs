@@ -19,8 +19,10 @@ internal static class RefusedForms
                 {
                     await Results
                         .Text(
-                            "The panel rejected this form: another site sent it, or another user has signed in since it was opened. "
-                                + "Reload the page and send the form again.",
+                            T(
+                                "The panel rejected this form: another site sent it, or another user has signed in since it was opened. "
+                                    + "Reload the page and send the form again."
+                            ),
                             statusCode: StatusCodes.Status400BadRequest
                         )
                         .ExecuteAsync(context);

@@ -1,6 +1,7 @@
 // Blazor sends a field's whole text with every event that the page handles, and a message that is too long ends the connection.
 (function () {
   const root = document.documentElement;
+  const { tooLong } = document.currentScript.dataset;
 
   // MudBlazor's dialogs handle all keys, but need only Tab. The others would each send the text.
   for (const type of ["keydown", "keyup"]) {
@@ -21,7 +22,7 @@
     }
 
     const length = field.value.length - (field.selectionEnd - field.selectionStart) + text.length;
-    field.setCustomValidity(length > longest ? `The limit is ${longest} characters, and this would make ${length}.` : "");
+    field.setCustomValidity(length > longest ? tooLong.replace("{0}", longest).replace("{1}", length) : "");
     if (length > longest) {
       event.preventDefault();
       field.reportValidity();
@@ -29,20 +30,67 @@
   });
 })();
 
-// What a field sends over a broken connection is lost, and the browser notices the break only later. The page would show a text that the
-// panel does not have.
 (function () {
-  const changed = new WeakSet();
-  document.addEventListener("change", event => changed.add(event.target), true);
+  // True once the panel has everything that the page has sent so far. Over a broken connection, there is no answer.
+  async function arrived() {
+    await new Promise(afterBlazorsListener => setTimeout(afterBlazorsListener));
+    try {
+      await DotNet.invokeMethodAsync("ClusterPanel.Web", "Acknowledge");
+      return true;
+    } catch {
+      // Account pages have no connection.
+      return false;
+    }
+  }
+
+  // What a field sends over a broken connection is lost, and the browser notices the break only later. Only those changes are sent again,
+  // and in their order, because a choice may reset others. If just the receipt was lost, a change arrives twice: handlers must not toggle.
+  const unconfirmed = new Map();
+  document.addEventListener("change", async event => {
+    const field = event.target;
+    unconfirmed.delete(field);
+    unconfirmed.set(field, event);
+    if (await arrived() && unconfirmed.get(field) === event) {
+      unconfirmed.delete(field);
+    }
+  }, true);
+
   document.addEventListener("components-reconnect-state-changed", event => {
     if (event.detail.state !== "hide") {
       return;
     }
 
-    for (const field of document.querySelectorAll("[data-longest]")) {
-      if (changed.has(field)) {
-        field.dispatchEvent(new Event("change", { bubbles: true }));
-      }
+    const fields = [...unconfirmed.keys()].filter(field => field.type !== "radio" || field.checked);
+    unconfirmed.clear();
+    for (const field of fields) {
+      field.dispatchEvent(new Event("input", { bubbles: true }));
+      field.dispatchEvent(new Event("change", { bubbles: true }));
+    }
+  }, true);
+
+  // Enter presses a dialog's main button, which is the filled one. In a text area, that takes Ctrl or Cmd too.
+  document.addEventListener("keydown", async event => {
+    // An input method takes Enter to accept its text. Safari has ended the composition by then, and shows it only by this code.
+    if (event.key !== "Enter" || event.repeat || event.isComposing || event.keyCode === 229) {
+      return;
+    }
+
+    const field = event.target;
+    const dialog = field.closest(".mud-dialog");
+    const needsEnter = field.matches("textarea") ? !event.ctrlKey && !event.metaKey : field.closest("a, button, summary, [type=file]");
+    if (!dialog || needsEnter) {
+      return;
+    }
+
+    // A field sends its text when it loses the focus, and the panel's answer may enable the button.
+    const mainButton = () => dialog.querySelector(".mud-dialog-actions .mud-button-filled");
+    const label = mainButton()?.textContent;
+    event.preventDefault();
+    field.blur();
+    field.focus();
+    // After an earlier Enter, the dialog may have gone on to a secret that it shows only once.
+    if (await arrived() && mainButton()?.textContent === label) {
+      mainButton()?.click();
     }
   }, true);
 })();

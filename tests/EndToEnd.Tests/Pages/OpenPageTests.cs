@@ -10,6 +10,8 @@ namespace ClusterPanel.EndToEnd.Tests;
 public sealed class OpenPageTests : IAsyncDisposable
 {
     private const string Password = "a long enough password";
+    private const string EnterOfAnInputMethod =
+        "e => e.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', isComposing: true, bubbles: true, cancelable: true }))";
     private readonly string _data = Directory.CreateTempSubdirectory("clusterpanel-e2e-").FullName;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -34,7 +36,7 @@ public sealed class OpenPageTests : IAsyncDisposable
         await dialog.GetByLabel("User name").FillAsync("igor");
         await dialog.GetByLabel("Role").SelectOptionAsync("Operator");
         await dialog.GetByLabel("Password").FillAsync(Password);
-        await dialog.GetByRole(AriaRole.Button, new() { Name = "Add account" }).ClickAsync();
+        await administrator.Page.Keyboard.PressAsync("Enter");
         await using var browser = await Browser.OpenAsync(panel.Address);
         var page = browser.Page;
         await page.GotoAsync("/hosts");
@@ -47,10 +49,17 @@ public sealed class OpenPageTests : IAsyncDisposable
         await administrator.Page.GetByText("Block", new() { Exact = true }).ClickAsync();
 
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/login"), new() { Timeout = 20_000 });
+
+        // A dialog without fields, opened from a menu.
+        await administrator.Button("More for igor").ClickAsync();
+        await administrator.Page.GetByText("Sign out everywhere").ClickAsync();
+        await dialog.Locator(":focus").WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await administrator.Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(dialog).ToBeHiddenAsync();
     }
 
     [Fact]
-    public async Task SetupPage_InBothThemes_IsAccessibleAndWithoutErrors()
+    public async Task SetupPage_InBothThemesAndLanguages_IsAccessibleAndWithoutErrors()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var panel = new PanelProcess(_data, null);
@@ -61,6 +70,24 @@ public sealed class OpenPageTests : IAsyncDisposable
         await browser.Page.GotoAsync("/setup");
         await Assertions.Expect(browser.Page.GetByLabel("Setup code")).ToBeVisibleAsync();
         await browser.ShootInBothThemesAsync("page-setup", async () => faults.AddRange(await browser.FaultsForReadersAsync()));
+
+        var page = browser.Page;
+        await page.SetExtraHTTPHeadersAsync([new("Accept-Language", "zh-CN,zh;q=0.9,en;q=0.8")]);
+        await page.ReloadAsync();
+        await Assertions.Expect(page.GetByLabel("密码", new() { Exact = true })).ToHaveAccessibleDescriptionAsync("至少 12 个字符。");
+        await browser.ShootAsync("page-setup-zh");
+        await browser.Button("English").ClickAsync();
+        await page.GetByLabel("Setup code").WaitForAsync();
+        await browser.MakeAdministratorAsync(panel.SetupCode!);
+        await page.GotoAsync("/accounts");
+        await browser.Button("简体中文").ClickAsync();
+        await browser.Button("添加账户").ClickAsync();
+        await page.GetByLabel("用户名").FillAsync("igor");
+        await page.GetByLabel("密码").FillAsync("short");
+        Assert.True(await page.GetByLabel("密码").EvaluateAsync<bool>(EnterOfAnInputMethod), "The dialog took the key.");
+        await page.GetByLabel("密码").PressAsync("Enter");
+        await Assertions.Expect(page.GetByText("密码至少需要 12 个字符。")).ToBeVisibleAsync();
+        await Assertions.Expect(browser.Button("关闭")).ToBeVisibleAsync();
 
         Assert.True(faults.Count == 0, string.Join('\n', faults));
         browser.AssertClean();
@@ -104,16 +131,43 @@ public sealed class OpenPageTests : IAsyncDisposable
         await browser.Page.GotoAsync("/hosts");
         await browser.Button("Add hosts").ClickAsync();
         var field = browser.Page.GetByLabel("Host list");
-        await field.WaitForAsync();
+        var page = browser.Page;
+        await page.Locator(".mud-dialog :focus").WaitForAsync(new() { State = WaitForSelectorState.Attached });
 
-        await browser.Page.EvaluateAsync("() => { window.broken = connection; broken.send = () => {}; }");
-        await field.FillAsync("web1 10.0.0.21\nlast");
-        await field.BlurAsync();
-        await browser.Page.EvaluateAsync("broken.close()");
-        await Poll.UntilAsync(() => browser.Page.EvaluateAsync<bool>("connection !== broken"), "a new connection", TimeSpan.FromMinutes(1));
-        await browser.Button("Add and read keys").ClickAsync();
+        await WhileBrokenAsync(async () =>
+        {
+            await field.FillAsync("web1 10.0.0.21");
+            await field.PressAsync("Enter");
+            await field.PressSequentiallyAsync("last");
+            await field.BlurAsync();
+        });
+        await field.ClickAsync();
+        await field.PressAsync("Control+Enter");
+        await Assertions.Expect(page.GetByText("Line 2: ")).ToBeVisibleAsync();
 
-        await Assertions.Expect(browser.Page.GetByText("Line 2: ")).ToBeVisibleAsync();
+        await page.GotoAsync("/apply");
+        await page.GetByLabel("(prune)").WaitForAsync();
+        await WhileBrokenAsync(() => page.GetByLabel("(prune)").CheckAsync());
+        await Assertions.Expect(page.GetByLabel("Powered off")).ToBeVisibleAsync();
+
+        await page.GotoAsync("/packages/build");
+        var version = await page.Locator("label:has([name=version]) strong").Nth(1).InnerTextAsync();
+        await WhileBrokenAsync(async () =>
+        {
+            await page.GetByRole(AriaRole.Radio).Nth(2).CheckAsync();
+            await page.GetByRole(AriaRole.Radio).Nth(1).CheckAsync();
+            await page.GetByLabel("Pod network").SelectOptionAsync("own");
+        });
+        await Assertions.Expect(page.GetByLabel("Manifest of the pod network")).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByLabel("Version", new() { Exact = true })).ToHaveValueAsync(version);
+
+        async Task WhileBrokenAsync(Func<Task> change)
+        {
+            await page.EvaluateAsync("() => { window.broken = connection; broken.send = () => {}; }");
+            await change();
+            await page.EvaluateAsync("broken.close()");
+            await Poll.UntilAsync(() => page.EvaluateAsync<bool>("connection !== broken"), "a new connection", TimeSpan.FromMinutes(1));
+        }
     }
 
     [Fact]

@@ -23,10 +23,10 @@ public sealed class ConfirmPasswordDialogTests : WebTestContext
         Assert.Contains("Adding an account requires your password", dialogs.Markup, StringComparison.Ordinal);
 
         Field(dialogs, "Your password").Change("guess");
-        await dialogs.Find("form").SubmitAsync();
+        await ClickAsync(dialogs, "Confirm");
         Assert.Contains("Wrong password.", dialogs.Markup, StringComparison.Ordinal);
         Field(dialogs, "Your password").Change(FakePassword.Right);
-        await dialogs.Find("form").SubmitAsync();
+        await ClickAsync(dialogs, "Confirm");
 
         Assert.False((await result)!.Canceled);
     }
@@ -38,7 +38,7 @@ public sealed class ConfirmPasswordDialogTests : WebTestContext
         _password.Wait = TimeSpan.FromSeconds(30);
 
         Field(dialogs, "Your password").Change(FakePassword.Right);
-        await dialogs.Find("form").SubmitAsync();
+        await ClickAsync(dialogs, "Confirm");
 
         Assert.Contains(new TooManyTriesException(TimeSpan.FromSeconds(30)).Message, dialogs.Markup, StringComparison.Ordinal);
     }

@@ -21,5 +21,8 @@ public sealed record UpgradeCluster(
     bool AllowCgroupV1 = false
 ) : ClusterChange(ClusterId)
 {
+    /// <summary>The most workers that can be upgraded together.</summary>
+    public const int MostWorkersAtOnce = 50;
+
     internal override ChangePlanner NewPlanner(PlannerServices services) => new UpgradeClusterPlanner(services);
 }

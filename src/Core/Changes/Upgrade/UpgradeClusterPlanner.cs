@@ -9,13 +9,11 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class UpgradeClusterPlanner(PlannerServices services)
     : ChangePlanner<UpgradeCluster>(DeploymentKind.UpgradeCluster, "cluster.upgrade")
 {
-    private const int MostWorkersAtOnce = 50;
-
     protected override async Task<Plan> PlanAsync(Cluster cluster, UpgradeCluster change, CancellationToken cancellationToken)
     {
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var errors = new List<FieldError>();
-        WorkerWaves.Check(change.WorkersAtOnce, MostWorkersAtOnce, change.MaxUnavailable, errors);
+        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MostWorkersAtOnce, change.MaxUnavailable, errors);
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         LeavingMembers.CheckDrain(drain, errors);
         var nodes = (await services.Running.ReadStateAsync(cluster, cancellationToken)).Nodes;

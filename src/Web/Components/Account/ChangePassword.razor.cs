@@ -31,7 +31,7 @@ public sealed partial class ChangePassword
     {
         if (string.IsNullOrEmpty(Input!.Password) || Input.Password != Input.Repeat)
         {
-            ShowErrors([new FieldError("repeat", "The new passwords are empty or do not match.")]);
+            ShowErrors([new FieldError("repeat", T("The new passwords are empty or do not match."))]);
             return;
         }
 

@@ -22,14 +22,20 @@ public sealed partial class OpenIdConnectButton
         Enum.TryParse<ExternalSignInOutcome>(Refused, out var outcome)
             ? outcome switch
             {
-                ExternalSignInOutcome.Failed => $"{Provider} did not respond, refused the sign-in, or sent an invalid response. Try again. "
-                    + "The panel's log has the details.",
-                ExternalSignInOutcome.NoRole => $"{Provider} assigns you no role in this panel. Ask its administrator for one.",
-                ExternalSignInOutcome.NameTaken =>
-                    "Another account in this panel already has your user name. Ask an administrator of the panel.",
-                ExternalSignInOutcome.NameUnusable =>
-                    $"{Provider} sent no user name that the panel can use. Allowed are letters without accents, digits and -._@+.",
-                ExternalSignInOutcome.Blocked => "Your account is blocked. Ask an administrator of the panel.",
+                ExternalSignInOutcome.Failed => T(
+                    "{0} did not respond, refused the sign-in, or sent an invalid response. "
+                        + "Try again. The panel's log has the details.",
+                    Provider
+                ),
+                ExternalSignInOutcome.NoRole => T("{0} assigns you no role in this panel. Ask its administrator for one.", Provider),
+                ExternalSignInOutcome.NameTaken => T(
+                    "Another account in this panel already has your user name. Ask an administrator of the panel."
+                ),
+                ExternalSignInOutcome.NameUnusable => T(
+                    "{0} sent no user name that the panel can use. Allowed are letters without accents, digits and -._@+.",
+                    Provider
+                ),
+                ExternalSignInOutcome.Blocked => T("Your account is blocked. Ask an administrator of the panel."),
                 _ => null,
             }
             : null;

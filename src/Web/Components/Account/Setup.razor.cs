@@ -31,7 +31,7 @@ public sealed partial class Setup
         var (code, user, password) = (Input!.Code?.Trim() ?? "", Input.UserName?.Trim() ?? "", Input.Password ?? "");
         if (password != Input.Repeat)
         {
-            ShowErrors([new FieldError("repeat", "The passwords do not match.")]);
+            ShowErrors([new FieldError("repeat", T("The passwords do not match."))]);
             return;
         }
 

@@ -28,7 +28,7 @@ public sealed partial class SignIn
     private async Task SignInAsync()
     {
         var outcome = SignInOutcome.Refused;
-        _message = "Wrong user name or password.";
+        _message = T("Wrong user name or password.");
         try
         {
             outcome =

@@ -28,8 +28,9 @@ public sealed partial class SignInCode
     private async Task SignInAsync()
     {
         var outcome = SignInOutcome.Refused;
-        _message =
-            "The code is wrong or was already used. Wait for the next one. If you entered your password some minutes ago, start over.";
+        _message = T(
+            "The code is wrong or was already used. Wait for the next one. If you entered your password some minutes ago, start over."
+        );
         try
         {
             outcome = await Accounts.SignInWithCodeAsync(Input!.Code ?? "");

@@ -48,7 +48,7 @@ public sealed partial class TwoFactor
         {
             if (!await OwnPassword.ConfirmAsync(user, input.Password ?? ""))
             {
-                _error = "Wrong password.";
+                _error = T("Wrong password.");
                 return;
             }
         }
@@ -59,14 +59,14 @@ public sealed partial class TwoFactor
         }
 
         _codes = await Accounts.EnableTwoFactorAsync(user, input.Code ?? "");
-        _error = _codes is null ? "Wrong code. Check the clock of your device, and enter the code that it shows now." : null;
+        _error = _codes is null ? T("Wrong code. Check the clock of your device, and enter the code that it shows now.") : null;
     }
 
     private async Task DropAsync()
     {
         try
         {
-            _error = await Accounts.DisableTwoFactorAsync(HttpContext!.User, Input!.Password ?? "") ? null : "Wrong password.";
+            _error = await Accounts.DisableTwoFactorAsync(HttpContext!.User, Input!.Password ?? "") ? null : T("Wrong password.");
         }
         catch (TooManyTriesException e)
         {

@@ -12,7 +12,7 @@ internal static class ChosenFile
     {
         if (file.Size > maximumSize)
         {
-            throw new InvalidInputException("file", $"The file is larger than {Show.Bytes(maximumSize)}. {advice}");
+            throw new InvalidInputException("file", T("The file is larger than {0}. {1}", Show.Bytes(maximumSize), advice));
         }
 
         using var content = new MemoryStream();
@@ -24,7 +24,7 @@ internal static class ChosenFile
         catch (Exception e)
             when (e is IOException or JSException or JSDisconnectedException or TimeoutException or OperationCanceledException)
         {
-            throw new InvalidInputException("file", "The browser cannot read the file. Choose it again.");
+            throw new InvalidInputException("file", T("The browser cannot read the file. Choose it again."));
         }
 
         return content.ToArray();

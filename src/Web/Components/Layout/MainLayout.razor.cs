@@ -54,7 +54,7 @@ public sealed partial class MainLayout : IDisposable
     private async Task<bool> AskForPasswordAsync(string act)
     {
         var dialog = await Dialogs.ShowAsync<ConfirmPasswordDialog>(
-            "Confirm your identity",
+            T("Confirm your identity"),
             new DialogParameters<ConfirmPasswordDialog> { { d => d.Act, act } }
         );
         return await dialog.Result is { Canceled: false };

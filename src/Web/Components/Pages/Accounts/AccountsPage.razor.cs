@@ -23,12 +23,12 @@ public sealed partial class AccountsPage
 
     private static StatusStyle Style(UserAccount account) =>
         account.Blocked
-            ? new("Blocked", Icons.Material.Filled.Block, Severity.Error)
-            : new("Active", Icons.Material.Filled.CheckCircle, Severity.Success);
+            ? new(T("Blocked"), Icons.Material.Filled.Block, Severity.Error)
+            : new(T("Active"), Icons.Material.Filled.CheckCircle, Severity.Success);
 
     private async Task AddAsync()
     {
-        var dialog = await Dialogs.ShowAsync<AccountDialog>("Add account");
+        var dialog = await Dialogs.ShowAsync<AccountDialog>(T("Add account"));
         await dialog.Result;
         await LoadAsync();
     }
@@ -36,7 +36,7 @@ public sealed partial class AccountsPage
     private async Task SetPasswordAsync(UserAccount account)
     {
         var parameters = new DialogParameters<AccountDialog> { { d => d.Account, account } };
-        var dialog = await Dialogs.ShowAsync<AccountDialog>($"Set password of {account.Name}", parameters);
+        var dialog = await Dialogs.ShowAsync<AccountDialog>(T("Set password of {0}", account.Name), parameters);
         await dialog.Result;
         await LoadAsync();
     }
@@ -62,11 +62,11 @@ public sealed partial class AccountsPage
     private async Task SignOutAsync(UserAccount account)
     {
         await Dialogs.ConfirmAsync(
-            $"Sign {account.Name} out everywhere?",
-            "Sign out",
+            T("Sign {0} out everywhere?", account.Name),
+            T("Sign out"),
             () => Accounts.SignOutEverywhereAsync(account.Id, CancellationToken.None),
             null,
-            "All open pages of the account close, and its tokens are revoked."
+            T("All open pages of the account close, and its tokens are revoked.")
         );
         await LoadAsync();
     }
@@ -74,11 +74,11 @@ public sealed partial class AccountsPage
     private async Task DeleteAsync(UserAccount account)
     {
         await Dialogs.ConfirmAsync(
-            $"Delete {account.Name}?",
-            "Delete account",
+            T("Delete {0}?", account.Name),
+            T("Delete account"),
             () => Accounts.DeleteAsync(account.Id, CancellationToken.None),
             account.Name,
-            "The account and its tokens are deleted. Its entries in the audit log stay."
+            T("The account and its tokens are deleted. Its entries in the audit log stay.")
         );
         await LoadAsync();
     }

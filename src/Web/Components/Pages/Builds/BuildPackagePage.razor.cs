@@ -11,7 +11,6 @@ public sealed partial class BuildPackagePage
 {
     private const string Own = "own";
     private const string Same = "same";
-    private static readonly IReadOnlyList<Crumb> Crumbs = [new("Packages", "/packages")];
 
     private readonly FieldErrors _errors = new();
     private PackageSources? _sources;
@@ -49,9 +48,9 @@ public sealed partial class BuildPackagePage
     private string From =>
         _sources!.Mirrors switch
         {
-            [] => "upstream",
-            [PackageSources.China] => "mirrors in mainland China",
-            _ => "your own sources",
+            [] => T("Downloads from upstream."),
+            [PackageSources.China] => T("Downloads from mirrors in mainland China."),
+            _ => T("Downloads from your own sources."),
         };
 
     protected override async Task OnInitializedAsync()

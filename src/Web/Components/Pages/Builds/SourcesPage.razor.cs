@@ -9,12 +9,6 @@ public sealed partial class SourcesPage
 {
     private const string Examples = "images=harbor.example.org/k8s\nquay.io=quay.example.org\nfiles=/media/usb";
 
-    private const string RulesHint =
-        "FROM=TO, one on each line. FROM is files, images, or the beginning of upstream's names. "
-        + "TO is a server, a URL, or a folder on the panel's server.";
-
-    private static readonly IReadOnlyList<Crumb> Crumbs = [new("Packages", "/packages")];
-
     private readonly FieldErrors _errors = new();
     private string? _preset;
     private string? _mirrors;

@@ -7,10 +7,6 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 /// <summary>Options for draining the nodes that leave.</summary>
 public sealed partial class DrainFields
 {
-    private const string TimeoutHint =
-        "The drain respects PodDisruptionBudgets. After the timeout, the deployment stops and can be retried. "
-        + "Data in emptyDir volumes is lost.";
-
     private string? _minutes = new DrainOptions().Minutes.ToString(CultureInfo.InvariantCulture);
     private string? _error;
     private bool _force;
@@ -39,7 +35,7 @@ public sealed partial class DrainFields
     private Task ReportAsync()
     {
         var readable = int.TryParse(_minutes, NumberStyles.None, CultureInfo.InvariantCulture, out var minutes);
-        _error = readable ? null : "Enter whole minutes, for example 5.";
+        _error = readable ? null : T("Enter whole minutes, for example 5.");
         return OnChange.InvokeAsync(readable ? new DrainOptions(minutes, _force) : null);
     }
 }

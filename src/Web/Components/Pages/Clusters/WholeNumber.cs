@@ -14,7 +14,7 @@ internal static class WholeNumber
     {
         if (!int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number))
         {
-            errors.Add(new(field, "Enter a whole number, for example 5."));
+            errors.Add(new(field, T("Enter a whole number, for example 5.")));
         }
 
         return number;

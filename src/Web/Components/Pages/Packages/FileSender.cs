@@ -21,6 +21,20 @@ internal sealed class FileSender : IAsyncDisposable
         _self = DotNetObjectReference.Create(this);
     }
 
+    // The script fills in the placeholders.
+    private static object ScriptTexts =>
+        new
+        {
+            Unreadable = T("The browser can no longer read the file: it was changed or moved. Choose it again."),
+            Comparing = T("received; comparing the file…"),
+            NoResponse = T("The panel does not respond."),
+            SignedOut = T("Your session has ended. Sign in again and choose the same file: the upload resumes."),
+            TooLarge = T("A proxy in front of the panel rejects requests of 8 MiB. Allow them there (nginx: client_max_body_size 10m)."),
+            Status = T("The panel, or a proxy in front of it, responded with status {0}."),
+            GivenUp = T("{0} The received part is kept: choose the same file again to resume."),
+            Retrying = T("received; the upload resumes automatically. {0}"),
+        };
+
     public static async Task<FileSender> OpenAsync(IJSRuntime js, CancellationToken cancellationToken) =>
         new(
             await js.InvokeAsync<IJSObjectReference>(
@@ -53,7 +67,8 @@ internal sealed class FileSender : IAsyncDisposable
             $"/packages/incoming/{upload.Id}",
             upload.Received,
             antiforgery,
-            _self
+            _self,
+            ScriptTexts
         );
         return await _end.Task.WaitAsync(cancellationToken);
     }

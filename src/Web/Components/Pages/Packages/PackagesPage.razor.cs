@@ -8,10 +8,6 @@ namespace ClusterPanel.Web.Components.Pages.Packages;
 
 public sealed partial class PackagesPage
 {
-    private const string HowToGetOne =
-        "Choose a version of Kubernetes, and the panel builds its package. Without internet access, run \"clusterpanel package build\" "
-        + "on another computer, and register the result. Packages of Sealos 3 work too.";
-
     private IReadOnlyList<OfflinePackage>? _packages;
 
     [Inject]
@@ -29,7 +25,7 @@ public sealed partial class PackagesPage
 
     private async Task RegisterAsync()
     {
-        var dialog = await Dialogs.ShowAsync<RegisterPackageDialog>("Register package");
+        var dialog = await Dialogs.ShowAsync<RegisterPackageDialog>(T("Register package"));
         await dialog.Result;
         await LoadAsync();
     }
@@ -37,12 +33,12 @@ public sealed partial class PackagesPage
     private async Task DeleteAsync(OfflinePackage package)
     {
         await Dialogs.ConfirmAsync(
-            $"Remove {package.FileName}?",
-            "Remove package",
+            T("Remove {0}?", package.FileName),
+            T("Remove package"),
             () => Packages.DeleteAsync(package.Id, CancellationToken.None),
             null,
-            "The panel removes the package from its list. Its file is deleted, unless it was registered by its path. "
-                + (await Backups.WhyNeededAsync(package.Id, Leaving) ?? "Clusters created from it are not affected.").ToString()
+            T("The panel removes the package from its list. Its file is deleted, unless it was registered by its path."),
+            (await Backups.WhyNeededAsync(package.Id, Leaving) ?? T("Clusters created from it are not affected.")).ToString()
         );
         await LoadAsync();
     }

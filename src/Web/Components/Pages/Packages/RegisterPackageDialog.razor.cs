@@ -11,12 +11,8 @@ namespace ClusterPanel.Web.Components.Pages.Packages;
 /// <summary>Registers a package from a path on the panel's server, an upload or a URL.</summary>
 public sealed partial class RegisterPackageDialog : IAsyncDisposable
 {
-    private static readonly (Source, string)[] Sources =
-    [
-        (Source.Path, "On the panel's server"),
-        (Source.Upload, "On this computer"),
-        (Source.Address, "At a URL"),
-    ];
+    private static (Source, string)[] Sources =>
+        [(Source.Path, T("On the panel's server")), (Source.Upload, T("On this computer")), (Source.Address, T("At a URL"))];
 
     private readonly FieldErrors _errors = new();
     private readonly Dictionary<string, Result> _results = [];
@@ -57,9 +53,9 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
     private string Action =>
         _source switch
         {
-            Source.Path => "Register",
-            Source.Upload => "Upload",
-            Source.Address => "Download",
+            Source.Path => T("Register"),
+            Source.Upload => T("Upload"),
+            Source.Address => T("Download"),
             _ => throw new InvalidOperationException($"{_source}"),
         };
 
@@ -147,12 +143,15 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
 
         foreach (var file in _files)
         {
-            _results[file] = new Result("reading…", false);
+            _results[file] = new Result(T("reading…"), false);
             StateHasChanged();
             try
             {
                 var package = await ReadAsync(file, cancellationToken);
-                _results[file] = new Result($"registered: Kubernetes {package.Manifest.Version}, {package.Manifest.Architecture}", false);
+                _results[file] = new Result(
+                    T("registered: Kubernetes {0}, {1}", package.Manifest.Version, package.Manifest.Architecture),
+                    false
+                );
             }
             catch (Exception e) when (e is InvalidInputException or RefusedException)
             {
@@ -170,7 +169,8 @@ public sealed partial class RegisterPackageDialog : IAsyncDisposable
     private async Task<bool> UploadAsync(CancellationToken cancellationToken)
     {
         _sender ??= await FileSender.OpenAsync(Js, cancellationToken);
-        var file = await _sender.ChosenAsync(_input, cancellationToken) ?? throw new InvalidInputException("file", "Choose a file first.");
+        var file = await _sender.ChosenAsync(_input, cancellationToken)
+            ?? throw new InvalidInputException("file", T("Choose a file first."));
         var upload = await Incoming.BeginUploadAsync(file.Name, file.Size, null, null, cancellationToken);
         var sha256 = await _sender.SendAsync(
             _input,

@@ -2,14 +2,16 @@
 const pieceSize = 8 * 1024 * 1024;
 const giveUpAfter = 10 * 60 * 1000;
 let running = null;
+let texts;
 
 export function chosen(input) {
   const file = input.files[0];
   return file ? { name: file.name, size: file.size } : null;
 }
 
-export function start(input, url, received, antiforgery, page) {
+export function start(input, url, received, antiforgery, page, translated) {
   stop();
+  texts = translated;
   running = new AbortController();
   const signal = running.signal;
   send(input.files[0], url, received, antiforgery, page, signal)
@@ -29,7 +31,7 @@ async function send(file, url, received, antiforgery, page, signal) {
     try {
       piece = new Uint8Array(await file.slice(at, at + pieceSize).arrayBuffer());
     } catch {
-      throw new Error("The browser can no longer read the file: it was changed or moved. Choose it again.");
+      throw new Error(texts.unreadable);
     }
 
     // Includes the pieces that the panel already has, because the checksum is that of the whole file.
@@ -40,7 +42,7 @@ async function send(file, url, received, antiforgery, page, signal) {
       await put(file.slice(from, at + piece.length), from, file.size, url, antiforgery, signal, note => report(from, note));
       report(at + piece.length, "");
     } else if (at % (16 * pieceSize) === 0) {
-      report(received, "received; comparing the file…");
+      report(received, texts.comparing);
     }
   }
 
@@ -51,7 +53,7 @@ async function send(file, url, received, antiforgery, page, signal) {
 async function put(piece, from, total, url, antiforgery, signal, note) {
   const started = Date.now();
   for (let pause = 1000; ; pause = Math.min(2 * pause, 15000)) {
-    let reason = "The panel does not respond.";
+    let reason = texts.noResponse;
     try {
       const response = await fetch(url, {
         method: "PUT",
@@ -69,15 +71,15 @@ async function put(piece, from, total, url, antiforgery, signal, note) {
       }
 
       if (response.type === "opaqueredirect") {
-        throw new Refusal("Your session has ended. Sign in again and choose the same file: the upload resumes.");
+        throw new Refusal(texts.signedOut);
       }
 
       // The response of a proxy is an HTML page.
       reason = response.headers.get("Content-Type")?.startsWith("text/plain")
         ? await response.text()
-        : `The panel, or a proxy in front of it, responded with status ${response.status}.`;
+        : texts.status.replace("{0}", () => response.status);
       if (response.status === 413) {
-        throw new Refusal("A proxy in front of the panel rejects requests of 8 MiB. Allow them there (nginx: client_max_body_size 10m).");
+        throw new Refusal(texts.tooLarge);
       }
 
       if ([400, 401, 403, 404].includes(response.status)) {
@@ -90,10 +92,10 @@ async function put(piece, from, total, url, antiforgery, signal, note) {
     }
 
     if (Date.now() - started > giveUpAfter) {
-      throw new Refusal(`${reason} The received part is kept: choose the same file again to resume.`);
+      throw new Refusal(texts.givenUp.replace("{0}", () => reason));
     }
 
-    note(`received; the upload resumes automatically. ${reason}`);
+    note(texts.retrying.replace("{0}", () => reason));
     await new Promise(resolve => setTimeout(resolve, pause));
   }
 }

@@ -3,6 +3,7 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Authorization;
 using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Tokens;
@@ -11,7 +12,7 @@ public sealed partial class TokenDialog
 {
     private readonly FieldErrors _errors = new();
     private string? _name;
-    private string? _role = nameof(Role.Operator);
+    private string? _role;
     private string? _days = "90";
     private string? _secret;
     private bool _busy;
@@ -21,6 +22,15 @@ public sealed partial class TokenDialog
 
     [CascadingParameter]
     public IMudDialogInstance Dialog { get; set; } = default!;
+
+    [Inject]
+    public required AuthenticationStateProvider Authentication { get; init; }
+
+    protected override async Task OnInitializedAsync()
+    {
+        var user = (await Authentication.GetAuthenticationStateAsync()).User;
+        _role = OperatorRoles.Names.Split(',').Any(user.IsInRole) ? nameof(Role.Operator) : nameof(Role.Viewer);
+    }
 
     private async Task CreateAsync()
     {

@@ -21,13 +21,11 @@ public sealed class AddOnsPageTests : CreateClusterPageContext
     }
 
     [Fact]
-    public async Task Choose_AddOnOfAnotherPackage_ShowsItsPlan()
+    public async Task Open_AnotherPackageHasOneAddOn_ShowsItsPlan()
     {
         var cluster = await AddReadyClusterAsync();
         AddPackage();
         var page = Render<AddOnsPage>(p => p.Add(c => c.Id, cluster.Id));
-
-        page.WaitForElement(Box).Change(true);
 
         await UntilAsync(() => Assert.Matches("Apply add-on shop", page.Find(".plan").TextContent));
     }

@@ -96,13 +96,13 @@ public sealed class UpgradePageTests : WebTestContext
     {
         Reader.Running = Reader.Running! with { Version = KubernetesVersion.Parse("v1.34.0") };
         var page = await OpenAsync("v1.35.0");
+        await UntilAsync(() => page.Find("table[aria-label='Upgrade checks']"));
         foreach (var host in await Hosts.ListAsync(Token))
         {
             Sessions.Extra[host.Address] = "cgroup tmpfs";
         }
 
-        await UntilAsync(() => page.Find("input[name=target]"));
-        await page.InvokeAsync(() => page.Find("input[name=target]").Change(true));
+        await ClickAsync(page, "Check again");
         await UntilAsync(() => Assert.Contains("Failed", CgroupCheck(), StringComparison.Ordinal));
 
         await page.InvokeAsync(() => Field(page, "Hosts with cgroup v1").Change(bool.TrueString));
@@ -119,11 +119,11 @@ public sealed class UpgradePageTests : WebTestContext
     public async Task Accept_OnlyRiskOfACheck_MakesItAWarning()
     {
         var page = await OpenAsync("v1.21.2");
+        await UntilAsync(() => page.Find("table[aria-label='Upgrade checks']"));
         var others = Sessions.Respond;
         Sessions.Respond = (host, command, stop) =>
             command.Summary.Code == "Upgrades.ReadImmovablePods" ? Answer("alone shop/shell\n") : others(host, command, stop);
-        await UntilAsync(() => page.Find("input[name=target]"));
-        await page.InvokeAsync(() => page.Find("input[name=target]").Change(true));
+        await ClickAsync(page, "Check again");
         await UntilAsync(() => Assert.Equal(Verdict.Failed, Drain()));
 
         await page.InvokeAsync(() => page.Find("[aria-label=Risks] input").Change(true));

@@ -40,6 +40,6 @@ internal static class KubeadmExamples
         metricsBindAddress: 0.0.0.0:10249
         """;
 
-    public static IReadOnlyList<(string Title, string Text)> All { get; } =
-    [("Control plane", ControlPlane), ("etcd", Etcd), ("kubelet on all nodes", Kubelet), ("kube-proxy", KubeProxy)];
+    public static IReadOnlyList<(string Title, string Text)> All =>
+        [(T("Control plane"), ControlPlane), ("etcd", Etcd), (T("kubelet on all nodes"), Kubelet), ("kube-proxy", KubeProxy)];
 }

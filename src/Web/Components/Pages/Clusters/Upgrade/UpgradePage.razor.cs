@@ -12,15 +12,6 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class UpgradePage
 {
-    private const string Lead =
-        "Upgrades masters one at a time, then workers. Before each version, the panel checks the cluster and saves a snapshot of etcd. "
-        + "A stopped upgrade can be resumed.";
-
-    private const string Needed =
-        "Register a package with a newer patch or the next minor version, for the same architecture and container runtime.";
-
-    private const string WidthHint = "How many workers are drained and upgraded together. Their pods need room on the others.";
-
     private readonly FieldErrors _errors = new();
     private IReadOnlyList<UpgradeTarget> _targets = [];
     private IReadOnlyList<MissingPackages> _missing = [];
@@ -58,6 +49,8 @@ public sealed partial class UpgradePage
 
     protected override Task OnLoadedAsync() => LoadTargetsAsync();
 
+    protected override Task OnShownAsync() => _targets is [{ Obstacle: null } only] ? ChooseAsync(only) : Task.CompletedTask;
+
     private async Task LoadTargetsAsync()
     {
         (_target, _findings, _problem) = (null, null, null);
@@ -80,7 +73,7 @@ public sealed partial class UpgradePage
 
     private string Way(UpgradeTarget target) =>
         IsCurrent(target.PackageId)
-            ? "Upgrades the nodes that are still older"
+            ? T("Upgrades the nodes that are still older")
             : string.Join(" → ", target.Hops.Select(VersionOf).Prepend(Current).Distinct());
 
     private Task ChooseAsync(UpgradeTarget target)
