@@ -3,6 +3,7 @@ using System.Net.Http.Json;
 using ClusterPanel.Web.Languages;
 using ClusterPanel.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Mvc.Testing.Handlers;
 
 namespace ClusterPanel.Web.Tests.Languages;
 
@@ -48,13 +49,16 @@ public sealed class ReaderTests(PanelHost host) : IClassFixture<PanelHost>
     }
 
     [Theory]
-    [InlineData("http", "Accept-Language", "zh-CN")]
-    [InlineData("https", "Cookie", "language=zh-Hans")]
-    public async Task Refusal_ForAChineseReader_IsChineseOnThePageAndEnglishInTheApi(string scheme, string header, string value)
+    [InlineData("http", "zh-CN", "theme=dark")]
+    [InlineData("https", "en", "language=zh-Hans")]
+    public async Task Refusal_ForAChineseReader_IsChineseOnThePageAndEnglishInTheApi(string scheme, string accepted, string cookie)
     {
         var code = (await host.SetupCodeAsync(Stop))!;
-        using var client = host.CreateClient(new() { BaseAddress = new($"{scheme}://localhost") });
-        client.DefaultRequestHeaders.Add(header, value);
+        var address = new Uri($"{scheme}://localhost");
+        using var cookies = new CookieContainerHandler();
+        cookies.Container.SetCookies(address, cookie);
+        using var client = host.CreateDefaultClient(address, cookies);
+        client.DefaultRequestHeaders.Add("Accept-Language", accepted);
 
         var page = await PanelHost.PostFormAsync(
             client,
