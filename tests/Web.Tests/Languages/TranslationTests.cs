@@ -20,7 +20,7 @@ public sealed partial class TranslationTests
     private static readonly string[] Names =
     [
         .. "ClusterPanel Kubernetes Pod Service etcd kubelet containerd cgroup nftables metrics-server".Split(' '),
-        .. "Calico Flannel Apache-2.0 amd64 arm64 manifest.json English".Split(' '),
+        .. "Docker Calico Flannel Apache-2.0 amd64 arm64 manifest.json English".Split(' '),
     ];
 
     private static IEnumerable<string> Keys =>
