@@ -51,6 +51,17 @@ public sealed class FileComparerTests
     public FileComparerTests() => _clusters.Clusters.Add(_cluster);
 
     [Fact]
+    public async Task Compare_FileHasTheGeneratedNameOfANode_ChangesNothing()
+    {
+        _hosts[3].Name = "host-10-0-0-14";
+        _hosts[3].Rename("h4");
+
+        Assert.Empty(
+            (await CompareAsync(new ApplyRequest(Head + "{masters: [h1, h2, h3], workers: [host-10-0-0-14, h5]}") { Prune = true })).Changes
+        );
+    }
+
+    [Fact]
     public async Task Compare_EverythingDiffers_DeadMastersLeaveFirstAndOthersLast()
     {
         const string Spec =

@@ -51,12 +51,12 @@ internal sealed class HostWatch(
         if (now - _listedAt >= Round)
         {
             _listedAt = now;
-            var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched).ToList();
+            var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched);
             var inventory = await hosts.ListAsync(stop);
 
-            // A host gets its name when its facts are read. For a node, that may never happen again.
-            var nodes = watched.SelectMany(c => c.Spec.Members).ExceptBy(inventory.Select(h => h.Name), m => m.NodeName);
-            foreach (var host in inventory.IntersectBy(nodes.Select(m => m.HostId), h => h.Id))
+            // A host gets its name when its facts are read. These could not get it then, or are from an earlier version.
+            var names = inventory.Select(h => h.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
+            foreach (var host in inventory.Where(h => h.NewName() is { } name && !names.Contains(name)))
             {
                 await hosts.AdoptHostNameAsync(host, stop);
             }

@@ -18,6 +18,7 @@ internal static class ManualSections
             "add" or "remove" or "maintain" => $"daily-work.md#{word}-nodes",
             "repair" or "replace" => $"daily-work.md#{word}-a-node",
             "clusters" => "daily-work.md",
+            "nodes" => "daily-work.md#find-and-select-nodes",
             "labels" => "daily-work.md#change-labels-and-taints",
             "clean" => "daily-work.md#when-a-host-dies",
             "reset" => "daily-work.md#reset-a-cluster",
