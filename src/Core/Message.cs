@@ -45,6 +45,13 @@ public sealed record Message : IFormattable
         return new(null, parts.Any(p => p.Code is not null) ? parts : [], string.Concat(parts.Select(p => p.English)));
     }
 
+    /// <summary>
+    /// The message of a text that is stored only in English, such as a host's last error. A text that fits no template stays as it is.
+    /// Use the result only to show it: its key is a guess.
+    /// </summary>
+    [return: NotNullIfNotNull(nameof(english))]
+    public static Message? Recognize(string? english) => english is null ? null : MessagePattern.Recognize(english);
+
     /// <summary>The messages that were joined with a line feed, or else only this one.</summary>
     public IReadOnlyList<Message> Lines()
     {
@@ -81,8 +88,10 @@ public sealed record Message : IFormattable
     /// <summary>The text in a language, or in English if it has no translation.</summary>
     public string In(CultureInfo language) =>
         Key is not null ? MessageCatalog.Translate(Key, Arguments, language) ?? English
-        : Arguments.Count > 0 ? string.Concat(Arguments.Select(a => a.In(language)))
+        : Arguments.Count > 0 ? Concat([.. Arguments.Select(a => a.In(language))])
         : English;
+
+    private string Concat(string[] parts) => string.Concat(parts) == English ? English : MessageSpacing.Concat(parts);
 
     // With {0:upper} or {0:lower}, a template changes the first letter of a message that it includes.
     string IFormattable.ToString(string? format, IFormatProvider? formatProvider) =>

@@ -31,24 +31,28 @@ public sealed partial class MessageCatalog(string className)
 
     // A stored message can be older than its template, which may be gone or have other placeholders.
     internal static string? Translate(string key, IReadOnlyList<Message> arguments, CultureInfo language) =>
-        Template(key, language) is { } template
-        && template != Template(key, CultureInfo.InvariantCulture)
+        key.Split('.', 2) is [var catalog, var name]
+        && language.Name.Length > 0
+        && Of(catalog) is { } resources
+        && resources.GetResourceSet(language, true, true) is { } translations
+        && translations != resources.GetResourceSet(CultureInfo.InvariantCulture, true, true)
+        && translations.GetString(name) is { } template
         && CompositeFormat.Parse(template).MinimumArgumentCount == arguments.Count
-            ? string.Format(language, template, [.. arguments])
+            ? MessageSpacing.Concat(Placeholder().Split(template).Select(part => string.Format(language, part, [.. arguments])))
             : null;
 
     private Message Create(string name, object?[] arguments)
     {
-        var key = $"{className[..^Ending.Length]}.{name}";
-        var template = Template(key, CultureInfo.InvariantCulture) ?? throw new MissingManifestResourceException(key);
+        var catalog = className[..^Ending.Length];
+        var key = $"{catalog}.{name}";
+        var template = Of(catalog)?.GetString(name, CultureInfo.InvariantCulture) ?? throw new MissingManifestResourceException(key);
         // Numbers and times get their format now, so that a stored message needs no types.
         var formats = Format().Matches(template).ToLookup(m => int.Parse(m.Groups[1].Value, null), m => m.Groups[2].Value);
         Message[] values = [.. arguments.Select((value, index) => ToMessage(value, formats[index].FirstOrDefault()))];
         return new(key, values, string.Format(CultureInfo.InvariantCulture, template, [.. values]));
     }
 
-    private static string? Template(string key, CultureInfo language) =>
-        key.Split('.', 2) is [var catalog, var name] ? Resources.GetOrAdd(catalog + Ending, Find)?.GetString(name, language) : null;
+    private static ResourceManager? Of(string catalog) => Resources.GetOrAdd(catalog + Ending, Find);
 
     // A stored key does not name its project.
     private static ResourceManager? Find(string name) =>
@@ -64,10 +68,16 @@ public sealed partial class MessageCatalog(string className)
             Message message => message,
             string text => text,
             IEnumerable items => Message.Join(", ", items.Cast<object>().Select(i => ToMessage(i, format))),
+            // Templates say "UTC".
+            DateTimeOffset time => time.ToUniversalTime().ToString(format, CultureInfo.InvariantCulture),
+            DateTime { Kind: DateTimeKind.Local } time => time.ToUniversalTime().ToString(format, CultureInfo.InvariantCulture),
             IFormattable number => number.ToString(format, CultureInfo.InvariantCulture),
             _ => value?.ToString() ?? "",
         };
 
     [GeneratedRegex(@"\{([0-9]+):([^}]+)\}", RegexOptions.CultureInvariant)]
     private static partial Regex Format();
+
+    [GeneratedRegex(@"(\{[0-9]+(?::[^}]+)?\})", RegexOptions.CultureInvariant)]
+    internal static partial Regex Placeholder();
 }

@@ -14,6 +14,7 @@ public static class IdentityServices
     {
         services
             .AddIdentityCore<AppUser>(Configure)
+            .AddErrorDescriber<IdentityErrors>()
             .AddRoles<IdentityRole>()
             .AddUserStore<PanelUserStore>()
             .AddEntityFrameworkStores<AppDbContext>()

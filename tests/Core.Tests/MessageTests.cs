@@ -2,6 +2,8 @@ using System.Globalization;
 using System.Text.Json;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests;
 
@@ -20,7 +22,7 @@ public sealed class MessageTests
 
         Assert.Equal("Sample.Failed", stored.Code);
         Assert.Equal("1: h1, {0} failed after 1.2 s: the disk is full. Only in English.", stored.English);
-        Assert.Equal("1: 1.2 秒后 h1, {0} 失败：磁盘已满。 Only in English.", stored.In(Chinese));
+        Assert.Equal("1：1.2 秒后 h1, {0} 失败：磁盘已满。Only in English.", stored.In(Chinese));
     }
 
     [Theory]
@@ -47,6 +49,62 @@ public sealed class MessageTests
         Assert.Equal(Hash(Failed(Full)), Hash(Failed(Full.WithText("No space is left."))));
         Assert.NotEqual(Hash(Failed(Full)), Hash(Failed(Untranslated)));
         Assert.NotEqual(Hash(Failed("h1")), Hash(Failed("h2")));
+    }
+
+    [Fact]
+    public void In_Chinese_HasSpacesOnlyAroundNames()
+    {
+        Assert.Equal(
+            "无法读取 h1 的主机信息：/a/离线 包",
+            HostsMessages.AnswerInvalid(HostsMessages.Facts, "h1", "/a/离线 包").In(Chinese)
+        );
+        Assert.Equal("主机信息、h1 和 h2", Message.Join(", ", HostsMessages.Facts, ListMessages.And(["h1", "h2"])).In(Chinese));
+    }
+
+    [Fact]
+    public void In_TemplateWithoutWords_TranslatesItsArgument() =>
+        Assert.Equal("磁盘已满。", HostsMessages.ChoiceRangeInvalid(Full).In(Chinese));
+
+    [Fact]
+    public void In_LanguageWithoutTranslations_IsEnglish()
+    {
+        var message = "h1: " + Failed(Full);
+
+        Assert.Equal(message.English, message.In(CultureInfo.GetCultureInfo("en-US")));
+    }
+
+    [Fact]
+    public void Get_TimeOfAnotherZone_IsInUtc() =>
+        Assert.Equal("until 2026-01-01 UTC", UpgradesMessages.ValidUntil(new(2026, 1, 2, 3, 0, 0, TimeSpan.FromHours(8))).English);
+
+    [Fact]
+    public void Recognize_NestedMessages_TranslatesThemAndKeepsNames()
+    {
+        var message = HostsMessages.AnswerInvalid(HostsMessages.Facts, "master", HostsMessages.AnswerTooLong(5));
+
+        Assert.Equal("无法读取 master 的主机信息：超过 5 个字符。", Message.Recognize(message.English).In(Chinese));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("worker")]
+    [InlineData("curl: (7) Failed to connect to {0} port 6443 on h1.")]
+    public void Recognize_TextOfNoTemplate_StaysAsItIs(string text) => Assert.Equal(text, Message.Recognize(text).In(Chinese));
+
+    [Theory]
+    [InlineData("v1.20.2")]
+    [InlineData("v1.34.3")]
+    public async Task Plan_MadeForAChineseReader_IsStoredAndHashedTheSame(string version)
+    {
+        Task<(string Json, string Hash)> PlanAsync(CultureInfo language) =>
+            Task.Run(() =>
+            {
+                CultureInfo.CurrentUICulture = language;
+                var plan = CreateClusterPlan.Build(Samples.Input(version)) with { Stages = [.. Samples.BuildStages(version, 3)] };
+                return (plan.ToJson(), plan.Hash());
+            });
+
+        Assert.Equal(await PlanAsync(Chinese), await PlanAsync(CultureInfo.InvariantCulture));
     }
 
     private static Message Failed(Message why) => Texts.Get([new[] { "h1", "{0}" }, 1.234, why]);

@@ -140,7 +140,7 @@ internal static class Samples
     public static IReadOnlyList<Stage> Stages(string version = OldVersion, int masters = 3) =>
         BuiltStages.GetOrAdd((version, masters), key => [.. BuildStages(key.Version, key.Masters)]);
 
-    private static IEnumerable<Stage> BuildStages(string version, int masters)
+    public static IEnumerable<Stage> BuildStages(string version, int masters)
     {
         var spec = Spec(version, masters);
         List<ClusterMember> leaving = [spec.Members[masters - 1], spec.Members[masters]];

@@ -22,7 +22,7 @@ internal static class AccessMessages
     public static Message GrantingPermission => Texts.Get();
     public static Message TokenNameInvalid => Texts.Get();
 
-    public static Message TokenRoleTooHigh(Role own) => Texts.Get([own]);
+    public static Message TokenRoleTooHigh(Role own) => Texts.Get([RoleName(own)]);
 
     public static Message TokenValidityInvalid(int maximumDays) => Texts.Get([maximumDays]);
 
@@ -58,4 +58,6 @@ internal static class AccessMessages
     public static Message RoleMissing(Role needed, Role own) => Texts.Get([AuditEntry.Denied, needed, own]);
 
     public static Message ActionFailed(Message why) => Texts.Get([AuditEntry.NotDone, why]);
+
+    public static Message RoleName(Role role) => Texts.Variant(role.ToString());
 }

@@ -28,4 +28,7 @@ public static class AccountRules
         password.Length <= MaximumPasswordLength && !password.Any(char.IsControl)
             ? []
             : [new("password", AccessMessages.PasswordInvalid(MaximumPasswordLength))];
+
+    /// <summary>A role as a part of a message.</summary>
+    public static Message NameOf(Role role) => AccessMessages.RoleName(role);
 }

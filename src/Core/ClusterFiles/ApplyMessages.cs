@@ -32,7 +32,7 @@ internal static class ApplyMessages
 
     public static Message RiskOpen(string name, Message what) => Texts.Get([name, what]);
 
-    public static Message WarningOpen(string warning) => Texts.Get([warning]);
+    public static Message WarningOpen(Message warning) => Texts.Get([warning]);
 
     public static Message DifferenceChanged => Texts.Get();
 

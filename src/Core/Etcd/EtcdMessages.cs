@@ -37,5 +37,8 @@ internal static class EtcdMessages
             members.Count,
         ]);
 
-    public static Message Members(IEnumerable<string> members) => Texts.Get([members]);
+    public static Message Members(IEnumerable<EtcdMember> members) => Texts.Get([members.Select(Member)]);
+
+    private static Message Member(EtcdMember member) =>
+        Texts.Variant(member.Healthy ? "Healthy" : "Unhealthy", [member.Started ? member.Name : member.PeerUrl]);
 }

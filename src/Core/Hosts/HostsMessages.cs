@@ -196,7 +196,7 @@ internal static class HostsMessages
 
     public static Message AnswerLineTooLong(int most) => Texts.Get([most]);
 
-    public static Message FieldMissing(string field) => Texts.Get([field]);
+    public static Message FieldMissing(Message field) => Texts.Get([field]);
 
     public static Message FieldTooLong(Message field, int most) => Texts.Get([field, most]);
 
@@ -207,7 +207,7 @@ internal static class HostsMessages
     // Int128 contains every long and every ulong.
     public static Message FieldOutOfRange(Message field, Int128 least, Int128 most) => Texts.Get([field, least, most]);
 
-    public static Message FieldHasOtherType(string field, JsonValueKind expected)
+    public static Message FieldHasOtherType(Message field, JsonValueKind expected)
     {
         var type = expected switch
         {
@@ -222,7 +222,7 @@ internal static class HostsMessages
     public static Message JsonInvalid => Texts.Get();
     public static Message JsonRoot => Texts.Get();
 
-    public static Message JsonItem(string list) => Texts.Get([list]);
+    public static Message JsonItem(Message list) => Texts.Get([list]);
 
     public static Message YamlTooDeep => Texts.Get();
     public static Message ArchiveTooLarge => Texts.Get();

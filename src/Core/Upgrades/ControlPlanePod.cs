@@ -14,5 +14,5 @@ internal sealed record ControlPlanePod(string Component, string Manifest, string
         Ready && Image == Manifest && (Component == "etcd" || Image.EndsWith($":{version}", StringComparison.Ordinal));
 
     /// <summary>Its state in words, for messages.</summary>
-    public override string ToString() => UpgradesMessages.PodState(Component, Manifest, Image, Ready).English;
+    public Message Describe() => UpgradesMessages.PodState(Component, Manifest, Image, Ready);
 }

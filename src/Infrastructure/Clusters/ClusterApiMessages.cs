@@ -43,4 +43,6 @@ internal static class ClusterApiMessages
     public static Message Response => Texts.Get();
 
     public static Message CurlFailed(string lastLine) => Texts.Get([lastLine]);
+
+    public static Message NodeLabel => Texts.Get();
 }

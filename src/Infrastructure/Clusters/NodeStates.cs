@@ -166,7 +166,7 @@ internal static class NodeStates
         var taints = (node.Spec?.Taints ?? []).Select(t => new NodeLabel(t.Key ?? "", t.Value ?? "", t.Effect ?? "", false));
         return HostAnswer.List(
             ClusterApiMessages.NodeLabels,
-            labels.Concat(taints).Select(l => HostAnswer.Text("a label", l.ToString(), MaxLabelLength)),
+            labels.Concat(taints).Select(l => HostAnswer.Text(ClusterApiMessages.NodeLabel, l.ToString(), MaxLabelLength)),
             MaxLabels
         );
     }

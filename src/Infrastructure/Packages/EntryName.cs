@@ -1,3 +1,5 @@
+using ClusterPanel.Core;
+
 namespace ClusterPanel.Infrastructure.Packages;
 
 /// <summary>Checks names inside an archive, which are untrusted.</summary>
@@ -7,7 +9,7 @@ internal static class EntryName
     /// <param name="name">The name in the archive.</param>
     /// <param name="archive">The archive, as the subject of a sentence.</param>
     /// <exception cref="PackageProblemException">The name points, or could point, outside the archive.</exception>
-    public static string Clean(string name, string archive)
+    public static string Clean(string name, Message archive)
     {
         if (name.StartsWith('/'))
         {
@@ -32,7 +34,7 @@ internal static class EntryName
     /// <param name="archive">The archive, as the subject of a sentence.</param>
     /// <param name="floor">The number of top-level folders that a symbolic link must not leave.</param>
     /// <exception cref="PackageProblemException">The link points outside the archive.</exception>
-    public static string Follow(string name, string target, bool hard, string archive, int floor = 0)
+    public static string Follow(string name, string target, bool hard, Message archive, int floor = 0)
     {
         var path = hard ? [] : name.Split('/')[..^1].ToList();
         foreach (var part in Parts(target))

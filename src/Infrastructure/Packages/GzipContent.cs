@@ -1,5 +1,6 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
+using ClusterPanel.Core;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -20,13 +21,13 @@ internal sealed class GzipContent : ReadStream
     private const long AlwaysAllowed = 512L * 1024 * 1024;
     private const long MaxLength = 64L * 1024 * 1024 * 1024;
 
-    private readonly string _name;
+    private readonly Message _name;
     private readonly CancellationToken _cancellationToken;
     private readonly Tail _packed;
     private readonly GZipStream _gzip;
 
     /// <summary>Reads <paramref name="packed"/>. Error messages use <paramref name="name"/> as the subject of a sentence.</summary>
-    public GzipContent(Stream packed, string name, CancellationToken cancellationToken)
+    public GzipContent(Stream packed, Message name, CancellationToken cancellationToken)
     {
         _name = name;
         _cancellationToken = cancellationToken;

@@ -132,7 +132,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
     /// <summary>Unpacks a layer without storing it, because hosts will unpack it to their disks.</summary>
     private void CheckLayer(Stream content, string name)
     {
-        using var layer = new GzipContent(content, $"{name} in {Name}", cancellationToken);
+        using var layer = new GzipContent(content, PackageFileMessages.FileInArchive(name, Name), cancellationToken);
 
         // Some programs write a layer as several gzip files in one. The length in the manifest shows whether it is complete.
         layer.CopyTo(Stream.Null, GzipContent.BufferSize);

@@ -41,11 +41,11 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         return names;
     }
 
-    private string Others() => string.Join(" and ", _others.Order(StringComparer.Ordinal));
+    private Message Others() => ListMessages.And(_others.Order(StringComparer.Ordinal));
 
     private IEnumerable<string> FromDocker((IReadOnlyList<string> Names, IReadOnlyList<ImageReference> Parts) image)
     {
-        CheckParts(image.Names.Count > 0 ? image.Names[0] : PackageFileMessages.UnnamedImage.English, image.Parts);
+        CheckParts(image.Names.Count > 0 ? image.Names[0] : PackageFileMessages.UnnamedImage, image.Parts);
         return image.Names.Select(ImageName.Full);
     }
 
@@ -75,7 +75,10 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         var present = document.Children.Where(c => archive.Length(c.File) is not null).ToList();
         if (present.Find(ours.Contains) is not { } match)
         {
-            var found = present.Count > 0 ? PackageFileMessages.ForPlatforms(present.Select(c => c.Platform).Distinct()) : "only a list";
+            var found =
+                present.Count > 0
+                    ? PackageFileMessages.ForPlatforms(present.Select(c => c.Platform).Distinct())
+                    : PackageFileMessages.OnlyPlatformList;
             throw new PackageProblemException(PackageFileMessages.ImageLacksPlatform(name, ImageArchive.Name, found, _platform));
         }
 
@@ -83,11 +86,11 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         Follow(name, match, depth + 1);
     }
 
-    private void CheckParts(string name, IReadOnlyList<ImageReference> parts)
+    private void CheckParts(Message name, IReadOnlyList<ImageReference> parts)
     {
         foreach (var (part, i) in parts.Select((p, i) => (p, i)))
         {
-            Require(name, part, i == 0 ? PackageFileMessages.ImageConfiguration : "a layer");
+            Require(name, part, i == 0 ? PackageFileMessages.ImageConfiguration : PackageFileMessages.ImageLayer);
         }
 
         var stated = parts.Count > 0 ? archive.Document(parts[0].File)?.Architecture : null;
@@ -101,7 +104,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         }
     }
 
-    private void Require(string image, ImageReference part, Message what)
+    private void Require(Message image, ImageReference part, Message what)
     {
         var length = archive.Length(part.File);
         if (length is null || (part.Size is { } size && size != length))

@@ -25,19 +25,19 @@ internal static class PackageFileMessages
 
     public static Message PackAgain => Texts.Get();
 
-    public static Message AbsolutePath(string archive, string name) => Texts.Get([archive, name, PackAgain]);
+    public static Message AbsolutePath(Message archive, string name) => Texts.Get([archive, name, PackAgain]);
 
-    public static Message NameNotPlain(string archive, string name) => Texts.Get([archive, name, PackAgain]);
+    public static Message NameNotPlain(Message archive, string name) => Texts.Get([archive, name, PackAgain]);
 
-    public static Message ParentPath(string archive, string name) => Texts.Get([archive, name, PackAgain]);
+    public static Message ParentPath(Message archive, string name) => Texts.Get([archive, name, PackAgain]);
 
-    public static Message LinkLeadsOutside(string archive, string name, string target) => Texts.Get([archive, name, target]);
+    public static Message LinkLeadsOutside(Message archive, string name, string target) => Texts.Get([archive, name, target]);
 
-    public static Message NameTooLong(string name, int mebibytes) => Texts.Get([name, mebibytes]);
+    public static Message NameTooLong(Message name, int mebibytes) => Texts.Get([name, mebibytes]);
 
-    public static Message UnpacksTooLarge(string name, long unpacked, long packed) => Texts.Get([name, unpacked, packed]);
+    public static Message UnpacksTooLarge(Message name, long unpacked, long packed) => Texts.Get([name, unpacked, packed]);
 
-    public static Message GzipIncomplete(string name) => Texts.Get([name]);
+    public static Message GzipIncomplete(Message name) => Texts.Get([name]);
 
     public static Message DirectoryHidden(string hidden) => Texts.Get([hidden]);
 
@@ -55,9 +55,9 @@ internal static class PackageFileMessages
 
     public static Message NoImages(string imageArchive) => Texts.Get([imageArchive]);
 
-    public static Message ImagesOfOtherArchitecture(string architecture, string others) => Texts.Get([architecture, others]);
+    public static Message ImagesOfOtherArchitecture(string architecture, Message others) => Texts.Get([architecture, others]);
 
-    public static Message SomeImagesOfOtherArchitecture(string others) => Texts.Get([others]);
+    public static Message SomeImagesOfOtherArchitecture(Message others) => Texts.Get([others]);
 
     public static Message UnnamedImage => Texts.Get();
     public static Message ImageManifest => Texts.Get();
@@ -145,7 +145,7 @@ internal static class PackageFileMessages
 
     public static Message TooManyRuntimeFiles(string name, int maxEntries) => Texts.Get([name, maxEntries]);
 
-    public static Message RuntimeArchiveEmpty(string name, string daemons) => Texts.Get([name, daemons]);
+    public static Message RuntimeArchiveEmpty(string name, Message daemons) => Texts.Get([name, daemons]);
 
     public static Message DiskTooSmall(long available, string folder, long needed) => Texts.Get([available, folder, needed]);
 
@@ -193,4 +193,10 @@ internal static class PackageFileMessages
     public static Message DirectoryForbidden(string path, Message hint) => Texts.Get([path, hint]);
 
     public static Message Retrying(Message reason) => Texts.Get([reason]);
+
+    public static Message Itself => Texts.Get();
+    public static Message ImageLayer => Texts.Get();
+    public static Message OnlyPlatformList => Texts.Get();
+
+    public static Message FileInArchive(string file, string archive) => Texts.Get([file, archive]);
 }

@@ -71,7 +71,10 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
             throw new PackageProblemException(PackageFileMessages.TooManyFiles(MaxEntries));
         }
 
-        if (entry.EntryType == TarEntryType.GlobalExtendedAttributes || EntryName.Clean(entry.Name, "it") is not { Length: > 0 } name)
+        if (
+            entry.EntryType == TarEntryType.GlobalExtendedAttributes
+            || EntryName.Clean(entry.Name, PackageFileMessages.Itself) is not { Length: > 0 } name
+        )
         {
             return;
         }
@@ -88,7 +91,13 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
             case TarEntryType.Directory or TarEntryType.DirectoryList:
                 break;
             case TarEntryType.SymbolicLink or TarEntryType.HardLink:
-                var target = EntryName.Follow(name, entry.LinkName, entry.EntryType == TarEntryType.HardLink, "it", floor: 1);
+                var target = EntryName.Follow(
+                    name,
+                    entry.LinkName,
+                    entry.EntryType == TarEntryType.HardLink,
+                    PackageFileMessages.Itself,
+                    floor: 1
+                );
                 _links[file] = target[Math.Min(Root.Length + 1, target.Length)..];
                 break;
             case TarEntryType.RegularFile or TarEntryType.V7RegularFile or TarEntryType.ContiguousFile:

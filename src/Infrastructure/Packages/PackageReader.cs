@@ -27,7 +27,7 @@ public sealed class PackageReader(TimeProvider time) : IPackageReader
             ArchiveFormat.Check(file);
             var (length, written) = (file.Length, File.GetLastWriteTimeUtc(file.SafeFileHandle));
             using var hashed = new HashingStream(file);
-            using var content = new GzipContent(hashed, "it", cancellationToken);
+            using var content = new GzipContent(hashed, PackageFileMessages.Itself, cancellationToken);
             var layout = new PackageLayout(() => content.PackedCount, unpacks, cancellationToken);
             using (var tar = new TarReader(content, leaveOpen: true))
             {

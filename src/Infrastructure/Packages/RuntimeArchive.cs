@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.Text.RegularExpressions;
+using ClusterPanel.Core;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -56,7 +57,7 @@ internal static partial class RuntimeArchive
 
         content.Finish();
         return daemon is null
-            ? throw new PackageProblemException(PackageFileMessages.RuntimeArchiveEmpty(name, string.Join(" or ", Daemons)))
+            ? throw new PackageProblemException(PackageFileMessages.RuntimeArchiveEmpty(name, ListMessages.Or(Daemons)))
             : daemon with
             {
                 ArchiveVersion = version,

@@ -165,4 +165,6 @@ internal static class SshMessages
 
     public static Message DiskTooSmall(string hostName, long freeKiB, string remotePath, long needed) =>
         Texts.Get([hostName, freeKiB, remotePath, needed]);
+
+    public static Message SendUpload(Message name) => Texts.Get([name]);
 }

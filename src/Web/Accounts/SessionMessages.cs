@@ -9,7 +9,7 @@ internal static class SessionMessages
 
     public static Message Ended => Texts.Get();
 
-    public static Message RoleMissing(Role needed, Role actual) => Texts.Get([needed, actual]);
+    public static Message RoleMissing(Role needed, Role actual) => Texts.Get([AccountRules.NameOf(needed), AccountRules.NameOf(actual)]);
 
     public static Message PasswordRequired(Message act) => Texts.Get([act]);
 }

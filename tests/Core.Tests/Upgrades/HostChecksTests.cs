@@ -197,7 +197,7 @@ public sealed class HostChecksTests
         var found = Find("certificates", await CheckAsync("v1.31.0", Facts, certificates: certificates, now: now));
 
         Assert.Equal((blocks, hasFix), (found.Blocks, found.Fix is not null));
-        Assert.Equal("until 2036-01-02", found.Measured);
+        Assert.Equal("until 2036-01-02 UTC", found.Measured);
     }
 
     private static Finding Find(string check, IReadOnlyList<Finding> findings) => findings.Single(f => f.Check.Key == check);

@@ -1,5 +1,11 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Reflection;
+using System.Text;
 using System.Text.RegularExpressions;
 using System.Xml.Linq;
+using ClusterPanel.Core;
+using ClusterPanel.Web.Languages;
 using static ClusterPanel.Web.Tests.SourceTree;
 
 namespace ClusterPanel.Web.Tests.Architecture;
@@ -7,6 +13,8 @@ namespace ClusterPanel.Web.Tests.Architecture;
 /// <summary>The compiler does not see templates, and no other test causes every error.</summary>
 public sealed class CatalogTests
 {
+    private const string Translation = "zh-Hans.resx";
+
     // Text whose brackets are all closed again.
     private const string Balanced = @"(?>[^()\[\]]+|[(\[](?<open>)|[)\]](?<-open>))*(?(open)(?!))";
 
@@ -17,14 +25,14 @@ public sealed class CatalogTests
 
     public static TheoryData<string> Catalogs => [.. Files.Keys];
 
+    // No page shows the API's own messages.
+    public static TheoryData<string> TranslatedCatalogs => [.. Files.Keys.Where(c => c != "ApiMessages")];
+
     [Theory]
     [MemberData(nameof(Catalogs))]
     public void Catalog_EveryMessage_HasATemplateThatShowsAllItsArguments(string catalog)
     {
-        var templates = XElement
-            .Load(Path.ChangeExtension(Files[catalog], "resx"))
-            .Elements("data")
-            .ToDictionary(d => d.Attribute("name")!.Value, d => Placeholders(d.Value));
+        var templates = Templates(catalog, "resx").ToDictionary(t => t.Key, t => Placeholders(t.Value));
         var source = File.ReadAllText(Files[catalog]);
         var used =
             from member in Regex.Matches(source, @"static \S+ (\w+)(?:(?!\n    p).)*", RegexOptions.Singleline)
@@ -35,6 +43,69 @@ public sealed class CatalogTests
         Assert.Contains($"new(nameof({catalog}))", source, StringComparison.Ordinal);
         Assert.Equal(templates.Select(t => $"{t.Key} {t.Value}").Order(), used.Distinct().Order());
     }
+
+    [Theory]
+    [MemberData(nameof(TranslatedCatalogs))]
+    public void Chinese_EveryCatalog_HasTheSameKeysAndPlaceholders(string catalog)
+    {
+        List<string> Keys(string extension) => [.. Templates(catalog, extension).Select(t => $"{t.Key} {Placeholders(t.Value)}")];
+
+        Assert.Empty(Keys("resx").Except(Keys(Translation)));
+        Assert.Empty(Keys(Translation).Except(Keys("resx")));
+    }
+
+    [Theory]
+    [MemberData(nameof(TranslatedCatalogs))]
+    public void Chinese_EveryMessage_ComesFromTheSatelliteAssembly(string catalog)
+    {
+        Assembly.Load($"ClusterPanel.{Path.GetRelativePath(Root(), Files[catalog]).Split(Path.DirectorySeparatorChar)[1]}");
+        foreach (var (name, template) in Templates(catalog, Translation))
+        {
+            object[] arguments = [.. Enumerable.Range(0, CompositeFormat.Parse(template).MinimumArgumentCount).Select(i => $"A{i}")];
+
+            var shown = new MessageCatalog(catalog).Get(arguments, name).In(Language.Chinese);
+
+            Assert.Equal(string.Format(CultureInfo.InvariantCulture, template, arguments), shown);
+        }
+    }
+
+    // The panel runs without ICU, and a process cannot switch.
+    [Fact]
+    public async Task Chinese_WithInvariantGlobalization_LoadsToo()
+    {
+        var test = $"*.{nameof(Chinese_EveryMessage_ComesFromTheSatelliteAssembly)}";
+        var start = new ProcessStartInfo("dotnet", [typeof(CatalogTests).Assembly.Location, "-noColor", "-method", test])
+        {
+            RedirectStandardOutput = true,
+            Environment =
+            {
+                ["DOTNET_SYSTEM_GLOBALIZATION_INVARIANT"] = "1",
+                ["DOTNET_SYSTEM_GLOBALIZATION_PREDEFINED_CULTURES_ONLY"] = "0",
+            },
+        };
+
+        using var process = Process.Start(start)!;
+        var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
+
+        Assert.True(output.Contains($"Total: {TranslatedCatalogs.Count}, Errors: 0, Failed: 0", StringComparison.Ordinal), output);
+    }
+
+    [Fact]
+    public void Recognize_LastErrorOfAHost_IsChinese()
+    {
+        Assembly.Load("ClusterPanel.Infrastructure");
+        var ssh = new MessageCatalog("SshMessages");
+        var refused = ssh.Get(["master", "root", ssh.Get(null, "Password"), "lab", ssh.Get(null, "CheckPassword")], "LoginRefused");
+        Message[] errors = [refused, ssh.Get(["worker", "master", refused], "BastionFailed"), ssh.Get([refused], "FailedBehindBastion")];
+
+        Assert.All(errors, e => Assert.Equal(e.In(Language.Chinese), Message.Recognize(e.English).In(Language.Chinese)));
+    }
+
+    private static Dictionary<string, string> Templates(string catalog, string extension) =>
+        XElement
+            .Load(Path.ChangeExtension(Files[catalog], extension))
+            .Elements("data")
+            .ToDictionary(d => d.Attribute("name")!.Value, d => d.Value);
 
     private static string Placeholders(string template) =>
         string.Join(',', Regex.Matches(template, @"\{([0-9]+)").Select(m => int.Parse(m.Groups[1].Value, null)).Distinct().Order());

@@ -29,10 +29,13 @@ internal sealed record PlannedChange(FileChange Of, PlanPreview? Preview, Prefli
     /// <summary>What its user has not accepted, or null.</summary>
     public Message? Unaccepted(ApplyRequest request) =>
         Risks.Count > 0 ? Message.Join(" ", Risks.Select(r => ApplyMessages.RiskOpen(r.Name, r.What)))
-        : NewWarnings(request) is [_, ..] warnings ? Message.Join("\n", warnings.Select(w => ApplyMessages.WarningOpen(w.What.English)))
+        : NewWarnings(request) is [_, ..] warnings ? Message.Join("\n", warnings.Select(w => ApplyMessages.WarningOpen(w.What)))
         : null;
 
     /// <summary>Those that its user has not seen. A measured one, as of a disk, can come and go between two checks.</summary>
     public List<Risk> NewWarnings(ApplyRequest request) =>
-        [.. Warnings.ExceptBy(request.AcceptedWarnings, w => w.Code).Select(w => new Risk(w.Code, w.Sentence))];
+        [.. Warnings.ExceptBy(request.AcceptedWarnings, w => w.Code).Select(w => new Risk(w.Code, Shown(w.Sentence)))];
+
+    private Message Shown(string sentence) =>
+        (Preview?.Warnings.Concat(Preview.ClaimedAddresses) ?? []).FirstOrDefault(w => w.English == sentence) ?? sentence;
 }

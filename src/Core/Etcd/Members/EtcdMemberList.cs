@@ -15,8 +15,7 @@ internal static class EtcdMemberList
         members.FirstOrDefault(m => m.Serves(master.Address));
 
     /// <summary>The members in one line, for messages.</summary>
-    public static Message Describe(IReadOnlyList<EtcdMember> members) =>
-        EtcdMessages.Members(members.Select(m => $"{(m.Started ? m.Name : m.PeerUrl)} {(m.Healthy ? "healthy" : "unhealthy")}"));
+    public static Message Describe(IReadOnlyList<EtcdMember> members) => EtcdMessages.Members(members);
 
     /// <summary>Parses the output of <see cref="EtcdText.Members"/>.</summary>
     /// <exception cref="FormatException">The text is not the output of etcdctl.</exception>

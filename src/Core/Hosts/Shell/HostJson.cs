@@ -12,9 +12,9 @@ public readonly struct HostJson
     private static readonly JsonDocumentOptions Options = new() { MaxDepth = 32, AllowDuplicateProperties = false };
 
     private readonly JsonElement _element;
-    private readonly string _name;
+    private readonly Message _name;
 
-    private HostJson(JsonElement element, string name) => (_element, _name) = (element, name);
+    private HostJson(JsonElement element, Message name) => (_element, _name) = (element, name);
 
     /// <summary>False for null and for a missing value.</summary>
     public bool IsThere => _element.ValueKind is not (JsonValueKind.Undefined or JsonValueKind.Null);
@@ -37,7 +37,7 @@ public readonly struct HostJson
         try
         {
             using var document = JsonDocument.Parse(json, Options);
-            return read(new HostJson(document.RootElement, HostsMessages.JsonRoot.English));
+            return read(new HostJson(document.RootElement, HostsMessages.JsonRoot));
         }
         catch (Exception e) when (e is JsonException or InvalidOperationException)
         {
@@ -61,7 +61,7 @@ public readonly struct HostJson
 
         var (list, name) = (Is(JsonValueKind.Array), _name);
         return list.GetArrayLength() <= most
-            ? list.EnumerateArray().Select(e => new HostJson(e, HostsMessages.JsonItem(name).English))
+            ? list.EnumerateArray().Select(e => new HostJson(e, HostsMessages.JsonItem(name)))
             : throw new MalformedException(HostsMessages.FieldHasTooManyItems(name, most));
     }
 

@@ -89,7 +89,7 @@ internal static class HealthMessages
 
     public static Message BackupFailed(string reason) => Texts.Get([reason]);
 
-    public static Message BackupOverdue(DateTimeOffset due, string reason) => Texts.Get([due, reason]);
+    public static Message BackupOverdue(DateTimeOffset due, string reason) => Texts.Get([due, Message.Recognize(reason)]);
 
     public static Message BackupsNeedKey => Texts.Get();
 }

@@ -57,7 +57,7 @@ internal sealed class VerifyUpgrade : IStep
 
         await context.SayAsync(UpgradeStepMessages.UpgradeComplete(version, context.Members.Count()));
 
-        async Task<string?> RefreshIfPodsDifferAsync()
+        async Task<Message?> RefreshIfPodsDifferAsync()
         {
             var why = await WhyPodsDifferAsync(context);
             if (why is not null && context.Time.GetUtcNow() >= nextRefresh)
@@ -88,11 +88,11 @@ internal sealed class VerifyUpgrade : IStep
         return others.Count == 0 ? null : UpgradeStepMessages.NodesDiffer(others);
     }
 
-    private static async Task<string?> WhyPodsDifferAsync(StepContext context)
+    private static async Task<Message?> WhyPodsDifferAsync(StepContext context)
     {
         var result = await context.TryReadAsync(ControlPlanePods.List);
         return result.Succeeded
-            ? ControlPlanePods.Parse(context.Target.HostName, result).FirstOrDefault(p => !p.Runs(context.Spec.Version))?.ToString()
+            ? ControlPlanePods.Parse(context.Target.HostName, result).FirstOrDefault(p => !p.Runs(context.Spec.Version))?.Describe()
             : result.LastLine;
     }
 

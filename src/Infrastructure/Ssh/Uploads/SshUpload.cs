@@ -62,7 +62,7 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
             if (offset < file.Length || file.Length == 0)
             {
                 Log.Upload(logger, hostName, remotePath, offset, file.Length);
-                await SendAsync(name.English, scripts, file, offset, progress, cancellationToken);
+                await SendAsync(name, scripts, file, offset, progress, cancellationToken);
             }
 
             if (Value(await RunAsync(SshMessages.FinishUpload(name), fence.Guard(scripts.Finish), cancellationToken), "done") is not null)
@@ -78,7 +78,7 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
     }
 
     private async Task SendAsync(
-        string name,
+        Message name,
         UploadScripts scripts,
         FileInfo file,
         long offset,
@@ -88,7 +88,7 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
     {
         // The host prints "stopped" if it accepts no more, so the panel does not send the rest.
         var stopped = 0;
-        var command = new HostCommand($"{name}: send", fence.Check(scripts.Append(offset)), Timeout.InfiniteTimeSpan)
+        var command = new HostCommand(SshMessages.SendUpload(name), fence.Check(scripts.Append(offset)), Timeout.InfiniteTimeSpan)
         {
             OnLine = line =>
             {

@@ -127,7 +127,7 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
         try
         {
             return result.Succeeded
-                ? string.Join("; ", ControlPlanePods.Parse(context.Target.HostName, result).Select(p => p.ToString()))
+                ? Message.Join("; ", ControlPlanePods.Parse(context.Target.HostName, result).Select(p => p.Describe()))
                 : UpgradeStepMessages.PodsUnknown;
         }
         catch (HostAnswerException e)
