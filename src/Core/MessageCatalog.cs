@@ -14,6 +14,9 @@ public sealed partial class MessageCatalog(string className)
 {
     private const string Ending = "Messages";
 
+    // Without ICU, the culture calls itself zh-HANS.
+    private const string Chinese = "zh-Hans";
+
     private static readonly ConcurrentDictionary<string, ResourceManager?> Resources = new();
 
     // Parsers name a field for every word that they read.
@@ -32,27 +35,24 @@ public sealed partial class MessageCatalog(string className)
     // A stored message can be older than its template, which may be gone or have other placeholders.
     internal static string? Translate(string key, IReadOnlyList<Message> arguments, CultureInfo language) =>
         key.Split('.', 2) is [var catalog, var name]
-        && language.Name.Length > 0
-        && Of(catalog) is { } resources
-        && resources.GetResourceSet(language, true, true) is { } translations
-        && translations != resources.GetResourceSet(CultureInfo.InvariantCulture, true, true)
-        && translations.GetString(name) is { } template
+        && language.Name.Equals(Chinese, StringComparison.OrdinalIgnoreCase)
+        && Template($"{catalog}{Ending}.{Chinese}", name) is { } template
         && CompositeFormat.Parse(template).MinimumArgumentCount == arguments.Count
             ? MessageSpacing.Concat(Placeholder().Split(template).Select(part => string.Format(language, part, [.. arguments])))
             : null;
 
     private Message Create(string name, object?[] arguments)
     {
-        var catalog = className[..^Ending.Length];
-        var key = $"{catalog}.{name}";
-        var template = Of(catalog)?.GetString(name, CultureInfo.InvariantCulture) ?? throw new MissingManifestResourceException(key);
+        var key = $"{className[..^Ending.Length]}.{name}";
+        var template = Template(className, name) ?? throw new MissingManifestResourceException(key);
         // Numbers and times get their format now, so that a stored message needs no types.
         var formats = Format().Matches(template).ToLookup(m => int.Parse(m.Groups[1].Value, null), m => m.Groups[2].Value);
         Message[] values = [.. arguments.Select((value, index) => ToMessage(value, formats[index].FirstOrDefault()))];
         return new(key, values, string.Format(CultureInfo.InvariantCulture, template, [.. values]));
     }
 
-    private static ResourceManager? Of(string catalog) => Resources.GetOrAdd(catalog + Ending, Find);
+    private static string? Template(string file, string name) =>
+        Resources.GetOrAdd(file, Find)?.GetString(name, CultureInfo.InvariantCulture);
 
     // A stored key does not name its project.
     private static ResourceManager? Find(string name) =>

@@ -82,7 +82,7 @@ public sealed class MessageTests
     {
         var message = HostsMessages.AnswerInvalid(HostsMessages.Facts, "master", HostsMessages.AnswerTooLong(5));
 
-        Assert.Equal("无法读取 master 的主机信息：超过 5 个字符。", Message.Recognize(message.English).In(Chinese));
+        Assert.Equal("无法读取 master 的主机信息：内容超过 5 个字符。", Message.Recognize(message.English).In(Chinese));
     }
 
     [Theory]

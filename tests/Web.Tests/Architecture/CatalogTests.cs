@@ -56,7 +56,7 @@ public sealed class CatalogTests
 
     [Theory]
     [MemberData(nameof(TranslatedCatalogs))]
-    public void Chinese_EveryMessage_ComesFromTheSatelliteAssembly(string catalog)
+    public void Chinese_EveryMessage_IsShownAsTranslated(string catalog)
     {
         Assembly.Load($"ClusterPanel.{Path.GetRelativePath(Root(), Files[catalog]).Split(Path.DirectorySeparatorChar)[1]}");
         foreach (var (name, template) in Templates(catalog, Translation))
@@ -73,7 +73,7 @@ public sealed class CatalogTests
     [Fact]
     public async Task Chinese_WithInvariantGlobalization_LoadsToo()
     {
-        var test = $"*.{nameof(Chinese_EveryMessage_ComesFromTheSatelliteAssembly)}";
+        var test = $"*.{nameof(Chinese_EveryMessage_IsShownAsTranslated)}";
         var start = new ProcessStartInfo("dotnet", [typeof(CatalogTests).Assembly.Location, "-noColor", "-method", test])
         {
             RedirectStandardOutput = true,

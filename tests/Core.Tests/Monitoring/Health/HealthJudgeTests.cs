@@ -322,8 +322,8 @@ public sealed class HealthJudgeTests
     }
 
     [Theory]
-    [InlineData(3, Healthy, "expires on 2026-01-05")]
-    [InlineData(-1, Degraded, "expired on 2026-01-01")]
+    [InlineData(3, Healthy, "expires on 2026-01-05 UTC")]
+    [InlineData(-1, Degraded, "expired on 2026-01-01 UTC")]
     public void Judge_CertificatesEnd_AreOneFindingWithTheNodesName(int days, HealthLevel level, string end)
     {
         const string File = "/etc/kubernetes/pki/apiserver.crt";
