@@ -35,6 +35,7 @@ public abstract class WebTestContext : BunitContext
         Sessions = new SampleSessions(Time);
         Reader = new FakeClusterApi(Time);
         Services.AddMudServices();
+        Services.AddSingleton(Tab.Storage);
         Services.AddSingleton<TimeProvider>(Time);
         Services.AddSingleton<IHostStore>(Hosts).AddSingleton<ICredentialStore>(Credentials).AddSingleton<IPackageStore>(Packages);
         Services.AddSingleton<IClusterStore>(Clusters).AddSingleton<IHostSessions>(Sessions);
@@ -88,6 +89,8 @@ public abstract class WebTestContext : BunitContext
 
     /// <summary>maria, an administrator unless the test says otherwise.</summary>
     protected FakeAccess Access { get; } = new(name: "maria");
+
+    protected FakeTab Tab { get; } = new();
 
     protected FakeTimeProvider Time { get; }
 

@@ -48,10 +48,13 @@ public sealed class ImportInBrowserTests
         await field.FillAsync(unclosed + "'");
         await browser.Button("Use listed roles").ClickAsync();
         await browser.Button("Add this host").ClickAsync();
-        await AddAsync(browser);
+        await Assertions.Expect(page.GetByLabel("Credential", new() { Exact = true })).Not.ToHaveValueAsync("");
+        await browser.Button("Add and read keys").ClickAsync();
+        await browser.Button("Approve all 1").ClickAsync();
         await Assertions.Expect(page.Locator("dd.count")).ToHaveTextAsync(["1", "1"]);
         await browser.ShootAsync("import-3-roles");
         await browser.Button("Next").ClickAsync();
+        await browser.Button("Change network and certificates").ClickAsync();
         await Assertions.Expect(page.GetByLabel("Pod CIDR")).ToHaveValueAsync("10.8.0.0/16");
         browser.AssertClean();
     }

@@ -98,13 +98,15 @@ public sealed class PreflightTableTests : IAsyncDisposable
     private static async Task RunPreflightAsync(Browser browser, int hosts)
     {
         var page = browser.Page;
+        await page.GotoAsync("/about");
+        await page.EvaluateAsync("sessionStorage.clear()");
         await page.GotoAsync("/clusters/new");
         await page.GetByLabel("Cluster name").FillAsync("first");
         await browser.Button("Next").ClickAsync();
         await ChooseAsync(browser, "n1", "masters", "1");
         await ChooseAsync(browser, $"n[2-{hosts}]", "workers", $"{hosts - 1}");
         await browser.Button("Next").ClickAsync();
-        await Assertions.Expect(page.GetByLabel("Virtual IP")).ToBeVisibleAsync();
+        await Assertions.Expect(browser.Button("Change network and certificates")).ToBeVisibleAsync();
         await browser.Button("Run preflight").ClickAsync();
         await Assertions.Expect(browser.Button("Check again")).ToBeEnabledAsync(new() { Timeout = 120_000 });
     }

@@ -43,6 +43,13 @@ public abstract class FieldBase : ComponentBase
     [Parameter]
     public string? Class { get; set; }
 
+    /// <summary>True if the field takes the focus when it appears.</summary>
+    [Parameter]
+    public bool Focused { get; set; }
+
+    /// <summary>The element that takes the focus.</summary>
+    protected ElementReference Input { get; set; }
+
     protected string Id { get; } = $"f{Guid.NewGuid():N}";
 
     protected string? DescribedBy =>
@@ -53,6 +60,9 @@ public abstract class FieldBase : ComponentBase
     protected string? Invalid => Error is not null ? "true" : null;
 
     protected string InputClass => Mono ? "input mono" : "input";
+
+    protected override Task OnAfterRenderAsync(bool firstRender) =>
+        firstRender && Focused ? Input.FocusAsync().AsTask() : Task.CompletedTask;
 
     protected Task ChangeAsync(ChangeEventArgs e) => ValueChanged.InvokeAsync(e.Value?.ToString());
 }

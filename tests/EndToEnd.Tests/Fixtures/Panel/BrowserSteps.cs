@@ -47,6 +47,8 @@ internal static class BrowserSteps
 
         await browser.ShootAsync("wizard-1-basics");
         await browser.Button("Next").ClickAsync();
+        await browser.Button("Clear").ClickAsync();
+        await Assertions.Expect(page.Locator("dd.count")).ToHaveTextAsync(["0", "0"]);
         foreach (var host in masters.Concat(workers))
         {
             await browser.ChooseRoleAsync(host, masters.Contains(host) ? "Master" : "Worker");
@@ -54,7 +56,7 @@ internal static class BrowserSteps
 
         await browser.ShootAsync("wizard-2-nodes");
         await browser.Button("Next").ClickAsync();
-        await Assertions.Expect(page.GetByLabel("Virtual IP")).ToBeVisibleAsync();
+        await Assertions.Expect(browser.Button("Change network and certificates")).ToBeVisibleAsync();
         await browser.ShootAsync("wizard-3-network");
         await browser.Button("Run preflight").ClickAsync();
         await browser.AcceptWarningsAsync();

@@ -49,7 +49,7 @@ public sealed class ClustersPageTests : WebTestContext
 
         var page = Render<HomePage>();
 
-        Assert.Equal("/clusters/new", page.Find("a[aria-label='Go: Create a cluster']").GetAttribute("href"));
+        Assert.Equal("/clusters/new", Button(page, "Create cluster").GetAttribute("href"));
     }
 
     private static IEnumerable<string?> Links<T>(IRenderedComponent<T> page, string table)

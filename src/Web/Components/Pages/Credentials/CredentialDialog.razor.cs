@@ -26,11 +26,18 @@ public sealed partial class CredentialDialog
     public Credential? Existing { get; set; }
 
     private string ScopeHint =>
-        "Addresses, networks and DNS names of hosts that may use it. Adding other hosts requires an administrator, or the secret again."
-        + (Existing?.Scope is null ? " If empty, it gets the addresses of the first hosts that you add." : "");
+        T("Addresses, networks and DNS names of hosts that may use it. Adding other hosts requires an administrator, or the "
+             + "secret again.")
+        + (Existing?.Scope is null ? " " + T("If empty, it gets the addresses of the first hosts that you add.") : "");
 
     private string StoredSecrets =>
-        (Existing!.Kind == CredentialKind.Password ? "password" : "private key") + (Existing.HasSudoPassword ? ", sudo password" : "");
+        (Existing!.Kind, Existing.HasSudoPassword) switch
+{
+(CredentialKind.Password, false) => T("password"),
+(CredentialKind.Password, true) => T("password, sudo password"),
+(_, false) => T("private key"),
+(_, true) => T("private key, sudo password"),
+};
 
     protected override void OnInitialized()
     {
@@ -49,9 +56,14 @@ public sealed partial class CredentialDialog
     }
 
     // Fields never show a secret again. Text that was entered before must not be saved from a field that looks empty.
-    private void SetReplace()
+    private void SetReplace(bool replace)
     {
-        _replace = !_replace;
+        if (replace == _replace)
+{
+return;
+}
+
+        _replace = replace;
         SetAuthentication(_form.Kind.ToString());
         _form.SudoPassword = null;
     }

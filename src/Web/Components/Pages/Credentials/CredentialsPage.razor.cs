@@ -1,4 +1,3 @@
-using System.Globalization;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
@@ -9,9 +8,6 @@ namespace ClusterPanel.Web.Components.Pages.Credentials;
 public sealed partial class CredentialsPage
 {
     private const int ShownPlaces = 4;
-
-    private const string WhatToAdd =
-        "Add a user that exists on your hosts, with a password or private key, and a sudo password if it is not root. Then add hosts.";
 
     private IReadOnlyList<Credential>? _credentials;
     private ILookup<Guid, string> _hosts = Array.Empty<Host>().ToLookup(h => h.CredentialId, h => h.Name);
@@ -28,6 +24,8 @@ public sealed partial class CredentialsPage
     [Inject]
     public required TimeProvider Time { get; init; }
 
+    private static string WhatToAdd => T("Add a user that exists on your hosts, with a password or private key, and a sudo password if it is not root. Then add hosts.");
+
     protected override Task OnInitializedAsync() => LoadAsync();
 
     private async Task LoadAsync()
@@ -39,12 +37,9 @@ public sealed partial class CredentialsPage
     private static string ScopeOf(Credential credential) =>
         credential.Scope switch
         {
-            null => "set by its first hosts",
-            { Text.Length: 0 } => "no new hosts",
-            { Places: { Count: > ShownPlaces } places } => string.Create(
-                CultureInfo.InvariantCulture,
-                $"{string.Join(", ", places.Take(ShownPlaces))} and {places.Count - ShownPlaces} more"
-            ),
+            null => T("set by its first hosts"),
+            { Text.Length: 0 } => T("no new hosts"),
+            { Places: { Count: > ShownPlaces } places } => T("{0} and {1} more", string.Join(", ", places.Take(ShownPlaces)), places.Count - ShownPlaces),
             var scope => scope.Text,
         };
 
@@ -52,7 +47,7 @@ public sealed partial class CredentialsPage
     {
         var parameters = new DialogParameters<CredentialDialog> { { d => d.Existing, credential } };
         var dialog = await Dialogs.ShowAsync<CredentialDialog>(
-            credential is null ? "Add credential" : $"Edit {credential.Name}",
+            credential is null ? T("Add credential") : T("Edit {0}", credential.Name),
             parameters
         );
         var result = await dialog.Result;
@@ -67,18 +62,18 @@ public sealed partial class CredentialsPage
     private async Task ShowPublicKeyAsync(Credential credential)
     {
         var parameters = new DialogParameters<PublicKeyDialog> { { d => d.Credential, credential } };
-        var dialog = await Dialogs.ShowAsync<PublicKeyDialog>($"Public key of {credential.Name}", parameters);
+        var dialog = await Dialogs.ShowAsync<PublicKeyDialog>(T("Public key of {0}", credential.Name), parameters);
         await dialog.Result;
     }
 
     private async Task DeleteAsync(Credential credential)
     {
         await Dialogs.ConfirmAsync(
-            $"Delete {credential.Name}?",
-            "Delete credential",
+            T("Delete {0}?", credential.Name),
+            T("Delete credential"),
             () => Credentials.DeleteAsync(credential.Id, CancellationToken.None),
             null,
-            "Its secrets are deleted permanently. A credential that hosts use cannot be deleted."
+            T("Its secrets are deleted permanently. A credential that hosts use cannot be deleted.")
         );
         await LoadAsync();
     }

@@ -9,11 +9,7 @@ namespace ClusterPanel.Web.Components.Pages.Hosts;
 
 public sealed partial class AddHostsDialog
 {
-    private const string Example = "master1 10.0.0.11\nmaster2 10.0.0.12\nworker1 10.0.0.21:2222 admin";
-
-    private const string ListHint =
-        "One per line: name address[:port] [user]. Tables from spreadsheets work too, with a header row if they have other columns. "
-        + "A range adds several hosts: web1 10.0.0.21-10.0.0.25.";
+    internal const string Example = "master1 10.0.0.11\nmaster2 10.0.0.12\nworker1 10.0.0.21:2222 admin";
 
     private readonly FieldErrors _errors = new();
     private readonly RepeatedSecrets _secrets = new();
@@ -48,6 +44,9 @@ public sealed partial class AddHostsDialog
     public Host? Previous { get; set; }
 
     private Credential? Chosen => _credentials?.FirstOrDefault(c => c.Id.ToString() == _credential);
+
+    private static string ListHint => T("One per line: name address[:port] [user]. Tables from spreadsheets work too, with a header row if they have other columns. "
+        + "A range adds several hosts: web1 10.0.0.21-10.0.0.25.");
 
     protected override async Task OnInitializedAsync()
     {
@@ -98,7 +97,7 @@ public sealed partial class AddHostsDialog
                 "network",
                 found.Count > 0
                     ? string.Join('\n', found)
-                    : throw new InvalidInputException("network", "The panel found no SSH server there that is not in the inventory.")
+                    : throw new InvalidInputException("network", T("The panel found no SSH server there that is not in the inventory."))
             );
         }
         catch (InvalidInputException e)
@@ -122,7 +121,7 @@ public sealed partial class AddHostsDialog
         _text =
             text.Length <= FieldBase.MaximumLength
                 ? text
-                : throw new InvalidInputException(source, "The list would be too long. Add the hosts in several steps.");
+                : throw new InvalidInputException(source, T("The list would be too long. Add the hosts in several steps."));
     }
 
     private async Task AddAsync(bool onlyValid)
@@ -169,6 +168,6 @@ public sealed partial class AddHostsDialog
     private async Task<(IReadOnlyList<NewHost> Hosts, string Refused)> SeparateAsync()
     {
         var (hosts, rest) = HostList.Separate(_text ?? "", await Hosts.ListAsync(CancellationToken.None));
-        return hosts.Count > 0 ? (hosts, rest) : throw new InvalidInputException("list", "None of these hosts can be added.");
+        return hosts.Count > 0 ? (hosts, rest) : throw new InvalidInputException("list", T("None of these hosts can be added."));
     }
 }

@@ -23,7 +23,7 @@ internal static class HostDialogs
         {
             var parameters = new DialogParameters<AddHostsDialog> { { d => d.Text, text }, { d => d.Previous, previous } };
             var dialog = await dialogs.ShowAsync<AddHostsDialog>(
-                "Add hosts",
+                T("Add hosts"),
                 parameters,
                 new DialogOptions { MaxWidth = MaxWidth.Medium, FullWidth = true }
             );
@@ -44,7 +44,7 @@ internal static class HostDialogs
     public static async Task LabelHostsAsync(this IDialogService dialogs, IReadOnlyList<Host> hosts)
     {
         var parameters = new DialogParameters<LabelDialog> { { d => d.Hosts, hosts } };
-        var dialog = await dialogs.ShowAsync<LabelDialog>($"Labels of {Show.Hosts(hosts.Select(h => h.Name))}", parameters);
+        var dialog = await dialogs.ShowAsync<LabelDialog>(T("Labels of {0}", Show.Hosts(hosts.Select(h => h.Name))), parameters);
         await dialog.Result;
     }
 
@@ -67,7 +67,7 @@ internal static class HostDialogs
     public static async Task ApproveKeysAsync(this IDialogService dialogs, IReadOnlyList<Host> hosts)
     {
         var parameters = new DialogParameters<ApproveKeysDialog> { { d => d.Hosts, hosts } };
-        var dialog = await dialogs.ShowAsync<ApproveKeysDialog>("Approve host keys", parameters, Dialogs.Wide);
+        var dialog = await dialogs.ShowAsync<ApproveKeysDialog>(T("Approve host keys"), parameters, Dialogs.Wide);
         await dialog.Result;
     }
 }

@@ -9,7 +9,6 @@ namespace ClusterPanel.Web.Components.Pages.Hosts;
 
 public sealed partial class HostPage
 {
-    private static readonly IReadOnlyList<Crumb> Crumbs = [new("Hosts", "/hosts")];
     private Host? _host;
     private Host? _bastion;
     private Credential? _credential;
@@ -35,7 +34,9 @@ public sealed partial class HostPage
     [Parameter]
     public Guid Id { get; set; }
 
-    private string NotCleaned => _cluster!.Spec.IsNotCleaned(Id) ? ", removed and not cleaned" : "";
+    private static IReadOnlyList<Crumb> Crumbs => [new(T("Hosts"), "/hosts")];
+
+    private string NotCleaned => _cluster!.Spec.IsNotCleaned(Id) ? T(", removed and not cleaned") : "";
 
     protected override Task OnParametersSetAsync() => LoadAsync();
 
@@ -51,7 +52,7 @@ public sealed partial class HostPage
     private async Task EditAsync()
     {
         var parameters = new DialogParameters<EditHostDialog> { { d => d.Host, _host! } };
-        var dialog = await Dialogs.ShowAsync<EditHostDialog>($"Connection of {_host!.Name}", parameters);
+        var dialog = await Dialogs.ShowAsync<EditHostDialog>(T("Connection of {0}", _host!.Name), parameters);
         if (await dialog.Result is { Canceled: false })
         {
             await LoadAsync();
@@ -100,7 +101,7 @@ public sealed partial class HostPage
     private async Task ReviewAsync()
     {
         var parameters = new DialogParameters<ChangedKeyDialog> { { d => d.Host, _host! } };
-        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>($"New host key of {_host!.Name}", parameters);
+        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>(T("New host key of {0}", _host!.Name), parameters);
         await dialog.Result;
         await LoadAsync();
     }

@@ -33,7 +33,7 @@ public sealed partial class HostView
 
     /// <summary>"1–100 of 300".</summary>
     public string Range =>
-        string.Create(CultureInfo.InvariantCulture, $"{_first + 1}–{Math.Min(_first + PageSize, Matching.Count)} of {Matching.Count}");
+        T("{0}–{1} of {2}", _first + 1, Math.Min(_first + PageSize, Matching.Count), Matching.Count);
 
     public void Show(IReadOnlyList<HostRow> rows, HostFilter filter)
     {

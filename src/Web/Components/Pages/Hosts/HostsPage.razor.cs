@@ -66,8 +66,12 @@ public sealed partial class HostsPage
             .Order(StringComparer.OrdinalIgnoreCase);
 
     private string Count =>
-        (_view.Matching.Count < _hosts!.Count ? $"{_view.Matching.Count} of " : "")
-        + $"{_hosts.Count} {(_hosts.Count == 1 ? "host" : "hosts")}";
+        (_view.Matching.Count, _hosts!.Count) switch
+{
+(0, 1) => T("0 of 1 host"),
+(1, 1) => T("1 host"),
+var (matching, all) => matching < all ? T("{0} of {1} hosts", matching, all) : T("{0} hosts", all),
+};
 
     // The export has the same filters as the page.
     private string ExportAddress => "/hosts.csv" + new Uri(Navigation.Uri).Query;
@@ -120,7 +124,7 @@ public sealed partial class HostsPage
     private async Task ReviewChangedAsync(Host host)
     {
         var parameters = new DialogParameters<ChangedKeyDialog> { { d => d.Host, host } };
-        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>($"New host key of {host.Name}", parameters);
+        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>(T("New host key of {0}", host.Name), parameters);
         await dialog.Result;
         await LoadAsync();
     }
@@ -170,13 +174,13 @@ public sealed partial class HostsPage
     {
         var names = Show.Hosts(hosts.Select(h => h.Name));
         await Dialogs.ConfirmAsync(
-            $"Delete {names}?",
-            hosts.Count == 1 ? "Delete host" : "Delete hosts",
+            T("Delete {0}?", names),
+            hosts.Count == 1 ? T("Delete host") : T("Delete hosts"),
             () => DeleteEachAsync(hosts),
             null,
             hosts.Count == 1
-                ? "The panel deletes this host and its approved key from the inventory. Nothing changes on the host itself."
-                : "The panel deletes these hosts and their approved keys from the inventory. Nothing changes on the hosts themselves."
+                ? T("The panel deletes this host and its approved key from the inventory. Nothing changes on the host itself.")
+                : T("The panel deletes these hosts and their approved keys from the inventory. Nothing changes on the hosts themselves.")
         );
         await LoadAsync();
     }
@@ -199,7 +203,7 @@ public sealed partial class HostsPage
 
         if (refused.Count > 0)
         {
-            var others = refused.Count > MostReasons ? $" {refused.Count - MostReasons} more hosts were not deleted." : "";
+            var others = refused.Count > MostReasons ? " " + T("{0} more hosts were not deleted.", refused.Count - MostReasons) : "";
             throw new Core.ConflictException(string.Join(" ", refused.Take(MostReasons)) + others);
         }
     }

@@ -2,7 +2,7 @@ using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Web.Components.Pages.Hosts;
 
-/// <summary>A host in the dialog that approves keys.</summary>
+/// <summary>A host whose key is being approved.</summary>
 public sealed class KeyRow(Host host)
 {
     public Host Host { get; set; } = host;

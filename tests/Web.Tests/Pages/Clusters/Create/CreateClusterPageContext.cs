@@ -18,6 +18,15 @@ public abstract class CreateClusterPageContext : WebTestContext
         return Render<CreateClusterPage>();
     }
 
+    protected async Task<IRenderedComponent<CreateClusterPage>> ReloadAsync()
+    {
+        await DisposeComponentsAsync();
+        return Render<CreateClusterPage>();
+    }
+
+    protected static string Roles(IRenderedComponent<CreateClusterPage> page) =>
+        string.Join('+', page.FindAll("dd.count").Select(c => c.TextContent));
+
     protected static void ToNodes(IRenderedComponent<CreateClusterPage> page)
     {
         Field(page, "Cluster name").Change("demo");
@@ -29,6 +38,10 @@ public abstract class CreateClusterPageContext : WebTestContext
         ToNodes(page);
         Button(page, "Suggest: 3 masters, the rest workers").Click();
         Button(page, "Next").Click();
+        if (Button(page, "Change network and certificates") is var fold && fold.GetAttribute("aria-expanded") == "false")
+        {
+            fold.Click();
+        }
     }
 
     protected static void ToPreflight(IRenderedComponent<CreateClusterPage> page)

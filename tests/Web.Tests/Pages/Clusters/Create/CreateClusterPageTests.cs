@@ -14,11 +14,20 @@ namespace ClusterPanel.Web.Tests.Pages;
 public sealed class CreateClusterPageTests : CreateClusterPageContext
 {
     [Fact]
-    public void Wizard_NoHostsAndPackages_LeadsToTheirPages()
+    public async Task Wizard_NoPackage_BuildsOneForTheChosenHostsAndSelectsIt()
     {
-        var page = Render<CreateClusterPage>();
+        var page = await OpenAsync(packages: 0);
+        ToNodes(page);
+        Assert.Empty(Builds.Orders);
 
-        Assert.Equal(["/hosts", "/packages/build", "/packages", "/apply"], page.FindAll(".empty a").Select(a => a.GetAttribute("href")));
+        await ClickAsync(page, "Build package and continue");
+        page = await ReloadAsync();
+        Assert.Equal("amd64", Assert.Single(Builds.Orders).Architecture);
+        Assert.True(Button(page, "Run preflight").HasAttribute("disabled"));
+        var package = await Packages.AddAsync(Samples.Package(), Samples.Seeded, Token);
+        Builds.All = [Builds.All[0] with { PackageId = package.Id }];
+
+        await UntilAsync(() => Assert.Equal(package.Id, page.FindComponent<NetworkStep>().Instance.Model.Request.PackageId));
     }
 
     [Fact]
@@ -83,6 +92,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
     {
         var page = await OpenAsync();
         ToNodes(page);
+        Button(page, "Clear").Click();
 
         await page.InvokeAsync(() => Button(page, "Next").Click());
 
@@ -95,6 +105,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
     {
         var page = await OpenAsync();
         ToNodes(page);
+        Button(page, "Clear").Click();
 
         Choose(page, "master1", "Master");
         Choose(page, "master2", "Master");
@@ -109,6 +120,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
         var page = Render<CreateClusterPage>();
         Field(page, "Cluster name").Change("second");
         await page.InvokeAsync(() => Button(page, "Next").Click());
+        await ClickAsync(page, "Choose existing hosts");
 
         Assert.Empty(page.FindAll("input[type=radio]"));
         Assert.Contains($"it is in cluster {cluster.Name}", page.Markup, StringComparison.Ordinal);

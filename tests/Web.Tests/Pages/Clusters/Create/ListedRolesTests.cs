@@ -18,6 +18,7 @@ public sealed class ListedRolesTests : CreateClusterPageContext
         Assert.Contains("Not in the inventory: 10.0.0.23", page.Markup, StringComparison.Ordinal);
         Assert.DoesNotContain("zq7x", page.Markup, StringComparison.Ordinal);
         Button(page, "Next").Click();
+        Button(page, "Change network and certificates").Click();
         Assert.Equal("10.8.0.0/16", Field(page, "Pod CIDR").GetAttribute("value"));
     }
 

@@ -301,9 +301,11 @@ public sealed class ChangeNodesPageTests : WebTestContext
         Assert.Contains("0 masters and 2 workers to add", page.Markup, StringComparison.Ordinal);
         Assert.Contains("Not in the inventory: 10.0.0.33", page.Markup, StringComparison.Ordinal);
         Assert.Contains("master1: it is in cluster demo.", page.Markup, StringComparison.Ordinal);
-        var dialogs = RenderDialogs();
-        await page.InvokeAsync(() => Button(page, "Add this host").Click());
-        Assert.Equal("host-10-0-0-33 10.0.0.33", Field(dialogs, "Host list").GetAttribute("value"));
+        await ClickAsync(page, "Add this host");
+        await page.InvokeAsync(() => page.Find("form").SubmitAsync());
+        await UntilAsync(() => Button(page, "Approve all 1"));
+        await ClickAsync(page, "Approve all 1");
+        await UntilAsync(() => Assert.Contains("0 masters and 3 workers to add", page.Markup, StringComparison.Ordinal));
     }
 
     [Fact]

@@ -52,18 +52,37 @@ public sealed class CreateClusterModel
 
     public bool IsSimulator => Package?.Manifest.IsSimulator == true;
 
+    /// <summary>The version to build while no package is selected, or null.</summary>
+    internal PackageToBuild? ToBuild { get; set; }
+
+    /// <summary>The hosts that the user is adding to the inventory, or null.</summary>
+    internal HostIntake? Intake { get; set; }
+
+    /// <summary>What the user must enter again since the draft was restored.</summary>
+    internal Omitted Omitted { get; set; }
+
+    /// <summary>True while the hosts were selected by the page, not by the user.</summary>
+    internal bool IsProposal { get; set; }
+
+    internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(h => NotEligible(h) is null)];
+
+    /// <summary>The eligible hosts, except bastions and those that have failed.</summary>
+    internal IReadOnlyList<Host> Free => [.. Eligible.Where(h => h.LastError is null).ExceptBy(Inventory.Select(h => h.BastionId), h => h.Id)];
+
+    private IEnumerable<Guid> Chosen => Request.MasterHostIds.Concat(Request.WorkerHostIds);
+
     public Cluster? ClusterOf(Host host) => Clusters.FirstOrDefault(c => c.Spec.Holds(host.Id));
 
     /// <summary>Why a host cannot be selected, or null.</summary>
     public string? NotEligible(Host host) =>
         host.Condition switch
         {
-            HostCondition.KeyChanged => "its host key has changed",
-            HostCondition.KeyNotRead or HostCondition.WaitsForApproval => "its host key is not approved",
-            _ when host.Facts is null => "its facts were not read yet",
+            HostCondition.KeyChanged => T("its host key has changed"),
+            HostCondition.KeyNotRead or HostCondition.WaitsForApproval => T("its host key is not approved"),
+            _ when host.Facts is null => T("its facts were not read yet"),
             _ when ClusterOf(host) is { } cluster => cluster.Spec.IsNotCleaned(host.Id)
-                ? $"it left cluster {cluster.Name} and was not cleaned: see that cluster's page"
-                : $"it is in cluster {cluster.Name}",
+                ? T("it left cluster {0} and was not cleaned: see that cluster's page", cluster.Name)
+                : T("it is in cluster {0}", cluster.Name),
             _ => null,
         };
 
@@ -75,12 +94,13 @@ public sealed class CreateClusterModel
         SetHosts(hosts);
     }
 
-    /// <summary>Replaces all values with those of a cluster file.</summary>
+    /// <summary>Replaces all values with those of a cluster file or a draft.</summary>
     public void BeginWith(ClusterRequest request, BackupSchedule? schedule)
     {
         (Request, FileSchedule, BacksUp, Preflight, Preview) = (request, schedule, schedule is not null, null, null);
         Errors.Clear();
-        Hosts.Where(h => NotEligible(h) is not null).ToList().ForEach(h => Choose(h.Id, null));
+        (ToBuild, IsProposal, Omitted, Intake) = (null, false, Omitted.None, Eligible.Count == 0 ? new() : null);
+        Chosen.Except(Eligible.Select(h => h.Id)).ToList().ForEach(id => Choose(id, null));
         if (Package is not null)
         {
             ChooseNetwork(request.PackageId, request.CniManifest);
@@ -121,6 +141,52 @@ public sealed class CreateClusterModel
         }
     }
 
+    internal void ChoosePackage(Guid? id)
+    {
+        ToBuild = null;
+        ChooseNetwork(id, null);
+    }
+
+    /// <summary>Selects the only package that has appeared, if the user expects it or has none and is not building one.</summary>
+    internal void ChooseNewPackage(IReadOnlyList<Guid> known, bool isExpected = false)
+    {
+        var fresh = Packages.Where(p => p.Obstacle is null).Select(p => p.Id).Except(known).ToList();
+        if (fresh is [var only] && (isExpected || (Package is null && ToBuild?.BuildId is null)))
+        {
+            ChoosePackage(only);
+        }
+    }
+
+    /// <summary>Selects all free hosts if there are at most so many, or asks for new ones if there are none.</summary>
+    internal void OfferHosts(int most)
+    {
+        Intake ??= Eligible.Count == 0 ? new() : null;
+        if (!Chosen.Any() && Free.Count <= most)
+        {
+            Propose(Free);
+            IsProposal = true;
+        }
+    }
+
+    /// <summary>Gives a role to those of these hosts that have none. A cluster that has masters gets workers.</summary>
+    internal void Propose(IEnumerable<Host> hosts)
+    {
+        var open = hosts.Where(h => NotEligible(h) is null).ExceptBy(Chosen, h => h.Id).ToList();
+        var masters = Request.Members.Count + Request.MasterHostIds.Count == 0 ? RoleProposal.Masters(open) : [];
+        open.ForEach(h => Choose(h.Id, masters.Contains(h) ? NodeRole.ControlPlane : NodeRole.Worker));
+    }
+
+    /// <summary>A user who names hosts means those, and not also the ones that the page has selected.</summary>
+    internal void DropProposal()
+    {
+        if (IsProposal)
+        {
+            ClearRoles();
+        }
+    }
+
+    internal void ClearRoles() => (Request.MasterHostIds, Request.WorkerHostIds, IsProposal) = ([], [], false);
+
     public void SetHosts(IReadOnlyList<Host> hosts)
     {
         Inventory = hosts;
@@ -133,6 +199,7 @@ public sealed class CreateClusterModel
     /// <summary>Gives a list's roles to its eligible hosts. A new cluster also gets its CIDRs.</summary>
     public void Use(ListedCluster list)
     {
+        DropProposal();
         List = Request.Members.Count == 0 ? list : new(list.Hosts);
         foreach (var listed in list.Hosts)
         {
@@ -152,6 +219,7 @@ public sealed class CreateClusterModel
     /// <summary>Sets a host's role, or removes it.</summary>
     public void Choose(Guid hostId, NodeRole? role)
     {
+        IsProposal = false;
         Request.MasterHostIds.Remove(hostId);
         Request.WorkerHostIds.Remove(hostId);
         switch (role)

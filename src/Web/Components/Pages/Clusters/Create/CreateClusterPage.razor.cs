@@ -6,16 +6,28 @@ using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Components.Authorization;
+using Microsoft.AspNetCore.Components.Server.ProtectedBrowserStorage;
+using Microsoft.AspNetCore.Components.Web;
 using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 
 public sealed partial class CreateClusterPage
 {
+    private const int NodesIndex = 1;
+    private const int NetworkIndex = 2;
     private const int PreflightIndex = 3;
-    private const int LastStep = 4;
-    private static readonly IReadOnlyList<Crumb> Crumbs = [new("Clusters", "/clusters")];
-    private readonly CreateClusterModel _model = new();
+    private const int PlanIndex = 4;
+
+    // More free hosts are a stock for several clusters.
+    private const int MostProposed = 10;
+
+    private static readonly string?[] StepNames = [null, "nodes", "network", "preflight", "plan"];
+    private CreateClusterModel _model = new();
+    private DraftStore? _drafts;
+    private int? _stepOfUrl;
+    private bool _returnsToPlan;
     private int _step;
     private bool _loaded;
     private bool _busy;
@@ -41,78 +53,187 @@ public sealed partial class CreateClusterPage
     [Inject]
     public required NavigationManager Navigation { get; init; }
 
+    [Inject]
+    public required ProtectedSessionStorage Storage { get; init; }
+
+    [Inject]
+    public required AuthenticationStateProvider Authentication { get; init; }
+
+    [Inject]
+    public required IDialogService Dialogs { get; init; }
+
+    [SupplyParameterFromQuery]
+    public string? Step { get; set; }
+
+    private static IReadOnlyList<Crumb> Crumbs => [new(T("Clusters"), "/clusters")];
+
+    private static string[] Titles =>
+        [T("Name and package"), T("Masters and workers"), T("Network and certificates"), T("Preflight"), T("Plan")];
+
     private string NextText =>
         _step switch
         {
-            PreflightIndex - 1 => "Run preflight",
-            PreflightIndex => "Review plan",
-            _ => "Next",
+            NodesIndex when _model.ToBuild is { BuildId: null } => T("Build package and continue"),
+            NetworkIndex => T("Run preflight"),
+            PreflightIndex => T("Review plan"),
+            PlanIndex => _busy ? T("Starting…") : T("Create cluster"),
+            _ => T("Next"),
+        };
+
+    private string? Hint =>
+        _step switch
+        {
+            _ when _model.Errors is { Any: true, General: null } => T("Correct the entries and try again."),
+            NodesIndex when _model.Request.MasterHostIds.Count == 0 => T("Choose at least one master."),
+            NodesIndex => T("Check the role of each host."),
+            NetworkIndex when _model.ToBuild is not null => T("The wizard continues when the package is ready."),
+            PreflightIndex when _model.Preflight is null => T("All hosts must pass, and you must accept any warnings."),
+            PlanIndex when _model is { Preview: not null, CanCreate: false } => T("Confirm the addresses above."),
+            _ => null,
         };
 
     private bool CanContinue =>
-        !_busy
-        && _step switch
+        _step switch
         {
+            NetworkIndex => _model.ToBuild is null,
             PreflightIndex => _model.Preflight?.Passed == true,
-            LastStep => _model.CanCreate,
+            PlanIndex => !_busy && _model.CanCreate,
             _ => true,
         };
 
     protected override async Task OnInitializedAsync()
     {
-        _model.SetHosts(await Hosts.ListAsync(Leaving));
-        _model.Packages = await Packages.ListAsync(Leaving);
-        _model.Clusters = await Clusters.ListAsync(Leaving);
-
-        // A package that cannot be used is selected only if there is no other one, and the page says why.
-        var usable = _model.Packages.Where(p => p.Obstacle is null).ToList();
-        _model.ChooseNetwork((usable.Count > 0 ? usable : _model.Packages) is [var only] ? only.Id : null, null);
+        var drafts = new DraftStore(Storage, (await Authentication.GetAuthenticationStateAsync()).User.Identity?.Name);
+        _model = await NewModelAsync();
         if (HostList.ValidPart(Navigation.HistoryEntryState ?? "") is { HasOnlyHosts: false } list)
         {
+            // Without the list in the history, a return to this page finds the draft.
             _model.Use(list);
+            Navigation.NavigateTo(Navigation.Uri, replace: true);
+        }
+        else
+        {
+            (await drafts.ReadAsync())?.Restore(_model);
         }
 
-        _loaded = true;
+        _model.OfferHosts(MostProposed);
+        _drafts = drafts;
     }
 
-    private void OnReport(PreflightReport? report) => _model.Preflight = report;
-
-    private void DiscardResults() => (_model.Preflight, _model.Preview) = (null, null);
-
-    // Back is always possible. Forward is possible one step at a time, and only if Core accepts the fields.
-    private async Task OnInteractionAsync(StepperInteractionEventArgs args)
+    protected override async Task OnParametersSetAsync()
     {
-        if (args.Action == StepAction.Activate && args.StepIndex <= _step)
+        var wanted = Math.Max(0, Array.IndexOf(StepNames, Step));
+        if (_drafts is not null && wanted != _stepOfUrl)
         {
-            _model.Errors.Clear();
+            _stepOfUrl = wanted;
+            if (wanted != _step)
+            {
+                await MoveAsync(wanted, replace: true);
+            }
+
+            _loaded = true;
+        }
+    }
+
+    protected override Task OnAfterRenderAsync(bool firstRender) => _drafts?.SaveAsync(_model) ?? Task.CompletedTask;
+
+    private async Task<CreateClusterModel> NewModelAsync()
+    {
+        var model = new CreateClusterModel { Packages = await Packages.ListAsync(Leaving), Clusters = await Clusters.ListAsync(Leaving) };
+        model.SetHosts(await Hosts.ListAsync(Leaving));
+
+        // A package that cannot be used is selected only if there is no other one, and the page says why.
+        var usable = model.Packages.Where(p => p.Obstacle is null).ToList();
+        model.ChoosePackage((usable.Count > 0 ? usable : model.Packages) is [var only] ? only.Id : null);
+        model.ToBuild = model.Packages.Count == 0 ? new(BasicsStep.Versions(Time).First()) : null;
+        return model;
+    }
+
+    private async Task StartOverAsync()
+    {
+        var effect = T("The wizard starts again. Hosts, credentials and packages that you have added stay in the panel.");
+        if (await Dialogs.ConfirmAsync(T("Discard the draft?"), T("Discard"), () => _drafts!.DiscardAsync(_model), null, effect))
+        {
+            _model = await NewModelAsync();
+            _model.OfferHosts(MostProposed);
+            await MoveAsync(0);
+        }
+    }
+
+    private void ClearErrors() => _model.Errors.Clear();
+
+    private Task OnReportAsync(PreflightReport? report)
+    {
+        _model.Preflight = _step >= PreflightIndex ? report : null;
+        return _returnsToPlan && report is { Passed: true } ? MoveAsync(PlanIndex, replace: true) : Task.CompletedTask;
+    }
+
+    // The button of the next step appears in the same place. A double click must not start a plan that nobody has read.
+    private Task ClickAsync(MouseEventArgs? click) => click?.Detail > 1 ? Task.CompletedTask : ContinueAsync();
+
+    private async Task ContinueAsync()
+    {
+        if (_step == PlanIndex)
+        {
+            await StartAsync();
+        }
+        else if (!_busy && CanContinue)
+        {
+            _model.Omitted = _step == NetworkIndex ? Omitted.None : _model.Omitted;
+            _busy = true;
+            await MoveAsync(_step + 1);
+            _busy = false;
+        }
+    }
+
+    // Back is always possible. Forward, also by URL, ends at the first step that is incomplete.
+    private async Task MoveAsync(int wanted, bool replace = false)
+    {
+        ClearErrors();
+        var start = (_step, _stepOfUrl);
+        var reached = wanted > _step ? await ReachableAsync(wanted) : wanted;
+        if (start != (_step, _stepOfUrl) || Leaving.IsCancellationRequested)
+        {
+            // The user has gone elsewhere in the meantime.
             return;
         }
 
-        args.Cancel = args.Action != StepAction.Complete || !await CompleteAsync();
+        _returnsToPlan = wanted == PlanIndex && reached == PreflightIndex && _step < PreflightIndex;
+        _step = reached;
+        _model.Preflight = _step < PreflightIndex ? null : _model.Preflight;
+        if (_step != _stepOfUrl)
+        {
+            Navigation.NavigateTo(Navigation.GetUriWithQueryParameter("step", StepNames[_step]), replace: replace);
+        }
     }
 
-    private async Task<bool> CompleteAsync()
+    private async Task<int> ReachableAsync(int wanted)
     {
-        // A second click may arrive before the first one is handled.
-        if (_busy || !CanContinue || _step >= LastStep)
+        var limit = _model switch
         {
-            return false;
-        }
-
-        _busy = true;
+            { Intake: not null } or { Request.MasterHostIds: [] } => NodesIndex,
+            { ToBuild: not null } or { Omitted: not Omitted.None } => NetworkIndex,
+            { Preflight.Passed: true } => PlanIndex,
+            _ => PreflightIndex,
+        };
         try
         {
             _model.Preview = await PreviewAsync();
-            return _step < LastStep - 1 || _model.Preview is not null;
         }
         catch (InvalidInputException e)
         {
-            return _model.Accept(e.Errors, _step);
+            _model.Preview = null;
+            var errors = e.Errors.Where(f => f.Field != "package" || _model.ToBuild is null).ToList();
+            for (var step = _step; step < wanted && step <= limit; step++)
+            {
+                if (!_model.Accept(errors, step))
+                {
+                    return step;
+                }
+            }
         }
-        finally
-        {
-            _busy = false;
-        }
+
+        return Math.Min(wanted, limit);
     }
 
     private async Task<PlanPreview> PreviewAsync()
@@ -136,6 +257,8 @@ public sealed partial class CreateClusterPage
             {
                 await Backups.SaveScheduleAsync(schedule, CancellationToken.None);
             }
+
+            await _drafts!.DiscardAsync(_model);
 
             // Stays busy, because the user leaves the page.
             Navigation.NavigateTo($"/deployments/{deployment.Id}");

@@ -1,7 +1,4 @@
-using System.Globalization;
 using ClusterPanel.Core.Etcd;
-using ClusterPanel.Core.Hosts;
-using Microsoft.AspNetCore.Components;
 
 namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 
@@ -10,45 +7,27 @@ public sealed partial class NodesStep
     /// <summary>Names of this step's fields in errors.</summary>
     public static readonly string[] Fields = ["masters", "workers", "addresses", "labels"];
 
-    [Parameter, EditorRequired]
-    public required CreateClusterModel Model { get; set; }
-
-    /// <summary>Called when the selection of hosts has changed.</summary>
-    [Parameter]
-    public EventCallback OnChanged { get; set; }
-
     private List<Guid> Masters => Model.Request.MasterHostIds;
 
     private List<Guid> Workers => Model.Request.WorkerHostIds;
 
-    private IReadOnlyList<Host> Eligible => [.. Model.Hosts.Where(h => Model.NotEligible(h) is null)];
-
-    private int SuggestedMasters => Eligible.Count >= 3 ? 3 : 1;
-
     private string Suggestion =>
-        string.Create(
-            CultureInfo.InvariantCulture,
-            $"Suggest: {SuggestedMasters} {(SuggestedMasters == 1 ? "master" : "masters")}, the rest workers"
-        );
+        RoleProposal.Masters(Model.Free).Count is > 1 and var masters
+            ? T("Suggest: {0} masters, the rest workers", masters)
+            : T("Suggest: 1 master, the rest workers");
 
     private string? Advice => MasterCount.Advice(Masters.Count)?.ToString();
 
-    // Through this component, because it shows the number of selected hosts.
-    private Task ChangedAsync() => OnChanged.InvokeAsync();
-
     private Task SuggestAsync()
     {
-        (Model.Request.MasterHostIds, Model.Request.WorkerHostIds) = (
-            [.. Eligible.Take(SuggestedMasters).Select(h => h.Id)],
-            [.. Eligible.Skip(SuggestedMasters).Select(h => h.Id)]
-        );
+        Model.ClearRoles();
+        Model.Propose(Model.Free);
         return OnChanged.InvokeAsync();
     }
 
     private Task ClearAsync()
     {
-        Masters.Clear();
-        Workers.Clear();
+        Model.ClearRoles();
         return OnChanged.InvokeAsync();
     }
 }

@@ -15,16 +15,30 @@ public sealed partial class AddNodesPage
     [Inject]
     public required HostService Hosts { get; init; }
 
+    [Inject]
+    public required NavigationManager Navigation { get; init; }
+
     private List<Guid> Masters => _model.Request.MasterHostIds;
 
     private List<Guid> Workers => _model.Request.WorkerHostIds;
 
     private string Chosen =>
-        $"{Masters.Count} {(Masters.Count == 1 ? "master" : "masters")} and "
-        + $"{Workers.Count} {(Workers.Count == 1 ? "worker" : "workers")} to add";
+        (Masters.Count, Workers.Count) switch
+        {
+            (0, 0) => T("Choose a role for at least one host."),
+            (1, 1) => T("1 master and 1 worker to add"),
+            (1, var workers) => T("1 master and {0} workers to add", workers),
+            (var masters, 1) => T("{0} masters and 1 worker to add", masters),
+            var (masters, workers) => T("{0} masters and {1} workers to add", masters, workers),
+        };
 
-    protected override async Task OnLoadedAsync() =>
+    protected override async Task OnLoadedAsync()
+    {
         _model.BeginFor(Cluster, await Clusters.ListAsync(Leaving), await Hosts.ListAsync(Leaving));
+        _model.OfferHosts(most: 1);
+    }
+
+    private void Leave() => Navigation.NavigateTo($"/clusters/{Id}");
 
     private void Changed() => (_change, _report) = (null, null);
 

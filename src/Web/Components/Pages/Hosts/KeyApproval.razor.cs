@@ -2,19 +2,14 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using Microsoft.AspNetCore.Components;
 using Microsoft.AspNetCore.Components.Forms;
-using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Hosts;
 
-public sealed partial class ApproveKeysDialog
+public sealed partial class KeyApproval
 {
-    private const string KnownHostsHint =
-        "~/.ssh/known_hosts of a computer that knows these hosts, or the output of ssh-keyscan from a network you trust.";
-
     // A table of thousands of hosts takes a while to draw.
     private static readonly TimeSpan RefreshPause = TimeSpan.FromMilliseconds(200);
 
-    private List<KeyRow> _rows = [];
     private string? _knownHosts;
     private string? _knownHostsError;
     private bool _isRefreshDue;
@@ -25,50 +20,48 @@ public sealed partial class ApproveKeysDialog
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    [CascadingParameter]
-    public IMudDialogInstance Dialog { get; set; } = default!;
+    [Parameter, EditorRequired]
+    public required IReadOnlyList<KeyRow> Rows { get; set; }
 
-    /// <summary>The hosts whose keys need approval.</summary>
+    /// <summary>Called when rows have reached another stage.</summary>
     [Parameter]
-    public IReadOnlyList<Host> Hosts { get; set; } = [];
+    public EventCallback OnChanged { get; set; }
 
-    private IReadOnlyList<KeyRow> Ready => [.. _rows.Where(r => r.Stage == KeyStage.Ready)];
-
-    private string Progress
-    {
-        get
+    internal static string Progress(IReadOnlyList<KeyRow> rows) =>
+        (rows.Count(r => r.Stage == KeyStage.Done), rows.Count(r => r.Stage is KeyStage.Failed or KeyStage.NoKey)) switch
         {
-            var (done, failed) = (Count(KeyStage.Done), Count(KeyStage.Failed) + Count(KeyStage.NoKey));
-            return $"{done} of {_rows.Count} done" + (failed > 0 ? $", {failed} failed" : "");
-        }
-    }
+            (var done, 0) => T("{0} of {1} done", done, rows.Count),
+            var (done, failed) => T("{0} of {1} done, {2} failed", done, rows.Count, failed),
+        };
 
-    protected override void OnInitialized()
-    {
-        _rows = [.. Hosts.Select(h => new KeyRow(h))];
-        _ = ReadAsync(_rows);
-    }
+    internal static string ApproveAll(IReadOnlyList<KeyRow> rows) =>
+        rows.Count(r => r.Stage == KeyStage.Ready) is > 0 and var ready ? T("Approve all {0}", ready) : T("Approve all");
 
-    private int Count(KeyStage stage) => _rows.Count(r => r.Stage == stage);
+    private static string KnownHostsHint => T("~/.ssh/known_hosts of a computer that knows these hosts, or the output of ssh-keyscan from a network you trust.");
 
-    private void Close() => Dialog.Close();
+    protected override void OnInitialized() => _ = ReadAsync(Rows);
 
     private Task ReadAsync(IReadOnlyList<KeyRow> rows)
     {
         foreach (var row in rows)
         {
-            row.Stage = KeyStage.ReadingKey;
+            row.Stage = row.Host.TrustedKey is null ? KeyStage.ReadingKey : KeyStage.ReadingFacts;
         }
 
         return EachAsync(rows, async row =>
         {
+            if (row.Host.TrustedKey is not null)
+            {
+                return await LogInAsync(row);
+            }
+
             var host = await Service.ReadKeyAsync(row.Host.Id, Leaving);
             return () =>
                 (row.Host, row.Stage) = (host, host.SeenKey is null || host.LastError is not null ? KeyStage.NoKey : KeyStage.Ready);
         });
     }
 
-    private Task ApproveAsync(IReadOnlyList<KeyRow> rows)
+    internal Task ApproveAsync(IReadOnlyList<KeyRow> rows)
     {
         // A second click finds no row that is ready.
         var chosen = rows.Where(r => r.Stage == KeyStage.Ready).ToList();
@@ -100,14 +93,14 @@ public sealed partial class ApproveKeysDialog
         }
         catch (InvalidInputException problem)
         {
-            _knownHostsError = problem.Message;
+            _knownHostsError = problem.Reason.ToString();
         }
     }
 
     private async Task ApproveKnownAsync()
     {
         _knownHostsError = null;
-        var waiting = _rows.Where(r => r.Stage is KeyStage.Ready or KeyStage.NoKey).ToDictionary(r => r.Host.Id);
+        var waiting = Rows.Where(r => r.Stage is KeyStage.Ready or KeyStage.NoKey).ToDictionary(r => r.Host.Id);
         try
         {
             var results = await Service.ApproveKnownAsync(_knownHosts ?? "", waiting.Keys, Leaving);
@@ -169,11 +162,11 @@ public sealed partial class ApproveKeysDialog
         {
             await Task.Delay(RefreshPause, Time, Leaving);
             _isRefreshDue = false;
-            StateHasChanged();
+            await OnChanged.InvokeAsync();
         }
         catch (OperationCanceledException)
         {
-            // The dialog was closed.
+            // The user has left.
         }
     }
 }
