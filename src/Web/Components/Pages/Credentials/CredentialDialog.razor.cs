@@ -26,18 +26,19 @@ public sealed partial class CredentialDialog
     public Credential? Existing { get; set; }
 
     private string ScopeHint =>
-        T("Addresses, networks and DNS names of hosts that may use it. Adding other hosts requires an administrator, or the "
-             + "secret again.")
-        + (Existing?.Scope is null ? " " + T("If empty, it gets the addresses of the first hosts that you add.") : "");
+        T(
+            "Addresses, networks and DNS names of hosts that may use it. Adding other hosts requires an administrator, or the "
+                + "secret again."
+        ) + (Existing?.Scope is null ? " " + T("If empty, it gets the addresses of the first hosts that you add.") : "");
 
     private string StoredSecrets =>
         (Existing!.Kind, Existing.HasSudoPassword) switch
-{
-(CredentialKind.Password, false) => T("password"),
-(CredentialKind.Password, true) => T("password, sudo password"),
-(_, false) => T("private key"),
-(_, true) => T("private key, sudo password"),
-};
+        {
+            (CredentialKind.Password, false) => T("password"),
+            (CredentialKind.Password, true) => T("password, sudo password"),
+            (_, false) => T("private key"),
+            (_, true) => T("private key, sudo password"),
+        };
 
     protected override void OnInitialized()
     {
@@ -59,9 +60,9 @@ public sealed partial class CredentialDialog
     private void SetReplace(bool replace)
     {
         if (replace == _replace)
-{
-return;
-}
+        {
+            return;
+        }
 
         _replace = replace;
         SetAuthentication(_form.Kind.ToString());

@@ -24,7 +24,8 @@ public sealed partial class CredentialsPage
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    private static string WhatToAdd => T("Add a user that exists on your hosts, with a password or private key, and a sudo password if it is not root. Then add hosts.");
+    private static string WhatToAdd =>
+        T("Add a user that exists on your hosts, with a password or private key, and a sudo password if it is not root. Then add hosts.");
 
     protected override Task OnInitializedAsync() => LoadAsync();
 
@@ -39,7 +40,11 @@ public sealed partial class CredentialsPage
         {
             null => T("set by its first hosts"),
             { Text.Length: 0 } => T("no new hosts"),
-            { Places: { Count: > ShownPlaces } places } => T("{0} and {1} more", string.Join(", ", places.Take(ShownPlaces)), places.Count - ShownPlaces),
+            { Places: { Count: > ShownPlaces } places } => T(
+                "{0} and {1} more",
+                string.Join(", ", places.Take(ShownPlaces)),
+                places.Count - ShownPlaces
+            ),
             var scope => scope.Text,
         };
 

@@ -45,8 +45,11 @@ public sealed partial class AddHostsDialog
 
     private Credential? Chosen => _credentials?.FirstOrDefault(c => c.Id.ToString() == _credential);
 
-    private static string ListHint => T("One per line: name address[:port] [user]. Tables from spreadsheets work too, with a header row if they have other columns. "
-        + "A range adds several hosts: web1 10.0.0.21-10.0.0.25.");
+    private static string ListHint =>
+        T(
+            "One per line: name address[:port] [user]. Tables from spreadsheets work too, with a header row if they have other columns. "
+                + "A range adds several hosts: web1 10.0.0.21-10.0.0.25."
+        );
 
     protected override async Task OnInitializedAsync()
     {

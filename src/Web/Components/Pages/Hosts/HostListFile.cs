@@ -16,16 +16,15 @@ internal static class HostListFile
     /// <param name="advice">What to do if the file is too large.</param>
     /// <param name="maximumSize">In bytes. The default suits a text that goes into a field.</param>
     /// <exception cref="InvalidInputException">Field "file": it is too large, not a text, or no longer there.</exception>
-    public static async Task<string> ReadAsync(
-        IBrowserFile file,
-        string? advice = null,
-        int maximumSize = MaximumSize
-    )
+    public static async Task<string> ReadAsync(IBrowserFile file, string? advice = null, int maximumSize = MaximumSize)
     {
         // The first bytes of .xlsx and .ods, and of .xls.
         var bytes = await ChosenFile.ReadAsync(file, advice ?? T("Choose one that has only the hosts."), maximumSize);
         return bytes is [0x50, 0x4b, 0x03, 0x04, ..] or [0xd0, 0xcf, 0x11, 0xe0, ..]
-            ? throw new InvalidInputException("file", T("This is a workbook. Save it as CSV, or copy its cells and paste them into the list."))
+            ? throw new InvalidInputException(
+                "file",
+                T("This is a workbook. Save it as CSV, or copy its cells and paste them into the list.")
+            )
             : PastedText.Decode(bytes);
     }
 }

@@ -32,8 +32,7 @@ public sealed partial class HostView
     public bool HasNext => _first + PageSize < Matching.Count;
 
     /// <summary>"1–100 of 300".</summary>
-    public string Range =>
-        T("{0}–{1} of {2}", _first + 1, Math.Min(_first + PageSize, Matching.Count), Matching.Count);
+    public string Range => T("{0}–{1} of {2}", _first + 1, Math.Min(_first + PageSize, Matching.Count), Matching.Count);
 
     public void Show(IReadOnlyList<HostRow> rows, HostFilter filter)
     {

@@ -67,11 +67,11 @@ public sealed partial class HostsPage
 
     private string Count =>
         (_view.Matching.Count, _hosts!.Count) switch
-{
-(0, 1) => T("0 of 1 host"),
-(1, 1) => T("1 host"),
-var (matching, all) => matching < all ? T("{0} of {1} hosts", matching, all) : T("{0} hosts", all),
-};
+        {
+            (0, 1) => T("0 of 1 host"),
+            (1, 1) => T("1 host"),
+            var (matching, all) => matching < all ? T("{0} of {1} hosts", matching, all) : T("{0} hosts", all),
+        };
 
     // The export has the same filters as the page.
     private string ExportAddress => "/hosts.csv" + new Uri(Navigation.Uri).Query;

@@ -37,7 +37,8 @@ public sealed partial class KeyApproval
     internal static string ApproveAll(IReadOnlyList<KeyRow> rows) =>
         rows.Count(r => r.Stage == KeyStage.Ready) is > 0 and var ready ? T("Approve all {0}", ready) : T("Approve all");
 
-    private static string KnownHostsHint => T("~/.ssh/known_hosts of a computer that knows these hosts, or the output of ssh-keyscan from a network you trust.");
+    private static string KnownHostsHint =>
+        T("~/.ssh/known_hosts of a computer that knows these hosts, or the output of ssh-keyscan from a network you trust.");
 
     protected override void OnInitialized() => _ = ReadAsync(Rows);
 

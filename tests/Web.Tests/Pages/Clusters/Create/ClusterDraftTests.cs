@@ -22,7 +22,16 @@ public sealed class ClusterDraftTests : CreateClusterPageContext
             KubeadmConfiguration = "token: zq7x",
             Patches = [new("etcd", "zq7x")],
             Files = [new("/etc/kubernetes/files/a", secret)],
-            Registries = [new("r.example") { User = "u", Password = secret, Mirrors = ["https://u:zq7x@m.example"], Ca = "PRIVATE KEY zq7x" }],
+            Registries =
+            [
+                new("r.example")
+                {
+                    User = "u",
+                    Password = secret,
+                    Mirrors = ["https://u:zq7x@m.example"],
+                    Ca = "PRIVATE KEY zq7x",
+                },
+            ],
         };
         Field(page, "Pod CIDR").Change("10.8.0.0/16");
         Assert.DoesNotMatch("zq7x|enE3e", Tab.Text);

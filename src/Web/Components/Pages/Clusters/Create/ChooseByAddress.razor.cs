@@ -39,7 +39,8 @@ public sealed partial class ChooseByAddress
             else
             {
                 (var found, _unknown) = HostChoice.Find(_text, Model.Inventory, role);
-                var missing = list?.Hosts.Where(h => _unknown.Contains(h.Host.Address)) ?? HostList.ValidPart(string.Join('\n', _unknown)).Hosts;
+                var missing = list?.Hosts.Where(h => _unknown.Contains(h.Host.Address))
+                    ?? HostList.ValidPart(string.Join('\n', _unknown)).Hosts;
                 _missing = new ListedCluster([.. missing.Select(h => h with { Role = role })]).ToText();
                 Model.DropProposal();
                 ShowRefused(found);

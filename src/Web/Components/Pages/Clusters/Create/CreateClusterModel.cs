@@ -67,7 +67,8 @@ public sealed class CreateClusterModel
     internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(h => NotEligible(h) is null)];
 
     /// <summary>The eligible hosts, except bastions and those that have failed.</summary>
-    internal IReadOnlyList<Host> Free => [.. Eligible.Where(h => h.LastError is null).ExceptBy(Inventory.Select(h => h.BastionId), h => h.Id)];
+    internal IReadOnlyList<Host> Free =>
+        [.. Eligible.Where(h => h.LastError is null).ExceptBy(Inventory.Select(h => h.BastionId), h => h.Id)];
 
     private IEnumerable<Guid> Chosen => Request.MasterHostIds.Concat(Request.WorkerHostIds);
 
@@ -151,7 +152,7 @@ public sealed class CreateClusterModel
     internal void ChooseNewPackage(IReadOnlyList<Guid> known, bool isExpected = false)
     {
         var fresh = Packages.Where(p => p.Obstacle is null).Select(p => p.Id).Except(known).ToList();
-        if (fresh is [var only] && (isExpected || (Package is null && ToBuild?.BuildId is null)))
+        if (fresh is [var only] && (isExpected || (Package is not { Obstacle: null } && ToBuild?.BuildId is null)))
         {
             ChoosePackage(only);
         }
