@@ -89,7 +89,7 @@ public sealed class FirstUseTests
         await PressAsync(browser.Button("Create cluster"));
         await browser.FinishedAsync();
 
-        await PressAsync(browser.Link("Open cluster"));
+        await PressAsync(page.GetByRole(AriaRole.Link, new() { Name = "Open cluster" }));
         await PressAsync(browser.Link("Add nodes").First);
         await TypeAsync(page.GetByLabel("Host list"), hosts[2].Address);
         await PressAsync(browser.Button("Add and read keys"));
