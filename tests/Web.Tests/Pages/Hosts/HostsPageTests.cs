@@ -167,7 +167,7 @@ public sealed class HostsPageTests : WebTestContext
     {
         var dialogs = await PasteAsync();
 
-        dialogs.Find("button[aria-label='Approve master2']").Click();
+        await dialogs.InvokeAsync(() => dialogs.Find("button[aria-label='Approve master2']").Click());
 
         await UntilAsync(() => Assert.Contains("1 of 2 done", dialogs.Markup, StringComparison.Ordinal));
         Assert.Equal(["master2"], (await Hosts.ListAsync(Token)).Where(h => h.TrustedKey is not null).Select(h => h.Name));
