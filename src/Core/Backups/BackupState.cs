@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Backups;
 /// <param name="VerifiedAt">When a backup was last verified, or null.</param>
 /// <param name="Failure">The last backup that has failed or was stopped since, or null.</param>
 /// <param name="HasKey">True if the panel has a recovery key, without which it makes no backups.</param>
-public sealed record BackupState(BackupSchedule Schedule, DateTimeOffset? VerifiedAt, (Guid Id, string? Reason)? Failure, bool HasKey)
+public sealed record BackupState(BackupSchedule Schedule, DateTimeOffset? VerifiedAt, (Guid Id, Message? Reason)? Failure, bool HasKey)
 {
     // A backup waits for another deployment of its cluster.
     private static readonly TimeSpan Grace = TimeSpan.FromHours(2);

@@ -11,20 +11,22 @@ internal static class EngineMessages
     public static Message DeploymentUnfinished(Deployment deployment) =>
         Texts.Get([deployment.Kind.Text(deployment.ClusterName), deployment.CreatedBy]);
 
-    public static Message DeploymentStarted(Plan plan, Lease lease) => Texts.Get([plan.Title, lease.Owner, lease.Token]);
+    public static Message DeploymentStarted(Plan plan) => Texts.Get([plan.Title]);
 
-    public static Message DeploymentResumed(Plan plan, Lease lease) => Texts.Get([plan.Title, lease.Owner, lease.Token]);
+    public static Message DeploymentResumed(Plan plan) => Texts.Get([plan.Title]);
 
     public static Message ApprovalMissing(MaintenanceWindow? window) =>
-        Texts.Get([window is null ? "." : Texts.Variant("Window", [Times(window)])]);
+        window is null ? Texts.Get() : Texts.Variant("Window", [Times(window)]);
 
     public static Message WindowClosed(MaintenanceWindow window) => Texts.Get([Times(window)]);
 
     private static Message Times(MaintenanceWindow window)
     {
-        var days = window.Days.Count == 7 ? Texts.Variant("Daily") : string.Join(", ", window.Days.OrderBy(d => ((int)d + 6) % 7));
+        var days = window.Days.Count == 7 ? [Texts.Variant("Daily")] : window.Days.OrderBy(d => ((int)d + 6) % 7).Select(Day);
         return Texts.Get([days, window.From, window.To, window.TimeZone]);
     }
+
+    private static Message Day(DayOfWeek day) => Texts.Variant(day.ToString());
 
     public static Message TimeOfDayInvalid => Texts.Get();
     public static Message WindowDaysInvalid => Texts.Get();
@@ -168,6 +170,18 @@ internal static class EngineMessages
     public static Message CollectEvidence => Texts.Get();
     public static Message EvidenceNotCollected => Texts.Get();
 
+    /// <summary>A title that <c>evidence.sh</c> has printed.</summary>
+    public static Message EvidenceTitle(string printed) =>
+        printed.Split(' ') switch
+        {
+            ["journal", "of", var unit] => Texts.Variant("Journal", [unit]),
+            ["log", "of", var container] => Texts.Variant("Log", [container]),
+            ["containers"] => Texts.Variant("Containers"),
+            ["pods"] => Texts.Variant("Pods"),
+            ["memory", "and", "disks"] => Texts.Variant("Resources"),
+            _ => printed,
+        };
+
     public static Message StepFailedOnHost(Stage stage, StageHost host, Attempt failed) =>
         Texts.Get([stage.Title, host.Member.HostName, failed.Failure?.Message ?? Texts.Variant("NoDetails")]);
 
@@ -182,13 +196,7 @@ internal static class EngineMessages
 
     public static Message DeploymentEnded(DeploymentStatus status, Message? reason) => End(status) + (reason is null ? "" : " " + reason);
 
-    private static Message End(DeploymentStatus status) =>
-        status switch
-        {
-            DeploymentStatus.Waiting => Texts.Variant("Waiting"),
-            DeploymentStatus.Canceled => Texts.Variant("Canceled"),
-            _ => Texts.Get([status]),
-        };
+    private static Message End(DeploymentStatus status) => Texts.Variant(status.ToString());
 
     public static Message TextShortened(string text, int length) => Texts.Get([text[..length], text.Length - length]);
 

@@ -56,6 +56,8 @@ internal static class NotificationMessages
 
     public static Message EventsInvalid(IEnumerable<string> events) => Texts.Get([events]);
 
+    public static Message LanguageInvalid(IEnumerable<string> tags) => Texts.Get([tags]);
+
     public static Message SecretInvalid(int shortest) => Texts.Get([shortest]);
 
     public static Message RecipientsInvalid(int most) => Texts.Get([most]);
@@ -74,6 +76,7 @@ internal static class NotificationMessages
         + (channel.Mail is { } mail ? Texts.Variant("Mail", [mail.Security, mail.From, mail.To]) : null)
         + (channel.Events is { } events ? Texts.Variant("Events", [events]) : null)
         + (channel.Clusters is { } ids ? Texts.Variant("Clusters", [ids.Select(id => clusters.GetValueOrDefault(id, $"{id}"))]) : null)
+        + (channel.Language != "en" ? Texts.Variant("Language", [channel.Language]) : null)
         + (channel.PanelUrl.Length > 0 ? Texts.Variant("Links", [channel.PanelUrl]) : null)
         + (channel.Authorities.Length > 0 ? Texts.Variant("Authorities") : null);
 }

@@ -13,17 +13,19 @@ internal sealed record OutgoingMessage(NotificationChannel Channel, ChannelSecre
 
     public Notification News => Delivery.Notification;
 
-    public string Title => Line(News.Title.English, 300);
+    public string Title => Line(News.Title.In(Language), 300);
 
     /// <summary>The title after a word for mail filters, and for bots that require a keyword.</summary>
     public string Subject => $"[ClusterPanel] {Title}";
 
-    public IEnumerable<string> Lines => News.Lines.Select(line => Line(Redactor.OfShapes.Clean(line.English), 1000));
+    public IEnumerable<string> Lines => News.Lines.Select(line => Line(Redactor.OfShapes.Clean(line).In(Language), 1000));
 
     public string? Link => Channel.PanelUrl.Length == 0 ? null : $"{new Uri(Channel.PanelUrl).AbsoluteUri.TrimEnd('/')}/{Page}";
 
     /// <summary>The time, because a delivery can be late, and the link.</summary>
     public string Footer => string.Create(CultureInfo.InvariantCulture, $"{News.At.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC\n{Link}").TrimEnd();
+
+    private CultureInfo Language => Translations.Of(Channel.Language);
 
     private string Page =>
         News.DeploymentId is { } deployment ? $"deployments/{deployment}"

@@ -1,4 +1,5 @@
 using System.Data.Common;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.EntityFrameworkCore;
@@ -94,6 +95,11 @@ internal abstract class SqlDialect(string now, string forUpdate, string skipLock
 
     /// <summary>Lines whose text contains the query's search text, ignoring case: at least those that the query selects.</summary>
     public abstract IQueryable<LogLineRow> Containing(DbSet<LogLineRow> lines, Guid deploymentId, LogQuery query);
+
+    protected static string? MessageOf(NewLogLine line) => line.Message is { } message ? JsonColumn<Message>.Write(message) : null;
+
+    protected static string? ChineseOf(NewLogLine line) =>
+        line.Message is { } message ? PlainText.Clean(message.In(Translations.Chinese)) : null;
 
     protected static string LikePattern(string search) =>
         "%"

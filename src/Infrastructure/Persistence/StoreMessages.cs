@@ -10,6 +10,8 @@ internal static class StoreMessages
 
     public static Message CredentialInUse(Message names) => Texts.Get([names]);
 
+    public static Message LogRemoved(long lines, int days) => Texts.Get([lines, days]);
+
     public static Message CredentialRemoved => Texts.Get();
 
     public static Message CredentialChanged(string credential) => Texts.Get([credential]);

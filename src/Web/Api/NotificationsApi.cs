@@ -93,6 +93,7 @@ internal static class NotificationsApi
             Clusters = body.Clusters?.Distinct().ToList(),
             Authorities = body.Authorities ?? "",
             PanelUrl = body.PanelUrl ?? "",
+            Language = body.Language ?? "en",
         };
     }
 

@@ -17,7 +17,7 @@ public sealed class LogTail(
 )
 {
     private const int Page = 2000;
-    private readonly LogRing _ring = new(LogRing.Capacity);
+    private LogRing _ring = new(LogRing.Capacity);
     private long _after;
 
     /// <summary>The lines to show.</summary>
@@ -32,19 +32,26 @@ public sealed class LogTail(
     /// <summary>True if there are lines before the first one.</summary>
     public bool HasOlder { get; private set; }
 
-    /// <summary>Changes whenever <see cref="Lines"/> changes.</summary>
-    public int Version { get; private set; }
+    /// <summary>The number of a line to open the log at, or null for its end.</summary>
+    public long? Around { get; init; }
+
+    /// <summary>True if the lines stop before the end of the log. Then new ones are not added.</summary>
+    public bool HasNewer { get; private set; }
 
     /// <summary>Adds the new lines.</summary>
     public async Task PullAsync(CancellationToken cancellationToken)
     {
         var end = watch.LastSequence;
-        if (end <= _after)
+        if (end <= _after || HasNewer)
         {
             return;
         }
 
-        if (IsFiltered && _after == 0)
+        if (_after == 0 && Around is { } line && line <= end)
+        {
+            await PullAroundAsync(line, cancellationToken);
+        }
+        else if (IsFiltered && _after == 0)
         {
             await PullNewestAsync(end, cancellationToken);
         }
@@ -58,8 +65,6 @@ public sealed class LogTail(
             _after = _ring.Last;
             HasOlder = _ring.First > 1;
         }
-
-        Version++;
     }
 
     /// <summary>Adds the lines before the first one.</summary>
@@ -68,8 +73,35 @@ public sealed class LogTail(
         if (HasOlder)
         {
             await PullBeforeAsync(_ring.First, cancellationToken);
-            Version++;
         }
+    }
+
+    /// <summary>Adds the next lines after the last one.</summary>
+    public async Task LoadNewerAsync(CancellationToken cancellationToken)
+    {
+        var lines = await Task.Run(() => ReadAsync(new LogQuery(_after, Page), cancellationToken), cancellationToken);
+        // The viewer may have skipped to the end meanwhile.
+        if (HasNewer)
+        {
+            HasOlder |= _ring.Count + lines.Count > LogRing.Capacity;
+            _ring.Append(lines);
+            (_after, HasNewer) = (Math.Max(_after, _ring.Last), lines.Count == Page);
+        }
+    }
+
+    /// <summary>Replaces the lines with the newest ones.</summary>
+    public Task SkipToEndAsync(CancellationToken cancellationToken)
+    {
+        (_ring, HasNewer) = (new(LogRing.Capacity), false);
+        return PullNewestAsync(watch.LastSequence, cancellationToken);
+    }
+
+    private async Task PullAroundAsync(long line, CancellationToken cancellationToken)
+    {
+        (_after, HasNewer, IsSearching) = (line, true, true);
+        await PullBeforeAsync(line + 1, cancellationToken);
+        await LoadNewerAsync(cancellationToken);
+        IsSearching = false;
     }
 
     // In a long log, millions can match. Reads the newest, and older ones on request.

@@ -3,7 +3,9 @@ using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Web.Feeds;
 
-/// <summary>The poll loop of one deployment, and the data that it has read.</summary>
+/// <summary>
+/// The poll loop of one deployment, and the data that it has read. Its viewers differ in language, so it translates nothing.
+/// </summary>
 internal sealed partial class WatchedDeployment(Guid id, IDeploymentStore store, ILogLineStore log, TimeProvider time, ILogger logger)
     : IDisposable
 {
@@ -178,8 +180,8 @@ internal sealed partial class WatchedDeployment(Guid id, IDeploymentStore store,
     }
 
     private static string Mark(Deployment deployment, IReadOnlyList<Attempt> attempts, int requests) =>
-        $"{deployment.Status} {deployment.StartedAt:O} {deployment.EndedAt:O} {deployment.Reason} {requests}\n"
-        + string.Join('\n', attempts.Select(a => $"{a.Id} {a.Status} {a.EndedAt:O} {a.Activity} {a.Failure?.Evidence.Count}"));
+        $"{deployment.Status} {deployment.StartedAt:O} {deployment.EndedAt:O} {deployment.Reason?.English} {requests}\n"
+        + string.Join('\n', attempts.Select(a => $"{a.Id} {a.Status} {a.EndedAt:O} {a.Activity?.English} {a.Failure?.Evidence.Count}"));
 
     [LoggerMessage(1, LogLevel.Warning, "Cannot read deployment {Deployment} for its viewers")]
     private static partial void LogFailed(ILogger logger, Guid deployment, Exception exception);

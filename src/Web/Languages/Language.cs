@@ -5,7 +5,7 @@ namespace ClusterPanel.Web.Languages;
 /// <summary>The language of a request: that of the cookie which <c>reader.js</c> writes, or else the browser's.</summary>
 internal static class Language
 {
-    public static readonly CultureInfo Chinese = CultureInfo.GetCultureInfo("zh-Hans");
+    public static readonly CultureInfo Chinese = Core.Translations.Chinese;
 
     public static bool IsChinese => CultureInfo.CurrentUICulture.Name == Chinese.Name;
 

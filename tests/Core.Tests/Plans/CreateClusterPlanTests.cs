@@ -168,7 +168,7 @@ public sealed class CreateClusterPlanTests
     public void Steps_OfTheCatalog_AreFoundByKey()
     {
         Assert.All(AllSteps.Catalog.Keys, key => Assert.Equal(key, AllSteps.Catalog.Find(key).Key));
-        Assert.Contains("frobnicate", Assert.Throws<InvalidOperationException>(() => AllSteps.Catalog.Find("frobnicate")).Message);
+        Assert.Contains("frobnicate", Assert.Throws<PlanNotRunnableException>(() => AllSteps.Catalog.Find("frobnicate")).Message);
     }
 
     [Fact]

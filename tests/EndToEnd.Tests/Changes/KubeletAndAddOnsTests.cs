@@ -77,7 +77,10 @@ public sealed class KubeletAndAddOnsTests
         var upgrade = await scenario.StartAsync(new UpgradeCluster(id, [next.Id]));
         foreach (var host in hosts)
         {
-            Assert.Matches("ERROR kubelet.*missing.crt", (await scenario.EndsAsync(upgrade, DeploymentStatus.Failed, Limit)).Reason);
+            Assert.Matches(
+                "ERROR kubelet.*missing.crt",
+                (await scenario.EndsAsync(upgrade, DeploymentStatus.Failed, Limit)).Reason?.English
+            );
             Assert.Equal(files[host.Name], await scenario.Lab.RunAsync(host.Name, Hash));
             Assert.StartsWith(
                 $"v{from}",
@@ -105,7 +108,7 @@ public sealed class KubeletAndAddOnsTests
         {
             var maps = await GetAsync(scenario, "configmaps", @"{..data.kubelet}{..data.config\.conf}");
             var change = await scenario.StartAsync(new ChangeSettings(id, refused));
-            Assert.Matches("ERROR " + error, (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason);
+            Assert.Matches("ERROR " + error, (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason?.English);
             Assert.Equal(maps, await GetAsync(scenario, "configmaps", @"{..data.kubelet}{..data.config\.conf}"));
         }
     }
@@ -143,7 +146,7 @@ public sealed class KubeletAndAddOnsTests
         var pod = await GetAsync(scenario, "pods -l k8s-app=kube-dns", "{..metadata.name}");
         KubeadmPatch broken = new("corednsdeployment", "spec: {template: {spec: {containers: [{name: coredns, command: [/odd]}]}}}");
         var change = await scenario.StartAsync(new ChangeSettings(id, usual with { Patches = [broken] }));
-        Assert.Matches("ERROR coredns.*/odd", (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason);
+        Assert.Matches("ERROR coredns.*/odd", (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason?.English);
         Assert.Equal("1", await GetAsync(scenario, $"pod/{pod} deployment/coredns", "{..deletionTimestamp}{..maxUnavailable}"));
 
         await scenario.DoAsync(new ChangeSettings(id, request.Settings), Limit);

@@ -320,7 +320,7 @@ public sealed class LifeOfAClusterTests
         Assert.Contains("is not finished", second.Message, StringComparison.Ordinal);
         Assert.Contains(
             "PodDisruptionBudget default/guard blocks the eviction: 1 of its pods are healthy, 1 are required.",
-            ended.Reason,
+            ended.Reason?.English,
             StringComparison.Ordinal
         );
         Assert.Equal(uid, await lab.RunAsync("h2", $"{Kubectl} {Uid}"));

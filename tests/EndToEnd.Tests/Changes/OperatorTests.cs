@@ -25,7 +25,7 @@ public sealed class OperatorTests
         await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
-        Assert.Equal("Stopped by olga. Use Resume to continue.", canceled.Reason);
+        Assert.Equal("Stopped by olga. Use Resume to continue.", canceled.Reason?.English);
         Assert.Equal(StepStatus.Succeeded, Assert.Single(attempts, a => a.Stage == "kubeadm-init").Status);
         Assert.DoesNotContain(attempts, a => a.Stage == "pod-network");
     }
@@ -70,13 +70,14 @@ public sealed class OperatorTests
 
         await scenario.UntilAsync(
             deployment,
-            (_, attempts) => attempts.Any(a => a.HostId == dead && a.Activity?.Contains("Retrying", StringComparison.Ordinal) == true),
+            (_, attempts) =>
+                attempts.Any(a => a.HostId == dead && a.Activity?.English.Contains("Retrying", StringComparison.Ordinal) == true),
             TimeSpan.FromMinutes(2)
         );
         await scenario.Backend.Deployments.SkipAsync(deployment.Id, dead, None);
         var ended = await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
-        Assert.Equal("Skipped: h3.", ended.Reason);
+        Assert.Equal("Skipped: h3.", ended.Reason?.English);
         Assert.All((await scenario.Backend.Journal.ListAttemptsAsync(deployment.Id, None)).Where(a => a.HostId == dead), a =>
             Assert.Equal(StepStatus.Skipped, a.Status)
         );
@@ -98,7 +99,7 @@ public sealed class OperatorTests
         await scenario.Backend.Deployments.TakeOverAsync(deployment.Id, hosts[0].Id, None);
         await scenario.PassesAsync(deployment, "claim-host", Limit);
 
-        Assert.Contains($"it belongs to cluster {cluster} of panel {panel}", refused.Reason, StringComparison.Ordinal);
+        Assert.Contains($"it belongs to cluster {cluster} of panel {panel}", refused.Reason?.English, StringComparison.Ordinal);
         Assert.Contains(await scenario.LogAsync(deployment), l =>
             l.Host == "h1" && l.Text == $"Taken over by olga from cluster {cluster} of panel {panel}, last written by elsewhere:1:beef."
         );

@@ -45,7 +45,7 @@ public sealed class RealEncryptionTests
         var failing = await scenario.StartAsync(new ChangeSettings(id, wanted with { Files = Scheduler("noSuchField: 4") }));
         Assert.Contains(
             "noSuchField",
-            (await scenario.EndsAsync(failing, DeploymentStatus.Failed, Limit)).Reason,
+            (await scenario.EndsAsync(failing, DeploymentStatus.Failed, Limit)).Reason?.English,
             StringComparison.Ordinal
         );
         await scenario.Lab.RunAsync("h1", $"grep 'parallelism: 3' {Scheduling} && pgrep -f '[d]ecrypt-secrets'");

@@ -30,7 +30,7 @@ public sealed class CreateClusterTests
         await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
-        Assert.Contains("h3", failed.Reason, StringComparison.Ordinal);
+        Assert.Contains("h3", failed.Reason?.English, StringComparison.Ordinal);
         Assert.Equal("join-control-plane", failure.Stage);
         Assert.Equal("Run kubeadm join as a master", failure.Failure!.Command);
         Assert.NotEqual(0, failure.Failure.ExitCode);
@@ -111,7 +111,7 @@ public sealed class CreateClusterTests
         await scenario.PassesAsync(deployment, "claim-host", Limit);
 
         Assert.Equal(FailureKind.Authentication, attempt.Failure!.Kind);
-        Assert.Contains("password", failed.Reason, StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("password", failed.Reason?.English, StringComparison.OrdinalIgnoreCase);
     }
 
     [Fact]
@@ -234,7 +234,7 @@ public sealed class CreateClusterTests
         var deployment = await scenario.StartAsync(request);
         await scenario.UntilAsync(
             deployment,
-            (_, attempts) => attempts.Any(a => a.Activity?.Contains("Retrying", StringComparison.Ordinal) == true),
+            (_, attempts) => attempts.Any(a => a.Activity?.English.Contains("Retrying", StringComparison.Ordinal) == true),
             TimeSpan.FromMinutes(2)
         );
         await scenario.Lab.DoAsync("reconnect", "h2");

@@ -175,7 +175,7 @@ public sealed class RealSettingsTests
 
     private static async Task FailsAsync(Scenario scenario, Deployment deployment, params string[] words)
     {
-        var reason = (await scenario.EndsAsync(deployment, DeploymentStatus.Failed, Limit)).Reason;
+        var reason = (await scenario.EndsAsync(deployment, DeploymentStatus.Failed, Limit)).Reason?.English;
         TestContext.Current.TestOutputHelper?.WriteLine(reason ?? "");
         Assert.All(words, w => Assert.Contains(w, reason, StringComparison.Ordinal));
     }

@@ -109,7 +109,7 @@ public sealed class RejectedConfigurationTests
         );
         TestContext.Current.TestOutputHelper?.WriteLine(log);
 
-        Assert.Matches($@"\[ERROR {program}\]: exited 3 times .*{file}: no such file", failed.Reason);
+        Assert.Matches($@"\[ERROR {program}\]: exited 3 times .*{file}: no such file", failed.Reason?.English);
         // kubeadm prints this when it gives up by itself.
         Assert.DoesNotContain("error execution phase", log, StringComparison.Ordinal);
         Assert.DoesNotContain("Checking the host and trying again", log, StringComparison.Ordinal);

@@ -53,7 +53,7 @@ public sealed class RestoreTests
                 Limit
             );
             var ended = await backend.Journal.FindAsync(deployment.Id, None);
-            Assert.True(ended!.Status == DeploymentStatus.Succeeded, ended.Reason);
+            Assert.True(ended!.Status == DeploymentStatus.Succeeded, ended.Reason?.English);
         }
 
         Assert.Empty(search.Found);

@@ -30,7 +30,7 @@ public sealed class TwoPanelsTests
         await scenario.Panel.KillAsync();
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
-        var takenOver = Assert.Single(await scenario.LogAsync(deployment), l => l.Text.Contains(": resumed by ", StringComparison.Ordinal));
+        var takenOver = Assert.Single(await scenario.LogAsync(deployment), l => l.Text.Contains(": resumed.", StringComparison.Ordinal));
         Durations.Record("another panel takes over", (takenOver.Time - killed).TotalSeconds);
         Assert.Equal("1", (await scenario.Lab.RunAsync("h1", "ls -d /var/lib/clusterpanel/run/*kubeadm-init*init | wc -l")).Trim());
     }

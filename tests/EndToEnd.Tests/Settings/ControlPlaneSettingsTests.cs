@@ -82,7 +82,11 @@ public sealed class ControlPlaneSettingsTests
     {
         var before = await scenario.Lab.RunAsync("h1", ReadAll);
         var change = await scenario.StartAsync(Change(id, Right.Replace(right, wrong, StringComparison.Ordinal), encrypts));
-        Assert.Contains(wrong, (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            wrong,
+            (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason?.English,
+            StringComparison.Ordinal
+        );
         await scenario.UntilHostAsync("h1", ReadMap, Limit);
         Assert.Equal(before, await scenario.Lab.RunAsync("h1", ReadAll));
     }

@@ -142,7 +142,7 @@ public sealed class HandEditsTests
             upgrade,
             (current, attempts) =>
             {
-                Assert.False(current.HasEnded, current.Reason);
+                Assert.False(current.HasEnded, current.Reason?.English);
                 master = attempts.FirstOrDefault(a => a.Stage.StartsWith(Stage, StringComparison.Ordinal))?.Stage[Stage.Length..];
                 return master is not null;
             },
@@ -154,7 +154,7 @@ public sealed class HandEditsTests
 
         await scenario.Backend.Deployments.RetryAsync(upgrade.Id, null, None);
 
-        Assert.Matches(@"lose them: [^;]*4321\. ", (await scenario.EndsAsync(upgrade, DeploymentStatus.Failed, Limit)).Reason);
+        Assert.Matches(@"lose them: [^;]*4321\. ", (await scenario.EndsAsync(upgrade, DeploymentStatus.Failed, Limit)).Reason?.English);
         return master!;
     }
 
@@ -173,7 +173,11 @@ public sealed class HandEditsTests
         ];
         await scenario.Lab.RunAsync(worker, $"mv {Flags} {Flags}.away");
         var change = await scenario.StartAsync(new ChangeSettings(id, spec with { Patches = patches }));
-        Assert.Contains(Flags, (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            Flags,
+            (await scenario.EndsAsync(change, DeploymentStatus.Failed, Limit)).Reason?.English,
+            StringComparison.Ordinal
+        );
         await scenario.Lab.RunAsync(worker, $"mv {Flags}.away {Flags}");
 
         await scenario.Backend.Deployments.RetryAsync(change.Id, null, None);

@@ -101,7 +101,7 @@ public sealed class RealDrainTests
     {
         var corefile = await scenario.Lab.RunAsync("h1", DnsData);
         var refused = await scenario.EndsAsync(await scenario.StartAsync(change with { Accepted = [] }), DeploymentStatus.Failed, Limit);
-        Assert.Contains("budget:default/guard", refused.Reason, StringComparison.Ordinal);
+        Assert.Contains("budget:default/guard", refused.Reason?.English, StringComparison.Ordinal);
 
         var upgrade = await scenario.StartAsync(change);
         await UntilItNamesAsync(scenario, upgrade, "default/guard blocks");
@@ -128,15 +128,15 @@ public sealed class RealDrainTests
         var preview = await scenario.Backend.Changes.PreviewAsync(change, None);
         Assert.Contains(preview.Risks, r => r.Name == "pod:default/bare");
         var patient = await scenario.StartAsync(change with { Drain = new DrainOptions(Minutes: 60) });
-        Assert.Matches("accept pod:default/bare", (await scenario.EndsAsync(patient, DeploymentStatus.Failed, Limit)).Reason);
+        Assert.Matches("accept pod:default/bare", (await scenario.EndsAsync(patient, DeploymentStatus.Failed, Limit)).Reason?.English);
 
         change = change with { Accepted = ["pod:default/bare"] };
         var failed = await scenario.EndsAsync(await scenario.StartAsync(change), DeploymentStatus.Failed, Limit);
 
         Assert.Contains(preview.Warnings, w => w.English.Contains("default/first, default/second", StringComparison.Ordinal));
-        Assert.Matches("default/twice-[^;]*default/first, default/second", failed.Reason);
-        Assert.Matches("default/guarded-[^;]*lab.local/stay", failed.Reason);
-        Assert.Matches("kube-system/coredns-[^;]*last serving", failed.Reason);
+        Assert.Matches("default/twice-[^;]*default/first, default/second", failed.Reason?.English);
+        Assert.Matches("default/guarded-[^;]*lab.local/stay", failed.Reason?.English);
+        Assert.Matches("kube-system/coredns-[^;]*last serving", failed.Reason?.English);
 
         await scenario.Lab.RunAsync("h1", $"{Kubectl} uncordon h1");
         var forced = await scenario.StartAsync(change with { Drain = new DrainOptions(Force: true) });
@@ -153,8 +153,8 @@ public sealed class RealDrainTests
             deployment,
             (current, attempts) =>
             {
-                Assert.False(current.HasEnded, current.Reason);
-                return attempts.Any(a => a.Activity?.Contains(cause, StringComparison.Ordinal) == true);
+                Assert.False(current.HasEnded, current.Reason?.English);
+                return attempts.Any(a => a.Activity?.English.Contains(cause, StringComparison.Ordinal) == true);
             },
             Limit
         );

@@ -33,7 +33,8 @@ public sealed class UpgradeCompletionTests
         var upgrade = await scenario.StartAsync(new UpgradeCluster(id, [next.Id]));
         await scenario.UntilAsync(
             upgrade,
-            (d, attempts) => d.HasEnded || attempts.Any(a => a.Activity?.Contains("kube-apiserver-gone", StringComparison.Ordinal) == true),
+            (d, attempts) =>
+                d.HasEnded || attempts.Any(a => a.Activity?.English.Contains("kube-apiserver-gone", StringComparison.Ordinal) == true),
             Limit
         );
         await scenario.Lab.RunAsync(

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 
@@ -27,17 +28,17 @@ public sealed partial class FakeDeploymentStore
         return Task.CompletedTask;
     }
 
-    public Task SucceedAsync(Lease lease, ClusterSpec spec, string? reason, CancellationToken cancellationToken)
+    public Task SucceedAsync(Lease lease, ClusterSpec spec, Message? reason, CancellationToken cancellationToken)
     {
         Require(lease);
-        (Outcome, Reason, Spec) = (DeploymentStatus.Succeeded, reason, spec);
+        (Outcome, Reason, Spec) = (DeploymentStatus.Succeeded, reason?.English, spec);
         return Task.CompletedTask;
     }
 
-    public Task FinishAsync(Lease lease, DeploymentStatus status, string? reason, CancellationToken cancellationToken)
+    public Task FinishAsync(Lease lease, DeploymentStatus status, Message? reason, CancellationToken cancellationToken)
     {
         Require(lease);
-        (Outcome, Reason) = (status, reason);
+        (Outcome, Reason) = (status, reason?.English);
         return Task.CompletedTask;
     }
 

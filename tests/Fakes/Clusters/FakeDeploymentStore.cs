@@ -116,7 +116,7 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         }
     }
 
-    public void Set(Guid id, DeploymentStatus status, string? reason = null)
+    public void Set(Guid id, DeploymentStatus status, Message? reason = null)
     {
         lock (_gate)
         {
@@ -133,6 +133,14 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         lock (_gate)
         {
             _attempts[attempt.Id] = attempt;
+        }
+    }
+
+    public void Say(Guid id, Message text)
+    {
+        lock (_gate)
+        {
+            Append(id, [new NewLogLine(time.GetUtcNow(), "", "", LineSource.Panel, text.English) { Message = text }]);
         }
     }
 
@@ -277,13 +285,13 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
 
     public Task StopOutdatedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public Task EndWaitAsync(Guid id, string? stopped, CancellationToken cancellationToken)
+    public Task EndWaitAsync(Guid id, Message? stopped, CancellationToken cancellationToken)
     {
         Set(id, stopped is null ? DeploymentStatus.Queued : DeploymentStatus.Canceled, stopped);
         return Task.CompletedTask;
     }
 
-    public Task ExplainWaitAsync(Guid id, string reason, CancellationToken cancellationToken)
+    public Task ExplainWaitAsync(Guid id, Message reason, CancellationToken cancellationToken)
     {
         Set(id, DeploymentStatus.Waiting, reason);
         return Task.CompletedTask;
@@ -325,7 +333,7 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
 
         foreach (var line in lines)
         {
-            log.Add(new LogLine(log.Count + 1, line.Time, line.Stage, line.Host, line.Stream, line.Text));
+            log.Add(new LogLine(log.Count + 1, line.Time, line.Stage, line.Host, line.Stream, line.Text) { Message = line.Message });
         }
     }
 

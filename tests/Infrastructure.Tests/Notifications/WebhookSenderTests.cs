@@ -1,7 +1,10 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Notifications;
+using ClusterPanel.Infrastructure.Persistence;
 using Microsoft.AspNetCore.Http;
 
 namespace ClusterPanel.Infrastructure.Tests.Notifications;
@@ -17,6 +20,20 @@ public sealed class WebhookSenderTests : SenderTests, IAsyncLifetime
     public async ValueTask InitializeAsync() => _receiver = await WebhookReceiver.StartAsync(Stop);
 
     public ValueTask DisposeAsync() => _receiver.DisposeAsync();
+
+    [Theory]
+    [InlineData("""{"Name":"ops","Kind":"Webhook"}""", "Health changed")]
+    [InlineData("""{"Name":"ops","Kind":"Webhook","Language":"zh-Hans"}""", "健康")]
+    public async Task Send_StoredChannel_HasOnlyItsTextsInItsLanguage(string stored, string text)
+    {
+        CultureInfo.CurrentUICulture = Translations.Chinese;
+        News = News with { Title = EventTypes.Title(News.Type), Health = HealthLevel.Down };
+
+        await SendAsync(JsonColumn<NotificationChannel>.Read(stored), new(_receiver.Url, Secret));
+
+        Assert.Contains(text, Post.Text("data.title"), StringComparison.Ordinal);
+        Assert.Equal(("health.changed", "Down"), (Post.Type, Post.Text("data.health")));
+    }
 
     [Theory]
     [InlineData(true)]

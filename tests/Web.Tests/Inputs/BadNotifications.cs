@@ -28,6 +28,7 @@ internal static class BadNotifications
             .. Each(Hook, "clusters", "[]", "['{package}']"),
             .. Each(Hook, "authorities", "'text'", "'-----BEGIN CERTIFICATE-----AAAA-----END CERTIFICATE-----'"),
             .. Each(Hook, "panelUrl", "'panel'", "'https://a:canary@a.invalid'"),
+            .. Each(Hook, "language", "''", "'de'"),
             .. Each(Hook, "mail", "{}"),
             .. Each(Email, "mail", "null"),
             .. InMail("host", "null", "'a.invalid:25'", "'smtp://a.invalid'"),

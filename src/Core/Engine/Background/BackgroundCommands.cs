@@ -221,7 +221,12 @@ internal sealed class BackgroundCommands(AttemptScope scope)
         {
             var now = scope.Run.Time.GetUtcNow();
             await scope.Run.Log.WriteAsync(
-                [.. lines.Select(l => new NewLogLine(now, scope.Stage.Key, scope.Target.HostName, l.Stream, l.Text))],
+                [
+                    .. lines.Select(l => new NewLogLine(now, scope.Stage.Key, scope.Target.HostName, l.Stream, l.Text)
+                    {
+                        Message = l.Message,
+                    }),
+                ],
                 offsets,
                 cancellationToken
             );

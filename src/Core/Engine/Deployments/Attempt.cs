@@ -28,7 +28,7 @@ public sealed class Attempt
     public DateTimeOffset? EndedAt { get; set; }
 
     /// <summary>What the attempt currently does or waits for, as a sentence. Null after its end.</summary>
-    public string? Activity { get; set; }
+    public Message? Activity { get; set; }
 
     /// <summary>The last attempt of every stage on every host.</summary>
     public static IEnumerable<Attempt> Last(IEnumerable<Attempt> attempts) =>

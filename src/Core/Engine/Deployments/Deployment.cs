@@ -33,7 +33,7 @@ public sealed class Deployment
     public DateTimeOffset? EndedAt { get; set; }
 
     /// <summary>Why the deployment failed, was stopped or was interrupted, or what it waits for, as a sentence. Otherwise null.</summary>
-    public string? Reason { get; set; }
+    public Message? Reason { get; set; }
 
     /// <summary>A new deployment that waits for a panel process.</summary>
     /// <param name="cluster">The cluster to change.</param>

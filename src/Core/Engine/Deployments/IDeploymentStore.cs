@@ -68,10 +68,10 @@ public interface IDeploymentStore
     /// <param name="id">ID of the deployment.</param>
     /// <param name="stopped">Why the deployment stops, as a sentence, or null to queue it.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    Task EndWaitAsync(Guid id, string? stopped, CancellationToken cancellationToken);
+    Task EndWaitAsync(Guid id, Message? stopped, CancellationToken cancellationToken);
 
     /// <summary>Stores what a deployment still waits for. Does nothing if it no longer waits.</summary>
-    Task ExplainWaitAsync(Guid id, string reason, CancellationToken cancellationToken);
+    Task ExplainWaitAsync(Guid id, Message reason, CancellationToken cancellationToken);
 
     /// <summary>Stores requests for a deployment. The lease holder reads them within seconds. False if the deployment has ended.</summary>
     Task<bool> TryRequestAsync(Guid id, IReadOnlyList<DeploymentRequest> requests, AuditEntry entry, CancellationToken cancellationToken);

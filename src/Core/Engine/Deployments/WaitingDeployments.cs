@@ -32,7 +32,7 @@ public sealed class WaitingDeployments(IDeploymentStore store, TimeProvider time
             var requests = await store.ListRequestsAsync(deployment.Id, cancellationToken);
             if (requests.FirstOrDefault(r => r.Kind is RequestKind.Cancel or RequestKind.Stop) is { } stop)
             {
-                await store.EndWaitAsync(deployment.Id, EngineMessages.DeploymentStopped(stop.By, []).English, cancellationToken);
+                await store.EndWaitAsync(deployment.Id, EngineMessages.DeploymentStopped(stop.By, []), cancellationToken);
             }
             else if ((await ReadStartAsync(deployment.Id, cancellationToken))?.WhyWaiting(requests, time.GetUtcNow()) is not { } why)
             {
@@ -40,7 +40,7 @@ public sealed class WaitingDeployments(IDeploymentStore store, TimeProvider time
             }
             else if (why != deployment.Reason)
             {
-                await store.ExplainWaitAsync(deployment.Id, why.English, cancellationToken);
+                await store.ExplainWaitAsync(deployment.Id, why, cancellationToken);
             }
         }
     }

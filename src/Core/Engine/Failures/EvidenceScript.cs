@@ -36,7 +36,7 @@ internal static class EvidenceScript
         }
         catch (HostException e)
         {
-            return [new Evidence(EngineMessages.EvidenceNotCollected.English, e.Message)];
+            return [new Evidence(EngineMessages.EvidenceNotCollected, e.Message)];
         }
     }
 
@@ -48,7 +48,10 @@ internal static class EvidenceScript
                 .Take(MaximumParts)
                 .Select(p => p.Split('\n', 2))
                 .Where(p => p.Length == 2 && p[1].Trim().Length > 0)
-                .Select(p => new Evidence(Cut(p[0].Trim(), MaximumTitleLength), Cut(p[1].TrimEnd(), CommandResult.MostShown))),
+                .Select(p => new Evidence(
+                    EngineMessages.EvidenceTitle(Cut(p[0].Trim(), MaximumTitleLength)),
+                    Cut(p[1].TrimEnd(), CommandResult.MostShown)
+                )),
         ];
 
     private static string Cut(string text, int most) => text.Length <= most ? text : text[..most] + "…";

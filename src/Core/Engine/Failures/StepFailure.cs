@@ -24,7 +24,7 @@ public sealed record StepFailure(FailureKind Kind, Message Message)
 
     /// <summary>The failure without secrets and endless lines. Only this version may be stored or shown.</summary>
     public StepFailure Clean(Redactor redactor) =>
-        new(Kind, Message.WithText(Shorten(redactor.Clean(Message.English))))
+        new(Kind, LogLimits.Shorten(redactor.Clean(Message), LogLimits.LongestLine))
         {
             Code = Code,
             Command = Command,

@@ -40,12 +40,12 @@ public interface IDeploymentLeases
 
     /// <summary>Stores any result except success, or that the deployment waits, and ends the lease.</summary>
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
-    Task FinishAsync(Lease lease, DeploymentStatus status, string? reason, CancellationToken cancellationToken);
+    Task FinishAsync(Lease lease, DeploymentStatus status, Message? reason, CancellationToken cancellationToken);
 
     /// <summary>
     /// Stores the success of a deployment and the cluster's new spec, and ends the lease. Hosts that are not in the spec can join other
     /// clusters.
     /// </summary>
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
-    Task SucceedAsync(Lease lease, ClusterSpec spec, string? reason, CancellationToken cancellationToken);
+    Task SucceedAsync(Lease lease, ClusterSpec spec, Message? reason, CancellationToken cancellationToken);
 }

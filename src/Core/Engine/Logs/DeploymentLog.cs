@@ -52,7 +52,13 @@ public sealed class DeploymentLog : IAsyncDisposable
     /// <param name="cancellationToken">Cancels the wait for space in the queue.</param>
     public async ValueTask WriteAsync(string stage, string host, LineSource stream, Message text, CancellationToken cancellationToken)
     {
-        var lines = text.English.Split('\n').Select(l => new NewLogLine(_time.GetUtcNow(), stage, host, stream, l.TrimEnd('\r')));
+        var lines =
+            from part in text.Code is null ? [text] : text.Lines()
+            from line in part.English.Split('\n')
+            select new NewLogLine(_time.GetUtcNow(), stage, host, stream, line.TrimEnd('\r'))
+            {
+                Message = part.Code is not null && part.English == line ? part : null,
+            };
         foreach (var line in Clean(lines))
         {
             await QueueAsync(new Entry([line], null, null), cancellationToken);
@@ -91,9 +97,12 @@ public sealed class DeploymentLog : IAsyncDisposable
 
             if (text is not null)
             {
+                text = LogLimits.Shorten(text, LogLimits.LongestLine);
                 yield return line with
                 {
-                    Text = LogLimits.Shorten(text, LogLimits.LongestLine),
+                    Text = text,
+                    // A message must not keep what its line has lost, such as the rest of a key that began on an earlier one.
+                    Message = line.Message is { } message && Redactor.Clean(message) is var clean && clean.English == text ? clean : null,
                 };
             }
         }

@@ -22,4 +22,7 @@ public sealed record LogLimits(long BytesPerCommand)
     /// <summary>Shortens text and adds the number of omitted characters.</summary>
     public static string Shorten(string text, int length) =>
         text.Length <= length ? text : EngineMessages.TextShortened(text, length).English;
+
+    /// <summary>Shortens a message, which is then English.</summary>
+    public static Message Shorten(Message message, int length) => message.WithText(Shorten(message.English, length));
 }

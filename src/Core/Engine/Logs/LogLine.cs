@@ -9,4 +9,8 @@ namespace ClusterPanel.Core.Engine;
 /// <param name="Host">Name of the host in the inventory, or empty.</param>
 /// <param name="Stream">Source of the line.</param>
 /// <param name="Text">The text without secrets.</param>
-public sealed record LogLine(long Sequence, DateTimeOffset Time, string Stage, string Host, LineSource Stream, string Text);
+public sealed record LogLine(long Sequence, DateTimeOffset Time, string Stage, string Host, LineSource Stream, string Text)
+{
+    /// <summary>The text in every language, or null if there is only <see cref="Text"/>, as for a host's output.</summary>
+    public Message? Message { get; init; }
+}

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>Selects lines of a deployment's log.</summary>
@@ -23,6 +25,9 @@ public sealed record LogQuery(long After, int Take)
 
     /// <summary>Text that the lines contain, ignoring case. Null returns all lines.</summary>
     public string? Search { get; init; }
+
+    /// <summary>True if the search also covers the Chinese texts. Names and numbers in those are in the English ones too.</summary>
+    public bool SearchesChinese => !Ascii.IsValid(Search);
 
     /// <summary>The invalid fields of the query.</summary>
     public IReadOnlyList<FieldError> Check()

@@ -47,7 +47,8 @@ internal sealed class OutputLimit
     public void Drop(long lines) => _dropped += lines;
 
     /// <summary>Returns the last lines after the command has ended, preceded by the number of omitted lines.</summary>
-    public IReadOnlyList<OutputLine> End() => _dropped == 0 ? [.. _end] : [new(LineSource.Panel, Omission.English), .. _end];
+    public IReadOnlyList<OutputLine> End() =>
+        _dropped == 0 ? [.. _end] : [new(LineSource.Panel, Omission.English) { Message = Omission }, .. _end];
 
     private Message Omission =>
         _bytes >= _limits.BytesPerCommand ? EngineMessages.LinesOverLogSize(_dropped, _limits.BytesPerCommand)

@@ -16,7 +16,7 @@ public sealed class StepCatalog(IEnumerable<IStep> steps, Func<Plan, Plan>? conv
     /// <summary>The step with this key.</summary>
     /// <exception cref="InvalidOperationException">This version of the panel does not know the step.</exception>
     public IStep Find(string key) =>
-        _steps.TryGetValue(key, out var step) ? step : throw new InvalidOperationException(EngineMessages.StepUnknown(key).English);
+        _steps.TryGetValue(key, out var step) ? step : throw new PlanNotRunnableException(EngineMessages.StepUnknown(key));
 
     /// <summary>How the step with this key affects the membership of hosts. None if this version of the panel does not know it.</summary>
     public StageEffect EffectOf(string key) => _steps.GetValueOrDefault(key)?.Effect ?? StageEffect.None;
@@ -27,7 +27,7 @@ public sealed class StepCatalog(IEnumerable<IStep> steps, Func<Plan, Plan>? conv
     /// <summary>A stored plan in the format that the steps run.</summary>
     /// <exception cref="InvalidOperationException">A later version of the panel has stored it.</exception>
     public Plan Runnable(Plan stored) =>
-        stored.Format > Plan.CurrentFormat ? throw new InvalidOperationException(EngineMessages.PlanTooNew(stored).English)
+        stored.Format > Plan.CurrentFormat ? throw new PlanNotRunnableException(EngineMessages.PlanTooNew(stored))
         : stored.Format < Plan.CurrentFormat && convert is not null ? convert(stored)
         : stored;
 }

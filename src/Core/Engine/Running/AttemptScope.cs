@@ -40,7 +40,7 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
     /// <summary>Finds a planned command. Steps cannot run any other.</summary>
     public PlannedCommand Find(StepCommand command) =>
         stageHost.Commands.SingleOrDefault(c => c.Key == command.Key && c.Kind == command.Kind)
-        ?? throw new InvalidOperationException(EngineMessages.CommandNotPlanned(stage, command.Key, command.Kind).English);
+        ?? throw new PlanNotRunnableException(EngineMessages.CommandNotPlanned(stage, command.Key, command.Kind));
 
     public Task<IHostSession> SessionAsync(ClusterMember member, CancellationToken cancellationToken) =>
         run.Sessions.GetAsync(member.HostId, member.HostName, cancellationToken);
@@ -74,7 +74,7 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
         var lines = limit.Take([.. output.Split('\n').Select(l => new OutputLine(stream, l))]);
         foreach (var line in lines.Concat(limit.End()))
         {
-            await run.Log.WriteAsync(stage.Key, member.HostName, line.Stream, line.Text, cancellationToken);
+            await run.Log.WriteAsync(stage.Key, member.HostName, line.Stream, line.Message ?? line.Text, cancellationToken);
         }
     }
 

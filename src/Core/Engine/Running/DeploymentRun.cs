@@ -93,10 +93,10 @@ internal sealed class DeploymentRun
     /// <summary>Sets an attempt's activity. It changes often and is therefore stored later, within a second.</summary>
     public void Report(Attempt attempt, Message? activity)
     {
-        activity = activity is null ? null : LogLimits.Shorten(Log.Redactor.Clean(activity).English, MaximumActivityLength);
+        activity = activity is null ? null : LogLimits.Shorten(Log.Redactor.Clean(activity), MaximumActivityLength);
         if (attempt.Activity != activity)
         {
-            attempt.Activity = activity?.English;
+            attempt.Activity = activity;
             _changedActivities[attempt.Id] = attempt;
         }
     }

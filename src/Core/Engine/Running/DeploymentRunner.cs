@@ -65,7 +65,7 @@ public sealed class DeploymentRunner(
             await leases.FinishAsync(
                 lease,
                 DeploymentStatus.Interrupted,
-                Redactor.OfShapes.Clean(EngineMessages.DeploymentNotSupported(e)).English,
+                Redactor.OfShapes.Clean(EngineMessages.DeploymentNotSupported(e)),
                 CancellationToken.None
             );
         }
@@ -80,15 +80,11 @@ public sealed class DeploymentRunner(
     {
         var plan = steps.Runnable(await store.ReadPlanAsync(lease.DeploymentId, stop));
         var cluster = await clusters.FindAsync(lease.ClusterId, stop)
-            ?? throw new InvalidOperationException(EngineMessages.ClusterMissing(lease).English);
+            ?? throw new PlanNotRunnableException(EngineMessages.ClusterMissing(lease));
         await using var log = await DeploymentLog.OpenAsync(logLines, lease, time, stop);
         await using var pool = new SessionPool(hosts, sessions, credentials, log.Redactor);
         var attempts = await store.ListAttemptsAsync(lease.DeploymentId, stop);
-        await SayAsync(
-            log,
-            attempts.Count == 0 ? EngineMessages.DeploymentStarted(plan, lease) : EngineMessages.DeploymentResumed(plan, lease),
-            stop
-        );
+        await SayAsync(log, attempts.Count == 0 ? EngineMessages.DeploymentStarted(plan) : EngineMessages.DeploymentResumed(plan), stop);
         var reached = plan.CountReached(cluster.Spec);
         if (await ReadPartsAsync(plan, cluster.Id, reached, stop) is not { } parts)
         {
@@ -296,7 +292,7 @@ public sealed class DeploymentRunner(
 
         var reason = remarks.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join(" ", remarks));
         await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, stop);
-        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason?.English, stop);
+        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, stop);
     }
 
     // A group consists of a stage and the following ones with WithPrevious.
@@ -343,7 +339,7 @@ public sealed class DeploymentRunner(
     {
         reason = reason is null ? null : log.Redactor.Clean(reason);
         await SayEndAsync(log, status, reason, stop);
-        await leases.FinishAsync(lease, status, reason?.English, stop);
+        await leases.FinishAsync(lease, status, reason, stop);
     }
 
     private static async Task SayEndAsync(DeploymentLog log, DeploymentStatus status, Message? reason, CancellationToken stop)

@@ -186,6 +186,18 @@ public sealed partial class Redactor
         }
     }
 
-    /// <summary>The message without secrets.</summary>
-    public Message Clean(Message message) => message.WithText(Clean(message.English));
+    /// <summary>
+    /// The message without secrets, in every language. If only the whole sentence reveals a secret, it loses its arguments and is English.
+    /// </summary>
+    public Message Clean(Message message)
+    {
+        var english = Clean(message.English);
+        List<Message> arguments = [.. message.Arguments.Select(Clean)];
+        var fromArguments = message
+            .Arguments.Zip(arguments)
+            .Where(a => a.First != a.Second)
+            .Aggregate(message.English, (text, a) => text.Replace(a.First.English, a.Second.English, StringComparison.Ordinal));
+        var areClean = fromArguments == english && arguments.All(a => english.Contains(a.English, StringComparison.OrdinalIgnoreCase));
+        return new(message.Key, areClean ? arguments : [], english);
+    }
 }

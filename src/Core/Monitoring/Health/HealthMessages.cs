@@ -87,7 +87,7 @@ internal static class HealthMessages
     private static Message Shortened(IReadOnlyList<string> names) =>
         names.Count > MostNames ? Texts.Get([names.Take(MostNames), names.Count - MostNames]) : string.Join(", ", names);
 
-    public static Message BackupFailed(string reason) => Texts.Get([reason]);
+    public static Message BackupFailed(Message reason) => Texts.Get([reason]);
 
     public static Message BackupOverdue(DateTimeOffset due, string reason) => Texts.Get([due, Message.Recognize(reason)]);
 

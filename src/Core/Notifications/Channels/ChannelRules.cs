@@ -5,17 +5,23 @@ using System.Text.RegularExpressions;
 namespace ClusterPanel.Core.Notifications;
 
 /// <summary>Validates a channel, and decides which stored secrets it may keep.</summary>
-internal static partial class ChannelRules
+public static partial class ChannelRules
 {
-    private const int LongestName = 64;
+    /// <summary>The maximum number of characters in a name.</summary>
+    public const int LongestName = 64;
+
+    /// <summary>The maximum number of addresses of an e-mail.</summary>
+    public const int MostRecipients = 50;
+
+    /// <summary>The minimum length of a signing secret.</summary>
+    public const int ShortestKey = 16;
+
     private const int LongestText = 2048;
     private const int LongestAuthorities = 64 * 1024;
-    private const int MostRecipients = 50;
-    private const int ShortestKey = 16;
 
     /// <summary>The channel and its secrets as they are stored.</summary>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
-    public static (NotificationChannel Channel, ChannelSecrets Secrets) Complete(
+    internal static (NotificationChannel Channel, ChannelSecrets Secrets) Complete(
         NotificationChannel channel,
         ChannelSecrets entered,
         (NotificationChannel Channel, ChannelSecrets Secrets)? stored
@@ -75,6 +81,7 @@ internal static partial class ChannelRules
             "events",
             NotificationMessages.EventsInvalid(EventTypes.All)
         );
+        errors.Require(Translations.Tags.Contains(channel.Language), "language", NotificationMessages.LanguageInvalid(Translations.Tags));
         errors.Require(channel.Clusters is not [], "clusters", NotificationMessages.ClustersEmpty);
         errors.Require(
             channel.Authorities == "" || AreCertificates(channel.Authorities),

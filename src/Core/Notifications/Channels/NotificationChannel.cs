@@ -26,6 +26,9 @@ public sealed record NotificationChannel(string Name, ChannelKind Kind)
     /// <summary>The address under which readers reach the panel, or empty for messages without a link.</summary>
     public string PanelUrl { get; init; } = "";
 
+    /// <summary>The language of its titles and lines: one of <see cref="Translations.Tags"/>.</summary>
+    public string Language { get; init; } = "en";
+
     /// <summary>True if its format has a signature.</summary>
     public bool CanSign => Kind is ChannelKind.Webhook or ChannelKind.DingTalk or ChannelKind.Feishu;
 

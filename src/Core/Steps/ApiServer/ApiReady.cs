@@ -52,7 +52,7 @@ internal static class ApiReady
         ClusterMember? ready = null;
         await context.UntilAsync(ForMaster, async () =>
         {
-            var reasons = new List<string>();
+            var reasons = new List<Message>();
             foreach (var master in masters.Where(m => m.HostId != context.Target.HostId || masters.Count == 1))
             {
                 try
@@ -68,11 +68,11 @@ internal static class ApiReady
                 }
                 catch (HostException e)
                 {
-                    reasons.Add(e.Message);
+                    reasons.Add(e.Reason);
                 }
             }
 
-            return string.Join("; ", reasons);
+            return Message.Join("; ", reasons);
         });
         return ready!;
     }

@@ -218,7 +218,7 @@ internal static class HostSnapshot
         }
         catch (InvalidDataException e)
         {
-            await context.SayAsync(HostStepMessages.PanelRecordUnusable(e.Message));
+            await context.SayAsync(HostStepMessages.PanelRecordUnusable(e.Reason));
             return null;
         }
     }
@@ -249,7 +249,7 @@ internal static class HostSnapshot
         }
         catch (InvalidDataException e)
         {
-            throw context.Failure(HostStepMessages.StoreRecord, HostStepMessages.RecordRejected(e.Message), FailureKind.Configuration);
+            throw context.Failure(HostStepMessages.StoreRecord, HostStepMessages.RecordRejected(e.Reason), FailureKind.Configuration);
         }
     }
 }

@@ -36,12 +36,12 @@ internal static class HostStepMessages
     private static Message Owner(string[] mark) =>
         Texts.Get([mark.ElementAtOrDefault(1), mark[0], mark.Length > 2 ? Texts.Variant("Writer", [mark[2]]) : ""]);
 
-    public static Message PanelRecordUnusable(string reason) => Texts.Get([reason]);
+    public static Message PanelRecordUnusable(Message reason) => Texts.Get([reason]);
 
     public static Message RecordCreatedAgain => Texts.Get();
     public static Message StoreRecord => Texts.Get();
 
-    public static Message RecordRejected(string reason) => Texts.Get([reason, HostSnapshot.Directory]);
+    public static Message RecordRejected(Message reason) => Texts.Get([reason, HostSnapshot.Directory]);
 
     public static Message AlreadyUpToDate => Texts.Get();
     public static Message ChangeHadNoEffect => Texts.Get();

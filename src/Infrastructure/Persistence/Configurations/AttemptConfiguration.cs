@@ -9,7 +9,7 @@ internal sealed class AttemptConfiguration : IEntityTypeConfiguration<Attempt>
     public void Configure(EntityTypeBuilder<Attempt> builder)
     {
         builder.Property(a => a.Id).ValueGeneratedNever();
-        builder.Property(a => a.Activity).HasConversion<PlainText>();
+        builder.Property(a => a.Activity).HasConversion<MessageColumn>();
         builder
             .HasIndex(a => new
             {

@@ -11,7 +11,7 @@ internal sealed class DeploymentConfiguration : IEntityTypeConfiguration<Deploym
     public void Configure(EntityTypeBuilder<Deployment> builder)
     {
         builder.Property(d => d.Id).ValueGeneratedNever();
-        builder.Property(d => d.Reason).HasConversion<PlainText>();
+        builder.Property(d => d.Reason).HasConversion<MessageColumn>();
         builder.HasIndex(d => d.CreatedAt);
         builder.HasIndex(d => d.ClusterId);
         builder

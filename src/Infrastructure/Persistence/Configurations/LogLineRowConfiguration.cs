@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.EntityFrameworkCore;
@@ -11,6 +12,7 @@ internal sealed class LogLineRowConfiguration : IEntityTypeConfiguration<LogLine
     {
         builder.HasKey(r => new { r.DeploymentId, r.Sequence });
         builder.Property(r => r.Sequence).ValueGeneratedNever();
+        builder.Property(r => r.Message).HasConversion<JsonColumn<Message>, JsonColumnComparer<Message>>();
 
         // A number instead of the usual name, because there may be millions of lines.
         builder.Property(r => r.Stream).HasConversion<int>();

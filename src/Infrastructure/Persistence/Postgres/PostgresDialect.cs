@@ -12,8 +12,8 @@ internal sealed class PostgresDialect()
     public static readonly PostgresDialect Instance = new();
 
     private const string InsertLog = """
-        INSERT INTO "LogLines" ("DeploymentId", "Sequence", "Time", "Stage", "Host", "Stream", "Text")
-        SELECT $1, $2 + n - 1, t, s, h, st, x FROM unnest($3, $4, $5, $6, $7) WITH ORDINALITY AS u(t, s, h, st, x, n)
+        INSERT INTO "LogLines" ("DeploymentId", "Sequence", "Time", "Stage", "Host", "Stream", "Text", "Message", "Chinese")
+        SELECT $1, $2 + n - 1, t, s, h, st, x, m, c FROM unnest($3, $4, $5, $6, $7, $8, $9) WITH ORDINALITY AS u(t, s, h, st, x, m, c, n)
         """;
 
     public override Task<IAsyncDisposable> OpenForStartAsync(AppDbContext db, TimeProvider time, CancellationToken cancellationToken) =>
@@ -56,12 +56,16 @@ internal sealed class PostgresDialect()
         command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. lines.Select(l => l.Host)] });
         command.Parameters.Add(new NpgsqlParameter<int[]> { TypedValue = [.. lines.Select(l => (int)l.Stream)] });
         command.Parameters.Add(new NpgsqlParameter<string[]> { TypedValue = [.. lines.Select(l => PlainText.Clean(l.Text))] });
+        command.Parameters.Add(new NpgsqlParameter<string?[]> { TypedValue = [.. lines.Select(MessageOf)] });
+        command.Parameters.Add(new NpgsqlParameter<string?[]> { TypedValue = [.. lines.Select(ChineseOf)] });
         await command.ExecuteNonQueryAsync(cancellationToken);
     }
 
     public override IQueryable<LogLineRow> Containing(DbSet<LogLineRow> lines, Guid deploymentId, LogQuery query)
     {
         var pattern = LikePattern(query.Search!);
-        return lines.Where(l => EF.Functions.ILike(l.Text, pattern, @"\"));
+        return query.SearchesChinese
+            ? lines.Where(l => EF.Functions.ILike(l.Text, pattern, @"\") || EF.Functions.ILike(l.Chinese!, pattern, @"\"))
+            : lines.Where(l => EF.Functions.ILike(l.Text, pattern, @"\"));
     }
 }

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Infrastructure.Persistence.Rows;
@@ -17,4 +18,9 @@ internal sealed class LogLineRow
     public required LineSource Stream { get; init; }
 
     public required string Text { get; init; }
+
+    public Message? Message { get; init; }
+
+    /// <summary>The message in Chinese, only for searches: the database cannot translate.</summary>
+    public string? Chinese { get; init; }
 }

@@ -12,7 +12,8 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
     public static readonly SqliteDialect Instance = new();
 
     private const string InsertLog = """
-        INSERT INTO "LogLines" ("DeploymentId", "Sequence", "Time", "Stage", "Host", "Stream", "Text") VALUES ($d, $n, $t, $s, $h, $st, $x)
+        INSERT INTO "LogLines" ("DeploymentId", "Sequence", "Time", "Stage", "Host", "Stream", "Text", "Message", "Chinese")
+        VALUES ($d, $n, $t, $s, $h, $st, $x, $m, $c)
         """;
 
     // The lines of a deployment are inserted in their order, so they are in that order in the table, between those of deployments that ran
@@ -21,7 +22,8 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
         SELECT * FROM "LogLines" NOT INDEXED
         WHERE rowid >= (SELECT rowid FROM "LogLines" WHERE "DeploymentId" = {0} AND "Sequence" > {1} ORDER BY "Sequence" LIMIT 1)
           AND rowid <= (SELECT rowid FROM "LogLines" WHERE "DeploymentId" = {0} AND "Sequence" < {2} ORDER BY "Sequence" DESC LIMIT 1)
-          AND "Text" LIKE {3} ESCAPE '\' AND "DeploymentId" = {0} AND "Host" = coalesce({4}, "Host") AND "Stage" = coalesce({5}, "Stage")
+          AND ("Text" LIKE {3} ESCAPE '\' OR ({7} AND "Chinese" LIKE {3} ESCAPE '\'))
+          AND "DeploymentId" = {0} AND "Host" = coalesce({4}, "Host") AND "Stage" = coalesce({5}, "Stage")
         ORDER BY rowid
         """;
 
@@ -59,6 +61,8 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
         var host = command.Parameters.Add("$h", SqliteType.Text);
         var stream = command.Parameters.Add("$st", SqliteType.Integer);
         var text = command.Parameters.Add("$x", SqliteType.Text);
+        var message = command.Parameters.Add("$m", SqliteType.Text);
+        var chinese = command.Parameters.Add("$c", SqliteType.Text);
         for (var i = 0; i < lines.Count; i++)
         {
             sequence.Value = first + i;
@@ -67,6 +71,8 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
             host.Value = lines[i].Host;
             stream.Value = (int)lines[i].Stream;
             text.Value = PlainText.Clean(lines[i].Text);
+            message.Value = MessageOf(lines[i]) ?? (object)DBNull.Value;
+            chinese.Value = ChineseOf(lines[i]) ?? (object)DBNull.Value;
             await command.ExecuteNonQueryAsync(cancellationToken);
         }
     }
@@ -81,6 +87,7 @@ internal sealed class SqliteDialect() : SqlDialect("CAST(unixepoch('subsec') * 1
             LikePattern(query.Search!),
             query.Host ?? (object)DBNull.Value,
             query.Stage ?? (object)DBNull.Value,
-            query.Take
+            query.Take,
+            query.SearchesChinese
         );
 }

@@ -1,3 +1,4 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Notifications;
@@ -75,7 +76,7 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
             cancellationToken
         );
 
-    public Task FinishAsync(Lease lease, DeploymentStatus status, string? reason, CancellationToken cancellationToken)
+    public Task FinishAsync(Lease lease, DeploymentStatus status, Message? reason, CancellationToken cancellationToken)
     {
         if (
             status is not (DeploymentStatus.Failed or DeploymentStatus.Canceled or DeploymentStatus.Interrupted or DeploymentStatus.Waiting)
@@ -87,7 +88,7 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
         return factory.WriteAsync(lease, db => EndAsync(db, lease, status, reason, cancellationToken), cancellationToken);
     }
 
-    public Task SucceedAsync(Lease lease, ClusterSpec spec, string? reason, CancellationToken cancellationToken) =>
+    public Task SucceedAsync(Lease lease, ClusterSpec spec, Message? reason, CancellationToken cancellationToken) =>
         factory.WriteAsync(
             lease,
             async db =>
@@ -144,7 +145,7 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
         return lease;
     }
 
-    private async Task EndAsync(AppDbContext db, Lease lease, DeploymentStatus status, string? reason, CancellationToken cancellationToken)
+    private async Task EndAsync(AppDbContext db, Lease lease, DeploymentStatus status, Message? reason, CancellationToken cancellationToken)
     {
         DateTimeOffset? ended = status == DeploymentStatus.Waiting ? null : time.GetUtcNow();
         await db

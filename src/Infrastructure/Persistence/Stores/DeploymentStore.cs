@@ -169,11 +169,11 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
             .ToListAsync(cancellationToken);
         foreach (var deployment in outdated)
         {
-            await EndWaitAsync(deployment.Id, Outdated(deployment).English, cancellationToken);
+            await EndWaitAsync(deployment.Id, Outdated(deployment), cancellationToken);
         }
     }
 
-    public async Task EndWaitAsync(Guid id, string? stopped, CancellationToken cancellationToken)
+    public async Task EndWaitAsync(Guid id, Message? stopped, CancellationToken cancellationToken)
     {
         if (await FindAsync(id, cancellationToken) is { Status: DeploymentStatus.Waiting } waiting)
         {
@@ -181,7 +181,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         }
     }
 
-    public async Task ExplainWaitAsync(Guid id, string reason, CancellationToken cancellationToken)
+    public async Task ExplainWaitAsync(Guid id, Message reason, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         await db
@@ -237,7 +237,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
 
     private static Message Outdated(Deployment waiting) => StoreMessages.WaitingPlanOutdated(waiting.ClusterName);
 
-    private async Task EndWaitAsync(AppDbContext db, Deployment waiting, string? stopped, CancellationToken cancellationToken)
+    private async Task EndWaitAsync(AppDbContext db, Deployment waiting, Message? stopped, CancellationToken cancellationToken)
     {
         await db.LockClusterAsync(waiting.ClusterId, cancellationToken);
         var others = db.Deployments.Where(d => d.ClusterId == waiting.ClusterId);
@@ -248,7 +248,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
 
         if (stopped is null && await others.WhereSpecChanges(db).AnyAsync(d => d.CreatedAt > waiting.CreatedAt, cancellationToken))
         {
-            stopped = Outdated(waiting).English;
+            stopped = Outdated(waiting);
         }
 
         var stillWaiting = others.Where(d => d.Id == waiting.Id && d.Status == DeploymentStatus.Waiting);
@@ -262,7 +262,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
                         .SetProperty(x => x.EndedAt, ended),
                 cancellationToken
             );
-            if (count > 0 && stopped == Outdated(waiting).English)
+            if (count > 0 && stopped == Outdated(waiting))
             {
                 (waiting.Reason, waiting.EndedAt) = (stopped, ended);
                 await db.NotifyAsync(Notification.Of(waiting, EventTypes.DeploymentFailed), time, cancellationToken);
@@ -277,7 +277,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         await stillWaiting.ExecuteUpdateAsync(
             d =>
                 d.SetProperty(x => x.Status, DeploymentStatus.Queued)
-                    .SetProperty(x => x.Reason, (string?)null)
+                    .SetProperty(x => x.Reason, (Message?)null)
                     .SetProperty(x => x.CreatedAt, now)
                     .SetProperty(x => x.StartedAt, (DateTimeOffset?)null),
             cancellationToken

@@ -71,7 +71,7 @@ internal sealed class LogLineStore(IDbContextFactory<AppDbContext> factory, Shar
             : lines.OrderBy(l => l.Sequence);
         var page = await lines
             .Take(query.Take)
-            .Select(l => new LogLine(l.Sequence, l.Time, l.Stage, l.Host, l.Stream, l.Text))
+            .Select(l => new LogLine(l.Sequence, l.Time, l.Stage, l.Host, l.Stream, l.Text) { Message = l.Message })
             .ToListAsync(cancellationToken);
         if (query.Before is not null)
         {
@@ -116,13 +116,8 @@ internal sealed class LogLineStore(IDbContextFactory<AppDbContext> factory, Shar
         }
 
         await db.LogLines.Where(l => l.DeploymentId == deploymentId && l.Sequence <= last).ExecuteDeleteAsync(cancellationToken);
-        var notice = new NewLogLine(
-            time.GetUtcNow(),
-            "",
-            "",
-            LineSource.Panel,
-            $"{last} lines were removed: the deployment ended more than {days} days ago (setting Log:KeepDays)."
-        );
+        var removed = StoreMessages.LogRemoved(last, days);
+        var notice = new NewLogLine(time.GetUtcNow(), "", "", LineSource.Panel, removed.English) { Message = removed };
         await InsertAsync(db, deploymentId, last + 1, [notice], cancellationToken);
     }
 

@@ -59,7 +59,7 @@ internal sealed record CellAnswer(
                         h.Member.HostName,
                         attempt?.Status.ToContract(),
                         attempt?.Number ?? 0,
-                        attempt?.Activity,
+                        attempt?.Activity?.English,
                         attempt?.Failure?.Message.English,
                         attempt?.Failure?.ToContract()
                     );

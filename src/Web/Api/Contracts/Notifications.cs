@@ -13,6 +13,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Clusters">IDs of clusters. Default: all.</param>
 /// <param name="Authorities">More CAs to trust, in PEM.</param>
 /// <param name="PanelUrl">The panel's address, for the links in messages. Default: no links.</param>
+/// <param name="Language">The language of titles and lines: en or zh-Hans. Default: en.</param>
 internal sealed record ChannelBody(
     string? Name,
     ChannelKind? Kind,
@@ -22,7 +23,8 @@ internal sealed record ChannelBody(
     IReadOnlyList<string?>? Events,
     IReadOnlyList<Guid>? Clusters,
     string? Authorities,
-    string? PanelUrl
+    string? PanelUrl,
+    string? Language
 )
 {
     /// <summary>Does not contain the secrets.</summary>
@@ -61,6 +63,7 @@ internal sealed record MailBody(
 /// <param name="Clusters">IDs of its clusters, or null for all.</param>
 /// <param name="Authorities">More CAs to trust, in PEM.</param>
 /// <param name="PanelUrl">The panel's address in links, or empty.</param>
+/// <param name="Language">The language of titles and lines.</param>
 /// <param name="NewSecret">The signing secret if this request has created it, otherwise null. It cannot be read again.</param>
 internal sealed record ChannelAnswer(
     Guid Id,
@@ -72,6 +75,7 @@ internal sealed record ChannelAnswer(
     IReadOnlyList<Guid>? Clusters,
     string Authorities,
     string PanelUrl,
+    string Language,
     string? NewSecret
 );
 

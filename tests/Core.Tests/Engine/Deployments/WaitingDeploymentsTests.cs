@@ -49,7 +49,7 @@ public sealed class WaitingDeploymentsTests
         Add(new DeploymentStart(new MaintenanceWindow([DayOfWeek.Friday], new TimeOnly(4, 0), new TimeOnly(5, 0), "UTC"), true));
 
         await CheckAsync();
-        var before = _store.Deployments[Samples.DeploymentId].Reason;
+        var before = _store.Deployments[Samples.DeploymentId].Reason?.English;
         _store.Ask(RequestKind.Approve);
         await CheckAsync();
 

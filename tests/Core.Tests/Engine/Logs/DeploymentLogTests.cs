@@ -1,3 +1,4 @@
+using System.Text.Json;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Tests.Fakes;
@@ -10,6 +11,40 @@ public sealed class DeploymentLogTests
     private readonly FakeDeploymentStore _store;
 
     public DeploymentLogTests() => _store = new FakeDeploymentStore(_time);
+
+    [Theory]
+    [InlineData("it is ", "correct horse", true)]
+    [InlineData("password=", "horse", false)]
+    [InlineData("correct ", "horse", false)]
+    public void WriteAsync_SecretInAnArgument_IsInNoLanguage(string before, string argument, bool keepsArguments)
+    {
+        Write(log =>
+        {
+            log.Redactor.Add("correct horse");
+            return log.WriteAsync(
+                "s",
+                "h1",
+                LineSource.Panel,
+                before + EngineMessages.HostNotInInventory(argument),
+                CancellationToken.None
+            );
+        });
+
+        var line = Assert.Single(_store.Log);
+        Assert.DoesNotContain("horse", JsonSerializer.Serialize(line), StringComparison.Ordinal);
+        Assert.Equal(keepsArguments, line.Message!.Arguments is [_, { Arguments: [{ English: Redactor.Mask }] }]);
+    }
+
+    [Fact]
+    public void WriteAsync_MessageThatIsShortenedOrSplit_KeepsOnlyItsText()
+    {
+        var message =
+            EngineMessages.HostNotInInventory(new string('!', LogLimits.LongestLine)) + "\n" + EngineMessages.HostNotInInventory("a\nb");
+
+        Write(log => log.WriteAsync("s", "h1", LineSource.Panel, message + "\n" + EngineMessages.DiskWasFull, CancellationToken.None));
+
+        Assert.Equal([null, null, null, "Engine.DiskWasFull"], _store.Log.Select(l => l.Message?.Code));
+    }
 
     [Fact]
     public void WriteAsync_ManyLines_AreStoredInOrderWithoutGaps()

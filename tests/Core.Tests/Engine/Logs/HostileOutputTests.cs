@@ -101,7 +101,7 @@ public sealed class HostileOutputTests
     public void RunAsync_HostPrintsSecretsEverywhere_NothingStoredContainsThem()
     {
         var activities = new List<string?>();
-        _bench.Store.OnAttempt = a => activities.Add(a.Activity);
+        _bench.Store.OnAttempt = a => activities.Add(a.Activity?.English);
         _bench.Sessions.Respond = (_, command, _) =>
             Task.FromResult(
                 command.Summary.English switch
@@ -129,7 +129,7 @@ public sealed class HostileOutputTests
             _bench.Store.Reason,
             failure.Message.English,
             .. failure.LastLines,
-            .. failure.Evidence.Select(e => e.Title + e.Text),
+            .. failure.Evidence.Select(e => e.Title.English + e.Text),
             .. activities,
             .. _bench.Store.LogTexts,
         ];
@@ -172,7 +172,7 @@ public sealed class HostileOutputTests
     public void RunAsync_ReasonForWaitingIsLong_IsTruncated()
     {
         var activities = new List<string?>();
-        _bench.Store.OnAttempt = a => activities.Add(a.Activity);
+        _bench.Store.OnAttempt = a => activities.Add(a.Activity?.English);
 
         _bench
             .Stage("first", 50, 1, async (context, stop) =>

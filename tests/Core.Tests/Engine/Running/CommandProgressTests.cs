@@ -11,7 +11,7 @@ public sealed class CommandProgressTests
     public void RunAsync_CommandOverwritesItsLine_ShowsEachTextAndLogsTheLast()
     {
         var activities = new List<string?>();
-        _bench.Store.OnAttempt = a => activities.Add(a.Activity);
+        _bench.Store.OnAttempt = a => activities.Add(a.Activity?.English);
         var answers = new Queue<string>(["running 14 0 -\n1 of 3\r2 of 3\r", "running 7 0 -\n3 of 3\r", "ended 1 0 0\n\n"]);
         _bench.Sessions.Respond = async (_, command, stop) =>
         {

@@ -14,7 +14,7 @@ public sealed class DeploymentRunnerRetryTests
     {
         var at = new List<DateTimeOffset>();
         var activities = new List<string?>();
-        _bench.Store.OnAttempt = a => activities.Add(a.Activity);
+        _bench.Store.OnAttempt = a => activities.Add(a.Activity?.English);
 
         _bench
             .Stage("first", 50, 1, (context, _) =>

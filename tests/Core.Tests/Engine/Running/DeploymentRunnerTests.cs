@@ -189,7 +189,7 @@ public sealed class DeploymentRunnerTests
     public void RunAsync_Activity_IsStoredWhileTheAttemptRuns()
     {
         var activities = new List<string?>();
-        _bench.Store.OnAttempt = a => activities.Add(a.Activity);
+        _bench.Store.OnAttempt = a => activities.Add(a.Activity?.English);
         var tries = 0;
 
         _bench
@@ -251,7 +251,7 @@ public sealed class DeploymentRunnerTests
 
         Assert.Equal(
             [
-                "Test: started by panel-1:42:abcd with token 7.",
+                "Test: started.",
                 "Title of first.",
                 "before",
                 "Change for first",

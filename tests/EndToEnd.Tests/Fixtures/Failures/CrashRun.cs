@@ -222,7 +222,7 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
                 attempts.Any(a =>
                     a.Stage == point.Place.Stage
                     && a.HostId == hostId
-                    && (a.Status != StepStatus.Running || a.Activity?.Contains("Retrying", StringComparison.Ordinal) == true)
+                    && (a.Status != StepStatus.Running || a.Activity?.English.Contains("Retrying", StringComparison.Ordinal) == true)
                 )
             )
             {

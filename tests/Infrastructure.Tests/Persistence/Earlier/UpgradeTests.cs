@@ -205,7 +205,7 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
         var lease = await Panel.RunNextAsync(sessions);
 
         var deployment = (await Panel.Deployments.FindAsync(Creation, Stop))!;
-        Assert.Equal((4, DeploymentStatus.Succeeded, null), (lease.Token, deployment.Status, deployment.Reason));
+        Assert.Equal((4, DeploymentStatus.Succeeded, null), (lease.Token, deployment.Status, deployment.Reason?.English));
         Assert.Equal(commands.Select(c => c.Script), sessions.Ran.Select(r => r.Command.Script));
         Assert.Equal(ClusterStatus.Ready, (await Panel.Clusters.FindAsync(Blue, Stop))!.Status);
     }

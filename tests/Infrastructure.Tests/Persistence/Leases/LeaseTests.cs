@@ -128,7 +128,7 @@ public abstract class LeaseTests(IDatabases databases) : DatabaseTests(databases
         await Panel.Leases.FinishAsync(lease, DeploymentStatus.Failed, "kubeadm init failed", Stop);
 
         var found = (await Panel.Deployments.FindAsync(deployment.Id, Stop))!;
-        Assert.Equal((DeploymentStatus.Failed, "kubeadm init failed"), (found.Status, found.Reason));
+        Assert.Equal((DeploymentStatus.Failed, "kubeadm init failed"), (found.Status, found.Reason?.English));
         Assert.NotNull(found.EndedAt);
         Assert.False(await Panel.Leases.RenewAsync(lease, Stop));
         await Assert.ThrowsAsync<LeaseLostException>(() => Panel.Log.AppendAsync(lease, 1, [Sample.Line("late")], [], Stop));

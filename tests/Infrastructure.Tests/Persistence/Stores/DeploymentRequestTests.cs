@@ -18,7 +18,7 @@ public abstract class DeploymentRequestTests(IDatabases databases) : DatabaseTes
         await Panel.Deployments.RequeueAsync(deployment.Id, [], TestPanel.Seeded, Stop);
 
         var found = (await Panel.Deployments.FindAsync(deployment.Id, Stop))!;
-        Assert.Equal((DeploymentStatus.Queued, null, null), (found.Status, found.Reason, found.EndedAt));
+        Assert.Equal((DeploymentStatus.Queued, null, null), (found.Status, found.Reason?.English, found.EndedAt));
         Assert.NotNull(found.StartedAt);
         Assert.Empty(await Panel.Deployments.ListRequestsAsync(deployment.Id, Stop));
         Assert.Equal(deployment.Id, (await Panel.Leases.ClaimAsync("me", Stop))!.DeploymentId);
@@ -201,7 +201,7 @@ public abstract class DeploymentRequestTests(IDatabases databases) : DatabaseTes
         await Panel.Deployments.EndWaitAsync(deployment.Id, null, Stop);
 
         var found = (await Panel.Deployments.FindAsync(deployment.Id, Stop))!;
-        Assert.Equal((DeploymentStatus.Queued, null, null, null), (found.Status, found.Reason, found.StartedAt, found.EndedAt));
+        Assert.Equal((DeploymentStatus.Queued, null, null, null), (found.Status, found.Reason?.English, found.StartedAt, found.EndedAt));
         Assert.Equal(deployment.Id, (await Panel.Deployments.ListAsync(cluster.Id, 1, Stop))[0].Id);
         Assert.Empty(await Panel.Deployments.ListWaitingAsync(Stop));
         Assert.Equal(deployment.Id, (await Panel.Leases.ClaimAsync("me", Stop))!.DeploymentId);
@@ -218,7 +218,7 @@ public abstract class DeploymentRequestTests(IDatabases databases) : DatabaseTes
 
         var found = (await Panel.Deployments.FindAsync(deployment.Id, Stop))!;
         Assert.Equal(DeploymentStatus.Canceled, found.Status);
-        Assert.StartsWith("Another deployment has changed cluster", found.Reason, StringComparison.Ordinal);
+        Assert.StartsWith("Another deployment has changed cluster", found.Reason?.English, StringComparison.Ordinal);
         Assert.NotNull(found.EndedAt);
     }
 

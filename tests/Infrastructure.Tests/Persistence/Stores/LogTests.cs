@@ -1,11 +1,66 @@
+using ClusterPanel.Core;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Infrastructure.Persistence;
+using Microsoft.EntityFrameworkCore.Infrastructure;
+using Microsoft.EntityFrameworkCore.Migrations;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
 
 public abstract class LogTests(IDatabases databases) : DatabaseTests(databases)
 {
+    [Fact]
+    public async Task Append_Message_IsFoundAndReadInBothLanguages()
+    {
+        var lease = await ClaimAsync();
+        var message = DeploymentKind.CreateCluster.Text("blue");
+        await Panel.Log.AppendAsync(
+            lease,
+            1,
+            [Sample.Line("集群"), Sample.Line(message.English) with { Message = message }, Sample.Line("c")],
+            [],
+            Stop
+        );
+
+        var english = await ReadAsync(lease, new LogQuery(0, 10) { Search = "cluster blue" });
+        var chinese = await ReadAsync(lease, new LogQuery(0, 10) { Search = "集群" });
+
+        Assert.Equal(message.In(Translations.Chinese), Assert.Single(english).Message!.In(Translations.Chinese));
+        Assert.Equal([1, 2], chinese.Select(l => l.Sequence));
+    }
+
+    [Fact]
+    public async Task Finish_Reason_KeepsItsArgumentsWithoutSecrets()
+    {
+        var lease = await ClaimAsync();
+
+        await Panel.Leases.FinishAsync(
+            lease,
+            DeploymentStatus.Failed,
+            StoreMessages.CredentialInUse("\0\ud83d abcdef.0123456789abcdef x"),
+            Stop
+        );
+
+        var reason = (await Panel.Deployments.FindAsync(lease.DeploymentId, Stop))!.Reason!;
+        Assert.Equal(("Store.CredentialInUse", "\0\ufffd [redacted] x"), (reason.Key, Assert.Single(reason.Arguments).English));
+    }
+
+    [Fact]
+    public async Task Migrate_LinesAndReasonOfAnEarlierVersion_StayReadable()
+    {
+        var lease = await ClaimAsync();
+        await Panel.Log.AppendAsync(lease, 1, [Sample.Line("old")], [], Stop);
+        await using var db = Panel.OpenDatabase();
+        await db.GetService<IMigrator>().MigrateAsync("Applies", Stop);
+        await Panel.ExecuteAsync($"""UPDATE "Deployments" SET "Reason" = 'Stopped by olga.'""");
+
+        await db.GetService<IMigrator>().MigrateAsync(null, Stop);
+
+        var line = Assert.Single(await ReadAsync(lease, new LogQuery(0, 10) { Search = "old" }));
+        Assert.Null(line.Message);
+        Assert.Equal("Stopped by olga.", (await Panel.Deployments.FindAsync(lease.DeploymentId, Stop))!.Reason!.In(Translations.Chinese));
+    }
+
     [Fact]
     public async Task Append_AgainAfterALostResponse_StoresTheLinesOnce()
     {

@@ -10,7 +10,7 @@ public abstract class DeploymentPageContext : WebTestContext
     protected async Task<IRenderedComponent<DeploymentPage>> OpenAsync(Guid id)
     {
         var page = Render<DeploymentPage>(p => p.Add(c => c.Id, id));
-        await UntilAsync(() => page.Find("table[aria-label='Stages and hosts']"));
+        await UntilAsync(() => page.Find(".phases"));
         return page;
     }
 

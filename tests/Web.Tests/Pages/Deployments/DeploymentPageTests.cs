@@ -95,6 +95,7 @@ public sealed class DeploymentPageTests : DeploymentPageContext
         Deployments.Put(Attempt(deployment, stage, host.HostId, 2, StepStatus.Succeeded));
 
         var page = await OpenAsync(deployment.Id);
+        await ClickAsync(page, "Stages and hosts");
 
         var cell = page.Find($"button.cell[aria-label='{stage.Title} on {host.HostName}: Succeeded, 4.0 s, attempt 2']");
         Assert.Contains("attempt 2", cell.TextContent, StringComparison.Ordinal);

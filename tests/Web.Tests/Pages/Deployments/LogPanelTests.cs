@@ -1,8 +1,10 @@
+using System.Globalization;
 using Bunit;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Web.Components.Pages.Deployments;
 using Microsoft.AspNetCore.Components;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace ClusterPanel.Web.Tests.Pages;
@@ -107,8 +109,64 @@ public sealed class LogPanelTests : DeploymentPageContext
 
         await page.Find(".log-older button").ClickAsync();
 
-        await UntilAsync(() => Assert.Equal(2000 * 20, JSInterop.VerifyInvoke("reveal").Arguments[1]));
+        await UntilAsync(() => Assert.Equal(2000, JSInterop.VerifyInvoke("reveal").Arguments[1]));
         Assert.False(page.Find(".check input").HasAttribute("checked"));
+    }
+
+    [Fact]
+    public async Task Log_TwoReadersOfOneFeed_GetNewLinesInTheirOwnLanguageAndZone()
+    {
+        var (_, deployment, _) = await AddDeploymentAsync();
+        var pages = new List<IRenderedComponent<DeploymentPage>>();
+        foreach (var cookie in (string[])["language=zh; zone=East|480", "language=en"])
+        {
+            var context = new DefaultHttpContext { Request = { Headers = { Cookie = cookie } } };
+            await Web.Languages.Reader.ServeAsync(context, async _ => pages.Add(await OpenAsync(deployment.Id)));
+        }
+
+        var now = Time.GetUtcNow();
+        Deployments.Say(deployment.Id, deployment.Kind.Text());
+
+        await UntilAsync(() => Assert.Equal(2, pages.SelectMany(Texts).Count()));
+        Assert.Equal(
+            [now.AddHours(8).TimeOfDay, now.TimeOfDay],
+            pages.Select(p => TimeSpan.Parse(p.Find(".log-line a").TextContent, CultureInfo.InvariantCulture))
+        );
+        Assert.Equal(["创建集群", "Create cluster"], pages.SelectMany(Texts));
+    }
+
+    [Theory]
+    [InlineData("7000", "line 7000")]
+    [InlineData("29999", "line 29999")]
+    [InlineData("99999", null)]
+    [InlineData("x", null)]
+    public async Task Log_LinkToALine_MarksItAndCanFollowAgain(string line, string? marked)
+    {
+        var (_, deployment, plan) = await AddDeploymentAsync();
+        Write(deployment, plan, [.. Enumerable.Range(1, 30_000).Select(i => $"line {i}")]);
+        Services.GetRequiredService<NavigationManager>().NavigateTo($"/deployments/{deployment.Id}?line={line}");
+
+        var page = await OpenAsync(deployment.Id);
+
+        await UntilAsync(() => Assert.Contains(marked ?? "line 30000", Texts(page)));
+        Assert.Equal(marked, page.FindAll(".log-line[aria-current] > :last-child").SingleOrDefault()?.TextContent);
+        await page.InvokeAsync(() => page.Find(".check input").ChangeAsync(new ChangeEventArgs { Value = true }));
+        Write(deployment, plan, "new");
+        await UntilAsync(() => Assert.Equal(["line 30000", "new"], Texts(page).TakeLast(2)));
+    }
+
+    [Fact]
+    public async Task Log_FailureLongBeforeTheEnd_OpensAtItsLine()
+    {
+        var (_, deployment, plan) = await AddDeploymentAsync();
+        Write(deployment, plan, "begins", "fails");
+        Deployments.Write(deployment.Id, plan.Stages[0].Key, "worker1", LineSource.Output, [.. Enumerable.Repeat("other", 20_000)]);
+        Deployments.Put(Attempt(deployment, plan.Stages[0], plan.Stages[0].Hosts[0].Member.HostId, 1, StepStatus.Failed));
+        Deployments.Set(deployment.Id, DeploymentStatus.Failed);
+
+        var page = await OpenAsync(deployment.Id);
+
+        await UntilAsync(() => Assert.Equal("fails", page.Find(".log-line[aria-current] > :last-child").TextContent));
     }
 
     private void Write(Deployment deployment, Plan plan, params string[] texts) =>

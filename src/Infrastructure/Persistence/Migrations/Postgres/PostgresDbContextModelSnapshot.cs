@@ -831,8 +831,14 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                     b.Property<long>("Sequence")
                         .HasColumnType("bigint");
 
+                    b.Property<string>("Chinese")
+                        .HasColumnType("text");
+
                     b.Property<string>("Host")
                         .IsRequired()
+                        .HasColumnType("text");
+
+                    b.Property<string>("Message")
                         .HasColumnType("text");
 
                     b.Property<string>("Stage")

@@ -61,10 +61,8 @@ public sealed class DeploymentGrid
     /// <summary>True if the plan removes a host from the cluster.</summary>
     public bool IsLeaving(ClusterMember host) => _plan?.IsLeaving(host) == true;
 
-    /// <summary>Number of hosts on which a stage is done. Skipped hosts and failed optional stages count as well.</summary>
-    public int Done(Stage stage) =>
-        stage.Hosts.Count(h =>
-            _cells[(stage.Key, h.Member.HostId)].Status is { } status
-            && (status is StepStatus.Succeeded or StepStatus.Skipped || (status == StepStatus.Failed && stage.Optional))
-        );
+    /// <summary>Number of hosts on which a stage is done.</summary>
+    public int Done(Stage stage) => Cells(stage).Count(c => c.IsDone);
+
+    public IEnumerable<GridCell> Cells(Stage stage) => stage.Hosts.Select(h => _cells[(stage.Key, h.Member.HostId)]);
 }

@@ -1,8 +1,10 @@
+using System.Globalization;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Web.Components.Controls;
+using ClusterPanel.Web.Components.Pages.Deployments.Log;
 using ClusterPanel.Web.Feeds;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
@@ -18,9 +20,12 @@ public sealed partial class DeploymentPage
     private DeploymentSnapshot? _snapshot;
     private DeploymentGrid _grid = DeploymentGrid.Empty;
     private LogTail? _tail;
-    private (string?, string?, string?) _filter;
+    private LogFilter _filter = new(Guid.Empty);
+    private long? _line;
+    private long? _failureLine;
+    private LogPanel? _log;
     private DateTimeOffset _now;
-    private bool _isSimulator;
+    private Cluster? _cluster;
     private bool _busy;
     private string? _error;
 
@@ -57,12 +62,19 @@ public sealed partial class DeploymentPage
     [SupplyParameterFromQuery]
     public string? Q { get; set; }
 
+    /// <summary>The number of the line that the log opens at, or null. A text, because an invalid number must not end the page.</summary>
+    [SupplyParameterFromQuery]
+    public string? Line { get; set; }
+
     private IReadOnlyList<Crumb> Crumbs =>
         _snapshot is null
-            ? [new("Clusters", "/clusters")]
-            : [new("Clusters", "/clusters"), new(_snapshot.Deployment.ClusterName, $"/clusters/{_snapshot.Deployment.ClusterId}")];
+            ? [new(T("Clusters"), "/clusters")]
+            : [new(T("Clusters"), "/clusters"), new(_snapshot.Deployment.ClusterName, $"/clusters/{_snapshot.Deployment.ClusterId}")];
 
     private string Title => _snapshot!.Deployment.Kind.Text(_snapshot.Deployment.ClusterName).ToString();
+
+    private static string Unreadable =>
+        T("The panel cannot read this deployment at the moment and keeps trying. The data shown may be outdated.");
 
     public override void Dispose()
     {
@@ -72,18 +84,34 @@ public sealed partial class DeploymentPage
 
     protected override async Task OnParametersSetAsync()
     {
-        if (_watch is null)
+        var isOther = _watch is null || _filter.DeploymentId != Id;
+        if (isOther)
         {
-            (_watch, _filter) = (Feed.Watch(Id), (Host, Stage, Q));
-            _tail = NewTail(_watch);
-            _ = WatchAsync(_watch, Leaving);
+            _watch?.Dispose();
+            (_watch, _snapshot, _failureLine) = (Feed.Watch(Id), null, null);
         }
-        else if (_filter != (Host, Stage, Q))
+
+        await ReadLogAsync();
+        if (isOther)
         {
-            _filter = (Host, Stage, Q);
-            _tail = NewTail(_watch);
-            await _tail.PullAsync(Leaving);
+            _ = WatchAsync(_watch!, Leaving);
         }
+    }
+
+    private Task ReadLogAsync()
+    {
+        var (filter, line) = (_filter, _line);
+        _filter = new(Id, NullIfEmpty(Host), NullIfEmpty(Stage), NullIfEmpty(Q));
+        _line =
+            long.TryParse(Line, CultureInfo.InvariantCulture, out var number) && number > 0 ? number
+            : _filter == new LogFilter(Id) ? _failureLine
+            : null;
+        if (_tail is null || filter != _filter || (line != _line && !_tail.Lines.Any(l => l.Sequence == _line)))
+        {
+            _tail = NewTail(_watch!);
+        }
+
+        return _tail.PullAsync(Leaving);
     }
 
     // A link may contain an invalid filter. Then the page shows the error and the whole log.
@@ -98,14 +126,15 @@ public sealed partial class DeploymentPage
         _error = errors.Count > 0 ? string.Join(" ", errors.Select(e => e.Message)) : null;
         return errors.Count > 0
             ? new(Deployments, Id, watch, null, null, null)
-            : new(Deployments, Id, watch, NullIfEmpty(Host), NullIfEmpty(Stage), NullIfEmpty(Q));
+            : new(Deployments, Id, watch, _filter.Host, _filter.Stage, _filter.Search) { Around = _line };
     }
 
+    // The page waits for the feed and is not called by it, so that it renders in its own reader's language and time zone.
     private async Task WatchAsync(DeploymentWatch watch, CancellationToken cancellationToken)
     {
         try
         {
-            while (true)
+            while (watch == _watch)
             {
                 await watch.WaitAsync(cancellationToken);
                 await InvokeAsync(() => UpdateAsync(watch, cancellationToken));
@@ -131,42 +160,52 @@ public sealed partial class DeploymentPage
 
     private async Task UpdateAsync(DeploymentWatch watch, CancellationToken cancellationToken)
     {
-        if (_snapshot != watch.Snapshot)
+        if (watch == _watch && _snapshot != watch.Snapshot)
         {
-            var first = _snapshot is null;
+            var before = _snapshot?.Deployment;
             (_snapshot, _now) = (watch.Snapshot, Time.GetUtcNow());
             _grid = _snapshot is null ? DeploymentGrid.Empty : DeploymentGrid.Of(_snapshot);
-            if (first && _snapshot is not null)
+            if (_snapshot?.Deployment is { } deployment && (before?.Status != deployment.Status || before.EndedAt != deployment.EndedAt))
             {
-                _isSimulator = (await Clusters.FindAsync(_snapshot.Deployment.ClusterId, cancellationToken))?.Spec.IsSimulator == true;
+                _cluster = await Clusters.FindAsync(deployment.ClusterId, cancellationToken);
+                _failureLine =
+                    deployment.Status == DeploymentStatus.Failed && _grid.Failed is [var cell, ..] ? await LineOfAsync(cell) : null;
             }
         }
 
-        await _tail!.PullAsync(cancellationToken);
+        await ReadLogAsync();
         StateHasChanged();
     }
 
-    private Task LoadOlderAsync() => _tail!.LoadOlderAsync(Leaving);
-
-    private void ShowCell((string? Host, string? Stage) cell) => Filter((cell.Host, cell.Stage, Q));
-
-    private void Filter((string? Host, string? Stage, string? Search) filter)
+    // The last line of a failed attempt says why.
+    private async Task<long?> LineOfAsync(GridCell cell)
     {
-        var query = new Dictionary<string, object?>
+        var query = new LogQuery(0, 1)
         {
-            ["host"] = NullIfEmpty(filter.Host),
-            ["stage"] = NullIfEmpty(filter.Stage),
-            ["q"] = NullIfEmpty(filter.Search),
+            Before = long.MaxValue,
+            Host = cell.Host.HostName,
+            Stage = cell.Stage.Key,
         };
-        Navigation.NavigateTo(Navigation.GetUriWithQueryParameters(query), replace: true);
+        return await Deployments.ReadLogAsync(Id, query, Leaving) is [var line] ? line.Sequence : null;
     }
+
+    private async Task ShowFailureAsync(GridCell cell)
+    {
+        if (await LineOfAsync(cell) is { } line)
+        {
+            _log?.Reveal(line);
+            Navigation.NavigateTo(new LogFilter(Id, cell.Host.HostName, cell.Stage.Key).Address(line));
+        }
+    }
+
+    private void ShowCell((string? Host, string? Stage) cell) => Navigation.NavigateTo(_filter.Only(cell.Host, cell.Stage));
 
     private string StillRunning =>
         _grid.Running.Count == 0
-            ? "nothing"
+            ? T("nothing")
             : string.Join(
                 "; ",
-                _grid.Running.GroupBy(c => c.Stage.Title).Select(g => $"{g.Key} on {Show.Hosts(g.Select(c => c.Host.HostName))}")
+                _grid.Running.GroupBy(c => c.Stage.Title).Select(g => T("{0} on {1}", g.Key, Show.Hosts(g.Select(c => c.Host.HostName))))
             );
 
     private Task RetryAsync() => DoAsync(async () => await Deployments.RetryAsync(Id, null, CancellationToken.None));
@@ -180,57 +219,61 @@ public sealed partial class DeploymentPage
     {
         var isApproved = _snapshot!.Plan.Start is not { NeedsApproval: true } || _snapshot.Request(RequestKind.Approve) is not null;
         await Dialogs.ConfirmAsync(
-            "Start outside of the maintenance window?",
-            "Start now",
+            T("Start outside of the maintenance window?"),
+            T("Start now"),
             async () => await Deployments.StartNowAsync(Id, CancellationToken.None),
             null,
-            "The deployment no longer waits for its maintenance window." + (isApproved ? "" : " It still needs its approval.")
+            isApproved
+                ? T("The deployment no longer waits for its maintenance window.")
+                : T("The deployment no longer waits for its maintenance window. It still needs its approval.")
         );
     }
 
     private async Task SkipAsync(ClusterMember host) =>
         await Dialogs.ConfirmAsync(
-            $"Skip {host.HostName}?",
-            "Skip host",
+            T("Skip {0}?", host.HostName),
+            T("Skip host"),
             async () => await Deployments.SkipAsync(Id, host.HostId, CancellationToken.None),
             null,
-            $"The deployment continues without {host.HostName}, and lists it as skipped.",
+            T("The deployment continues without {0}, and lists it as skipped.", host.HostName),
             _grid.RemainsWhenSkipped(host)
-                    ? "It stays a node of the cluster. If its drain had started, it is cordoned: uncordon it on the cluster's page."
+                    ? T("It stays a node of the cluster. If its drain had started, it is cordoned: uncordon it on the cluster's page.")
                 : _grid.IsLeaving(host)
-                    ? "It is no longer a node of the cluster, and is listed there as not cleaned. Its pods stop when you clean it."
-                : "Changes made on it so far stay. A command that still runs there is not stopped."
+                    ? T("It is no longer a node of the cluster, and is listed there as not cleaned. Its pods stop when you clean it.")
+                : T("Changes made on it so far stay. A command that still runs there is not stopped.")
         );
 
     private async Task TakeOverAsync(ClusterMember host) =>
         await Dialogs.ConfirmAsync(
-            $"Take over {host.HostName}?",
-            "Take over",
+            T("Take over {0}?", host.HostName),
+            T("Take over"),
             async () => await Deployments.TakeOverAsync(Id, host.HostId, CancellationToken.None),
             host.HostName,
-            $"Another panel or cluster has claimed {host.HostName}. If that panel still runs, it can no longer change this host.",
-            "Nothing is removed: a host that still has that cluster's Kubernetes is refused anyway. "
-                + "The previous claim is kept on the host, and your name in the log."
+            T("Another panel or cluster has claimed {0}. If that panel still runs, it can no longer change this host.", host.HostName),
+            T(
+                "Nothing is removed: a host that still has that cluster's Kubernetes is refused anyway. The previous claim is kept "
+                    + "on the host, and your name in the log."
+            )
         );
 
     private async Task CancelAsync() =>
         await Dialogs.ConfirmAsync(
-            "Stop this deployment?",
-            "Stop deployment",
+            T("Stop this deployment?"),
+            T("Stop deployment"),
             async () => await Deployments.CancelAsync(Id, CancellationToken.None),
             null,
-            "No new steps start. Commands that already run on hosts finish.",
-            "Use Resume to continue later."
+            T("No new steps start. Commands that already run on hosts finish."),
+            T("Use Resume to continue later.")
         );
 
     private async Task StopAsync() =>
         await Dialogs.ConfirmAsync(
-            "Stop the commands on the hosts?",
-            "Stop commands",
+            T("Stop the commands on the hosts?"),
+            T("Stop commands"),
             async () => await Deployments.StopAsync(Id, CancellationToken.None),
             null,
-            $"Stopped immediately: {StillRunning}.",
-            "Resume detects an interrupted kubeadm command, undoes it and runs it again."
+            T("Stopped immediately: {0}.", StillRunning),
+            T("Resume detects an interrupted kubeadm command, undoes it and runs it again.")
         );
 
     private async Task DoAsync(Func<Task> action)
@@ -244,6 +287,11 @@ public sealed partial class DeploymentPage
         try
         {
             await action();
+            // The deployment continues, so its log follows again.
+            if (Line is not null)
+            {
+                Navigation.NavigateTo(new LogFilter(Id).Address());
+            }
         }
         catch (RefusedException e)
         {

@@ -13,9 +13,12 @@ public sealed record GridCell(Stage Stage, ClusterMember Host, Attempt? Latest)
 {
     public StepStatus Status => Latest?.Status ?? StepStatus.Pending;
 
+    /// <summary>Skipped hosts and failed optional stages count as well.</summary>
+    public bool IsDone => Status is StepStatus.Succeeded or StepStatus.Skipped || (Status == StepStatus.Failed && Stage.Optional);
+
     public StatusStyle Style =>
         Stage.Optional && Status == StepStatus.Failed
-            ? new("Not done", Icons.Material.Filled.Warning, Severity.Warning)
+            ? new(T("Not done"), Icons.Material.Filled.Warning, Severity.Warning)
             : StatusStyle.Of(Status);
 
     /// <summary>How long the newest attempt took, or has taken so far.</summary>

@@ -2,6 +2,7 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Notifications;
 using ClusterPanel.Web.Components.Controls;
+using ClusterPanel.Web.Languages;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
@@ -9,9 +10,7 @@ namespace ClusterPanel.Web.Components.Pages.Notifications;
 
 public sealed partial class ChannelDialog
 {
-    private const string Kept = "Leave it empty to keep the stored one.";
-
-    private static readonly string[] Fields = ["name", "url", "secret", "panelUrl", "authorities"];
+    private static readonly string[] Fields = ["name", "language", "url", "secret", "panelUrl", "authorities"];
     private static readonly string[] MailFields = ["host", "security", "port", "user", "password", "from", "to"];
 
     private readonly FieldErrors _errors = new();
@@ -20,6 +19,7 @@ public sealed partial class ChannelDialog
     private HashSet<Guid> _chosen = [];
     private bool _allClusters;
     private string? _name;
+    private string? _language;
     private string? _url;
     private string? _secret;
     private string? _host;
@@ -50,6 +50,8 @@ public sealed partial class ChannelDialog
     [Inject]
     public required NavigationManager Navigation { get; init; }
 
+    private static string Kept => T("Leave it empty to keep the stored one.");
+
     private MailSettings Mail =>
         new(
             _host?.Trim() ?? "",
@@ -64,28 +66,41 @@ public sealed partial class ChannelDialog
         _channel.Kind switch
         {
             _ when Stored is not null => Kept,
-            ChannelKind.Slack => "Of an incoming webhook: https://hooks.slack.com/services/…",
-            ChannelKind.DingTalk => "Of the group's custom robot: https://oapi.dingtalk.com/robot/send?access_token=…",
-            ChannelKind.WeCom => "Of the group's robot: https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=…",
-            ChannelKind.Feishu => "Of the group's custom bot: https://open.feishu.cn/open-apis/bot/v2/hook/…",
-            _ => "The panel posts JSON to it. It stores the URL encrypted, and shows only its server.",
+            ChannelKind.Slack => T("Of an incoming webhook: https://hooks.slack.com/services/…"),
+            ChannelKind.DingTalk => T("Of the group's custom robot: https://oapi.dingtalk.com/robot/send?access_token=…"),
+            ChannelKind.WeCom => T("Of the group's robot: https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=…"),
+            ChannelKind.Feishu => T("Of the group's custom bot: https://open.feishu.cn/open-apis/bot/v2/hook/…"),
+            _ => T("The panel posts JSON to it. It stores the URL encrypted, and shows only its server."),
         };
 
     private string SecretHint =>
-        (_channel.Kind, Stored) switch
+        T("At least {0} characters.", ChannelRules.ShortestKey)
+        + " "
+        + (_channel.Kind, Stored) switch
         {
-            (ChannelKind.Webhook, null) => "Without one, the panel creates a secret and shows it once.",
+            (ChannelKind.Webhook, null) => T("Without one, the panel creates a secret and shows it once."),
             (ChannelKind.Webhook, _) => Kept,
-            (_, null) => "From the bot's security settings. If the bot requires a keyword instead, give it ClusterPanel.",
-            _ => "Leave it empty to keep the stored one. With another URL, enter it again.",
+            (_, null) => T("From the bot's security settings. If the bot requires a keyword instead, give it ClusterPanel."),
+            _ => T("Leave it empty to keep the stored one. With another URL, enter it again."),
         };
 
-    internal static string Title(ChannelKind kind) => kind == ChannelKind.Email ? "E-mail" : kind.ToString();
+    internal static string Title(ChannelKind kind) =>
+        kind switch
+        {
+            ChannelKind.Email => T("E-mail"),
+            ChannelKind.DingTalk => T("DingTalk"),
+            ChannelKind.WeCom => T("WeCom"),
+            ChannelKind.Feishu => T("Feishu"),
+            _ => kind.ToString(),
+        };
+
+    internal static string LanguageName(string tag) => tag == Translations.Chinese.Name ? T("Simplified Chinese") : T("English");
 
     protected override void OnInitialized()
     {
         _channel = Stored ?? _channel with { PanelUrl = Navigation.BaseUri };
         (_name, _panelUrl, _authorities) = (_channel.Name, _channel.PanelUrl, _channel.Authorities);
+        _language = Stored is null && Language.IsChinese ? Translations.Chinese.Name : _channel.Language;
         _events = [.. _channel.Events ?? EventTypes.All];
         _chosen = [.. Clusters.Select(c => c.Id).Intersect(_channel.Clusters ?? [])];
         _allClusters = _channel.Clusters is null;
@@ -117,6 +132,7 @@ public sealed partial class ChannelDialog
         var channel = _channel with
         {
             Name = _name ?? "",
+            Language = _language ?? "",
             Mail = _channel.Kind == ChannelKind.Email ? Mail : null,
             Events = _events.SetEquals(EventTypes.All) ? null : [.. EventTypes.All.Where(_events.Contains)],
             Clusters = _allClusters ? null : [.. _chosen],
