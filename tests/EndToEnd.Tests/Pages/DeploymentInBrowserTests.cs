@@ -61,7 +61,7 @@ public sealed class DeploymentInBrowserTests
         await Expect(page.GetByText("The deployment has ended: Succeeded.")).ToBeInViewportAsync();
         await LookAsync(browser, "finished");
         await chinese.ScreenshotAsync(new() { Path = Path.Combine(Repository.Output, "deployment-chinese.png") });
-        await Expect(chinese.Locator(".log-line").Last).ToContainTextAsync("部署");
+        await Expect(chinese.Locator(".log-line:nth-last-child(2) > :last-child").Last).ToContainTextAsync("集群");
         await Expect(chinese.Locator(".log-panel")).ToContainTextAsync("Asia/Shanghai");
         await chinese.CloseAsync();
         await UseTheLogAsync(browser);

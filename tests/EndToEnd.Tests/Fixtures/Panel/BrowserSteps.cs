@@ -126,6 +126,8 @@ internal static class BrowserSteps
     {
         await browser.FinishedAsync();
         await browser.Page.GetByRole(AriaRole.Link, new() { Name = "Open cluster" }).ClickAsync();
+        // Both pages offer the kubeconfig.
+        await Assertions.Expect(browser.Page.Locator(".log-panel")).ToHaveCountAsync(0);
     }
 
     /// <summary>Waits until a change can be started. A failure has the page's reasons, because CI keeps no screenshot.</summary>

@@ -25,6 +25,7 @@ public sealed partial class DeploymentPage
     private long? _failureLine;
     private LogPanel? _log;
     private DateTimeOffset _now;
+    private List<Message?>? _warnings;
     private Cluster? _cluster;
     private bool _busy;
     private string? _error;
@@ -88,7 +89,7 @@ public sealed partial class DeploymentPage
         if (isOther)
         {
             _watch?.Dispose();
-            (_watch, _snapshot, _failureLine) = (Feed.Watch(Id), null, null);
+            (_watch, _snapshot, _failureLine, _warnings) = (Feed.Watch(Id), null, null, null);
         }
 
         await ReadLogAsync();
