@@ -28,7 +28,7 @@ public sealed record Finding(Check Check, Message Measured)
     /// <summary>All causes of a failure that users can accept. Empty if they cannot accept it.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
 
-    /// <summary>What the panel can run on the host to fix it, the best way first. Empty if nothing is safe, or could be undone.</summary>
+    /// <summary>What the panel can run on the host to fix it, the best way first. Empty if nothing is safe.</summary>
     public IReadOnlyList<HostFix> Commands { get; init; } = [];
 
     /// <summary>

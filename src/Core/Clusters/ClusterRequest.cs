@@ -33,6 +33,9 @@ public sealed class ClusterRequest(ClusterSpec? existing = null)
     /// <summary>The members that the cluster already has. Empty for a new one.</summary>
     public IReadOnlyList<ClusterMember> Members => Existing?.Members ?? [];
 
+    /// <summary>A member that the new host replaces, if it is powered off or reinstalled. Preflight does not try its ports.</summary>
+    public Guid? PoweredOffHostId { get; set; }
+
     /// <summary>The future role of a host.</summary>
     /// <param name="hostId">One of <see cref="MasterHostIds"/> or <see cref="WorkerHostIds"/>.</param>
     public NodeRole RoleOf(Guid hostId) => MasterHostIds.Contains(hostId) ? NodeRole.ControlPlane : NodeRole.Worker;

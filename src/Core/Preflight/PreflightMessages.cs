@@ -176,6 +176,21 @@ internal static class PreflightMessages
 
     public static Message PortsTaken(IReadOnlyList<int> ports) => Texts.Get([ports]);
 
+    public static Message FindListeners => Texts.Get();
+
+    public static Message Listener(PortListener listener) => Texts.Get([listener.Port, listener.Program, listener.ProcessId]);
+
+    public static Message PortTakenBy(string program, string? unit, IEnumerable<int> ports) =>
+        unit is null ? Texts.Get([program, ports]) : Texts.Variant("Unit", [program, ports, unit]);
+
+    public static Message PortsToOpen(IReadOnlyList<string> ofMasters, IReadOnlyList<string> ofWorkers) =>
+        Texts.Get([ofMasters, ofWorkers]);
+
+    public static Message OpenExceptDown(IEnumerable<ClusterMember> down) => Texts.Get([down.Select(m => m.HostName)]);
+
+    // Hosts report one that is off until the next boot with these words after its name.
+    public static Message Guard(string name) => name.Split(' ') is [var guard, "at", "boot"] ? Texts.Get([guard]) : name;
+
     public static Message HostOwned(string owner) => Texts.Get([owner]);
 
     public static Message LeftoversFound(IReadOnlyList<string> leftovers) => Texts.Get([leftovers]);

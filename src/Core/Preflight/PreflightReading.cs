@@ -18,4 +18,13 @@ internal sealed record PreflightReading(Host Host)
 
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();
+
+    /// <summary>The processes on the ports that the host's role needs.</summary>
+    public IReadOnlyList<PortListener> Listeners { get; init; } = [];
+
+    /// <summary>Host IDs of the members that respond neither to this host nor to the panel.</summary>
+    public IReadOnlyList<Guid> DownMembers { get; init; } = [];
+
+    /// <summary>Why the host could not be read, or null. The inventory keeps only the English text.</summary>
+    public Message? Error { get; init; }
 }

@@ -81,7 +81,9 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
 
         // Reports invalid fields before it connects to a host.
         InvalidInputException.ThrowIfAny(errors);
-        var inventory = (await hosts.ListAsync(cancellationToken)).Where(h => ids.Contains(h.Id)).ToList();
+        var everyHost = await hosts.ListAsync(cancellationToken);
+        var inventory = everyHost.Where(h => ids.Contains(h.Id)).ToList();
+        var down = new DownMembers(sessions, request.Members, everyHost);
         using var window = new SemaphoreSlim(Width, Width);
         var readings = await Task.WhenAll(
             ids.Select(async hostId =>
@@ -95,6 +97,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 try
                 {
                     var reading = await ReadAsync(hostId, request, mounted, registries, inventory, cancellationToken);
+                    reading = reading with { DownMembers = await down.FindAsync(reading.Network, cancellationToken) };
                     onRow?.Invoke(Judge(reading, package!, request, inventory, []));
                     return reading;
                 }
@@ -121,8 +124,8 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     {
         // One command reads facts and network, with what the inventory knows. If that has changed, the part for the network runs again.
         var expected = all.Find(h => h.Id == hostId) is { } known ? NetworkCommand(request, known, all) : null;
-        var (host, answer) = await hosts.ProbeAsync(hostId, expected, cancellationToken);
-        var reading = new PreflightReading(host);
+        var (host, answer, error) = await hosts.ProbeAsync(hostId, expected, cancellationToken);
+        var reading = new PreflightReading(host) { Error = error };
         if (host.LastError is not null || host.Facts is null)
         {
             return reading;
@@ -141,6 +144,14 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                     result = await session.RunAsync(MountedPathsScript.For(mounted), cancellationToken);
                     reading = reading with { MissingPaths = MountedPathsScript.Parse(mounted, result) };
                 }
+            }
+
+            if (PortsCheck.Taken(host.Facts, request.RoleOf(hostId)) is [_, ..] taken)
+            {
+                reading = reading with
+                {
+                    Listeners = PortListener.Parse(await session.RunAsync(PortListener.Command(taken), cancellationToken)),
+                };
             }
 
             if (registries is not null)
@@ -162,6 +173,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         catch (HostException e)
         {
             host.LastError = e.Message;
+            reading = reading with { Error = e.Reason };
         }
 
         return reading;
@@ -192,10 +204,10 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         var host = reading.Host;
         if (host.LastError is not null || host.Facts is null)
         {
-            var error = host.LastError ?? PreflightMessages.FactsMissing;
+            var error = reading.Error ?? PreflightMessages.FactsMissing;
             var unreachable = PreflightChecks.Access.Found(PreflightMessages.Unreachable).Fails(error) with
             {
-                // The inventory keeps only the text of a host's error.
+                // The error names its host.
                 Cause = error
                     .English.Replace(host.Address, "", StringComparison.OrdinalIgnoreCase)
                     .Replace(host.Name, "", StringComparison.OrdinalIgnoreCase),
@@ -212,6 +224,8 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             Registries = reading.Registries,
             Network = reading.Network,
             Networks = networks,
+            Listeners = reading.Listeners,
+            DownMembers = reading.DownMembers,
         };
         return new(host.Id, host.Name, [PreflightChecks.Access.Found("root"), .. PreflightChecks.OfFacts.Select(c => c.Judge(subject))])
         {

@@ -36,4 +36,10 @@ public sealed record PreflightSubject(
 
     /// <summary>The same for all hosts, by their names in the inventory. Empty until all hosts have responded.</summary>
     public IReadOnlyDictionary<string, NetworkReading> Networks { get; init; } = new Dictionary<string, NetworkReading>();
+
+    /// <summary>The processes on the ports that the host's role needs.</summary>
+    internal IReadOnlyList<PortListener> Listeners { get; init; } = [];
+
+    /// <summary>Host IDs of the members that respond neither to this host nor to the panel.</summary>
+    public IReadOnlyList<Guid> DownMembers { get; init; } = [];
 }

@@ -64,7 +64,7 @@ internal sealed class Containerd : IContainerRuntime
     }
 
     public Message? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver) =>
-        installed.State is not (Systemd or Cgroupfs) ? installed.State
+        installed.State is not (Systemd or Cgroupfs) ? RuntimeMessages.State(installed.State)
         : installed.State != NameOf(driver) ? RuntimeMessages.AnotherCgroupDriver
         : IsUsable(installed, version) ? null
         : RuntimeMessages.UnusableVersion(installed.Version);

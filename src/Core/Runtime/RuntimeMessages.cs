@@ -28,4 +28,19 @@ internal static class RuntimeMessages
 
     public static Message StartDocker => Texts.Get();
     public static Message NotPinned => Texts.Get();
+
+    // Hosts report these words, and stored facts contain them.
+    public static Message State(string reported) =>
+        reported switch
+        {
+            "stopped" => Texts.Variant("Stopped"),
+            "unresponsive" => Texts.Variant("Unresponsive"),
+            "too new for this kubelet" => Texts.Variant("TooNew"),
+            "with selinux-enabled" => Texts.Variant("SelinuxEnabled"),
+            "with enable_selinux" => Texts.Variant("EnableSelinux"),
+            "with another bin_dir" => Texts.Variant("BinDir"),
+            "without CRI" => Texts.Variant("WithoutCri"),
+            "not restarted since its settings changed" => Texts.Variant("NotRestarted"),
+            _ => reported,
+        };
 }

@@ -90,7 +90,8 @@ internal static class HostsApi
     /// <summary>A fix that the preflight checks offer for the host.</summary>
     /// <param name="Check">Key or title of the check, for example "files".</param>
     /// <param name="Command">One of the commands in the check's result, unchanged.</param>
-    internal sealed record FixHost(string? Check, string? Command);
+    /// <param name="Input">What the command needs, if anything: the host's name to confirm it, or the address of a nameserver.</param>
+    internal sealed record FixHost(string? Check, string? Command, string? Input);
 
     /// <summary>Fixes to undo.</summary>
     /// <param name="Check">Key or title of the check for which the host was fixed.</param>
@@ -208,7 +209,7 @@ internal static class HostsApi
     private static async Task<HostAnswer> FixAsync(Guid id, FixHost body, HostFixService fixes, HostService hosts, CancellationToken stop)
     {
         var command = body.Command ?? throw new Core.InvalidInputException("command", ApiMessages.FixMissing);
-        await fixes.FixAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), command, stop);
+        await fixes.FixAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), command, body.Input, stop);
         return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
     }
 

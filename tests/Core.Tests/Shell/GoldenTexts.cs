@@ -11,7 +11,9 @@ internal static class GoldenTexts
     // These files are complete, because benchmarks/balancer installs them.
     private const string Complete = "Balancer/";
 
-    public static IReadOnlyList<(string File, string Name, string Text)> All { get; } = [.. Collect()];
+    // The fixes for leftovers repeat much of cleaning a host, which stays in the file of its step.
+    public static IReadOnlyList<(string File, string Name, string Text)> All { get; } =
+    [.. Collect().OrderBy(t => t.File == "Scripts/leftovers")];
 
     /// <summary>The contents of each file.</summary>
     public static IReadOnlyDictionary<string, string> Files { get; } = Abridge();
@@ -20,7 +22,7 @@ internal static class GoldenTexts
     public static IReadOnlyList<string> Scripts { get; } =
     [.. All.Select(t => t.Text), .. Golden.Names("Infrastructure").Select(Golden.Read)];
 
-    private static IEnumerable<(string, string, string)> Collect()
+    private static IEnumerable<(string File, string, string)> Collect()
     {
         yield return (Complete + "load-balancer.unit", "load-balancer.unit", ApiLoadBalancer.UnitText);
         // Names with a slash are commands of steps.

@@ -54,6 +54,10 @@ internal static class ShellTexts
             ["diagnosis-warnings"] = DiagnosisScripts.Warnings,
             ["fix-host"] = HostFixService.FixCommand(new FilesCheck(), new("chattr -i /etc/hosts", "chattr +i /etc/hosts")).Script,
             ["fix-host-undo"] = HostFixService.UndoCommand(new FilesCheck()).Script,
+            ["leftovers-interfaces"] = Final(new InterfacesCheck(), Samples.Facts(1) with { Addresses = ["cni0 10.244.0.1/24"] }),
+            ["leftovers-kubernetes"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Leftovers = ["/var/lib/etcd/member"] }),
+            ["leftovers-of-a-panel"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Owner = "panel cluster" }),
+            ["preflight-listeners"] = PortListener.Command([6443, 10250]).Script,
             ["hosts-keeper"] = HostsFile.Keeper,
             ["load-balancer"] = ApiLoadBalancer.Script,
             ["load-balancer-rules"] = ShellScript.Text("apilb-rules"),
@@ -84,6 +88,7 @@ internal static class ShellTexts
                 ("install-rpms", DistributionPackages.Install(Samples.Facts(1) with { Commands = ["dnf"] }, "conntrack")[0]),
                 ("start-docker", docker.Adapt(new("dockerd", "", "stopped"), CgroupDriver.Systemd)!),
                 ("fix-hostname", new HostNameCheck().Fixes(Samples.Host(1), Samples.Facts(1) with { HostName = "localhost" }).Single()),
+                ("fix-nameserver", new DnsCheck().Fixes(Samples.Host(1), Samples.Facts(1)).Single()),
                 ("fix-source-filter", new PodTrafficCheck().Fixes(Samples.Host(1), Samples.Facts(1)).First()),
             }
         )
@@ -106,6 +111,9 @@ internal static class ShellTexts
 
         return texts;
     }
+
+    private static string Final(PreflightCheck check, HostFacts facts) =>
+        HostFixService.FinalCommand(check, check.Fixes(Samples.Host(1), facts).Single(), facts.Owner ?? "").Script;
 
     // A command that the sample plan lacks, for the worker h4.
     private static string Planned(IStep step, string key, ClusterSpec spec, OfflinePackage? package = null)

@@ -45,7 +45,7 @@ public sealed class DebianContainerdTests
 
         var unfit = await JudgeAsync(scenario, isNew ? latest : old);
         Assert.Equal((Verdict.Failed, "containerd with another bin_dir"), (unfit.Verdict, unfit.Measured));
-        await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, unfit.Commands[0].Script, None);
+        await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, unfit.Commands[0].Script, null, None);
         var used = await JudgeAsync(scenario, isNew ? latest : old);
         var settings = await scenario.Lab.RunAsync("h1", Settings);
         Assert.Equal((Verdict.Ok, $"containerd {version}"), (used.Verdict, used.Measured));

@@ -55,7 +55,8 @@ public sealed class MissingToolTests
             $"{Installed} | grep '^ii  library ' && ! command -v conntrack && [ ! -e /var/lib/clusterpanel ]"
         );
 
-        async Task FixAsync() => await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, (await JudgeAsync()).Commands[0].Script, None);
+        async Task FixAsync() =>
+            await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, (await JudgeAsync()).Commands[0].Script, null, None);
 
         async Task<Finding> JudgeAsync()
         {

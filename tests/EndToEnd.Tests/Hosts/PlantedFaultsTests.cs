@@ -32,7 +32,7 @@ public sealed class PlantedFaultsTests
         new("no-resolver", "h3", "dns", "no file"),
         new("immutable-file", "h3", "files", "/etc/hosts"),
         new("dangling-link", "h3", "files", "/opt/cni"),
-        new("port-in-use", "h3", "ports", "10250"),
+        new("port-in-use", "h3", "ports", "10250: nc (PID "),
         new("earlier-kubernetes", "h3", "leftovers", "/etc/kubernetes/kubelet.conf"),
         new("own-docker", "h3", "runtime", "Docker"),
         new("swap", "h3", "swap", "/swapfile"),
@@ -56,7 +56,16 @@ public sealed class PlantedFaultsTests
     // All hosts share the disk of this machine, which can be slow or busy.
     private const string SharedDisk = "etcd-disk";
 
-    private static readonly string[] Fixable = ["no-hostname", "containerd-without-cri", "immutable-file", "strict-filter"];
+    private static readonly string[] Fixable =
+    [
+        "no-hostname",
+        "containerd-without-cri",
+        "immutable-file",
+        "strict-filter",
+        "looping-dns",
+        "no-resolver",
+        "old-interfaces",
+    ];
 
     private static readonly CancellationToken None = CancellationToken.None;
 
@@ -88,7 +97,8 @@ public sealed class PlantedFaultsTests
         var fixable = planted.Where(f => Fixable.Contains(f.Name)).ToList();
         foreach (var fault in fixable)
         {
-            await scenario.Backend.Fixes.FixAsync(IdOf(report, fault), fault.Check, Result(report, fault).Commands[0].Script, None);
+            var fix = Result(report, fault).Commands[0];
+            await scenario.Backend.Fixes.FixAsync(IdOf(report, fault), fault.Check, fix.Script, fix.Suggestion, None);
         }
 
         var again = fixable.Select(f => IdOf(report, f)).ToList();
@@ -101,7 +111,8 @@ public sealed class PlantedFaultsTests
         }
 
         report = await preflight.CheckAgainAsync(request, report, again, null, None);
-        Assert.All(fixable, f => Assert.True(IsFound(report, f), f.Name));
+        // Deleted interfaces do not return.
+        Assert.All(fixable, f => Assert.True(IsFound(report, f) == (f.Check != "interfaces"), f.Name));
     }
 
     // Every host without a login is unreachable. The advice has the reason.

@@ -109,6 +109,7 @@ public sealed class PreflightTableTests : IAsyncDisposable
         await Assertions.Expect(browser.Button("Change network and certificates")).ToBeVisibleAsync();
         await browser.Button("Run preflight").ClickAsync();
         await Assertions.Expect(browser.Button("Check again")).ToBeEnabledAsync(new() { Timeout = 120_000 });
+        await page.GetByText("Results of all").ClickAsync();
     }
 
     // Waits for the number of hosts with this role, because the page sets the field to its previous text until then.

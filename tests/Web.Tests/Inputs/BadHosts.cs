@@ -272,6 +272,7 @@ internal static class BadHosts
             Fix.Without("check").Bad("check to fix: missing", "check"),
             Fix.WithText("check", "FILES").Bad("check to fix: none there is", "check"),
             .. Nasty.NoTextIn(Fix, "command", "fix"),
+            .. Nasty.NoTextIn(Fix, "input", "input of a fix"),
             Fix.Without("command").Bad("fix: no command", "command"),
             Fix.WithText("command", "").Refused("fix: an empty command", 409),
             Fix.WithText("command", "reboot").Refused("fix: a command of the caller", 409),

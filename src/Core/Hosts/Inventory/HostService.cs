@@ -284,8 +284,12 @@ public sealed class HostService(
         (await ProbeAsync(id, null, cancellationToken)).Host;
 
     /// <summary>Reads the host's facts, and runs another script in the same command, which costs the host less than a second one.</summary>
-    /// <returns>The stored host, and the output of both scripts. Null if they did not run.</returns>
-    internal async Task<(Host Host, CommandResult? Result)> ProbeAsync(Guid id, HostCommand? next, CancellationToken cancellationToken)
+    /// <returns>The stored host, the output of both scripts if they ran, and the error if there is one.</returns>
+    internal async Task<(Host Host, CommandResult? Result, Message? Error)> ProbeAsync(
+        Guid id,
+        HostCommand? next,
+        CancellationToken cancellationToken
+    )
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
         var host = await RequireAsync(id, cancellationToken);
@@ -296,6 +300,7 @@ public sealed class HostService(
         }
 
         CommandResult? result = null;
+        Message? error = null;
         try
         {
             await using var session = await sessions.ConnectAsync(host, cancellationToken);
@@ -314,12 +319,13 @@ public sealed class HostService(
             var suffices =
                 e is HostAuthenticationException { LoggedIn: true }
                 && BastionRules.Behind(host, await store.ListAsync(cancellationToken)) is not null;
+            error = suffices ? null : e.Reason;
             host.LastError = suffices ? null : e.Message;
             host.SeenKey = e is HostKeyChangedException changed ? changed.Seen : host.SeenKey;
         }
 
         await store.UpdateAsync(host, null, cancellationToken);
-        return (await store.AdoptHostNameAsync(host, cancellationToken) ? await RequireAsync(id, cancellationToken) : host, result);
+        return (await store.AdoptHostNameAsync(host, cancellationToken) ? await RequireAsync(id, cancellationToken) : host, result, error);
     }
 
     private async Task<Credential> CheckAsync(

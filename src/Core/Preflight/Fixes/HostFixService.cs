@@ -1,6 +1,7 @@
 using System.Text;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Checks;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Preflight;
@@ -9,7 +10,7 @@ namespace ClusterPanel.Core.Preflight;
 /// Fixes hosts for the preflight checks. Each host keeps the commands that undo its fixes. They run when a user requests it, or when the
 /// host is cleaned.
 /// </summary>
-public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessions sessions, IAuditStore audit)
+public sealed class HostFixService(IAccess access, IHostStore hosts, IClusterStore clusters, IHostSessions sessions, IAuditStore audit)
 {
     // A package manager first downloads the lists of its repositories.
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(10);
@@ -18,17 +19,21 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessio
     /// <param name="hostId">ID of the host.</param>
     /// <param name="key">Key of the check.</param>
     /// <param name="script">The command, from the result of the check. The panel runs no other.</param>
+    /// <param name="input">What the user has entered for <see cref="HostFix.Input"/>, or null.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    /// <exception cref="InvalidInputException">There is no such check.</exception>
-    /// <exception cref="ConflictException">The host was deleted, or the panel does not offer this command for it.</exception>
+    /// <exception cref="InvalidInputException">There is no such check, or the input is invalid.</exception>
+    /// <exception cref="ConflictException">The host was deleted or is in use, or the panel does not offer this command for it.</exception>
     /// <exception cref="HostException">The host is unreachable, belongs to a cluster, or the command failed.</exception>
-    public async Task FixAsync(Guid hostId, string key, string script, CancellationToken cancellationToken)
+    public async Task FixAsync(Guid hostId, string key, string script, string? input, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
         var (host, check) = await FindAsync(hostId, key, cancellationToken);
         var offered = check is PreflightCheck ofFacts && host.Facts is { } facts ? ofFacts.Fixes(host, facts) : [];
         var fix = offered.FirstOrDefault(f => f.Script == script) ?? throw new ConflictException(PreflightMessages.FixNotOffered(host));
-        await RunAsync(actor, "host.fix", host, check, FixCommand(check, fix), script, cancellationToken);
+        fix = WithInput(fix, host, input?.Trim() ?? "");
+        var owner = fix.Input == FixInput.HostName ? await AllowRemovalAsync(actor, host, check, cancellationToken) : "";
+        var command = fix.Undo.Length > 0 ? FixCommand(check, fix) : FinalCommand(check, fix, owner);
+        await RunAsync(actor, "host.fix", host, check, command, fix.Script, cancellationToken);
     }
 
     /// <summary>Undoes all fixes of a check on a host.</summary>
@@ -52,9 +57,51 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessio
             Input = Encoding.UTF8.GetBytes(fix.Undo + "\n"),
         };
 
+    /// <summary>The command for a fix that cannot be undone. It runs only if the host has this owner: panel and cluster, or none.</summary>
+    internal static HostCommand FinalCommand(Check check, HostFix fix, string owner) =>
+        new(
+            PreflightMessages.FixHost(check),
+            ShellScript.Text(
+                "fix-host-for-good",
+                ("OWNER", ShellText.Quote(owner)),
+                ("OTHER_OWNER", FixRefusal.OtherOwner),
+                ("SCRIPT", fix.Script)
+            ),
+            Timeout
+        );
+
     /// <summary>The command that undoes the fixes of a check.</summary>
     internal static HostCommand UndoCommand(Check check) =>
         new(PreflightMessages.UndoFix(check), ShellScript.Text("undo-fix", ("CHECK", check.Key)), Timeout);
+
+    private static HostFix WithInput(HostFix fix, Host host, string input) =>
+        fix.Input switch
+        {
+            FixInput.HostName when input != host.Name => throw new InvalidInputException("input", FixMessages.NameNotConfirmed(host)),
+            FixInput.Nameserver when !DnsCheck.IsUsable(input) => throw new InvalidInputException("input", FixMessages.NameserverInvalid),
+            FixInput.Nameserver => fix with { Script = $"nameserver={ShellText.Quote(input)}\n{fix.Script}" },
+            _ => fix,
+        };
+
+    // Returns the owner whose cluster may be removed.
+    private async Task<string> AllowRemovalAsync(Actor actor, Host host, Check check, CancellationToken cancellationToken)
+    {
+        if ((await clusters.ListAsync(cancellationToken)).FirstOrDefault(c => EarlierKubernetes.IsPartOf(c, host)) is { } cluster)
+        {
+            var reason = FixMessages.HostIsMember(host, cluster.Name);
+            await audit.AddAsync(actor.Failed("host.fix", PreflightMessages.AuditedFix(host, check), reason), cancellationToken);
+            throw new ConflictException(reason);
+        }
+
+        if (host.Facts?.Owner is not { } owner)
+        {
+            return "";
+        }
+
+        // As for taking over a host from another panel.
+        await access.RequireAsync(Role.Administrator, cancellationToken);
+        return string.Join(' ', owner.Split(' ').Take(2));
+    }
 
     private async Task<(Host, Check)> FindAsync(Guid hostId, string key, CancellationToken cancellationToken) =>
         PreflightChecks.All.FirstOrDefault(c => c.Key == key) is { } check
@@ -78,12 +125,17 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IHostSessio
         {
             await using var session = await sessions.OpenAsync(host, cancellationToken);
             var result = await session.RunAsync(command, cancellationToken);
+            if (FixRefusal.Of(host, result) is { } refusal)
+            {
+                throw new ConflictException(refusal);
+            }
+
             if (!result.Succeeded)
             {
                 throw new CommandFailedException(host.Name, command.Summary, result.ExitCode, result.LastLines(1));
             }
         }
-        catch (HostException e)
+        catch (Exception e) when (e is HostException or ConflictException)
         {
             await audit.AddAsync(actor.Failed(action, target, e.Reason), CancellationToken.None);
             throw;

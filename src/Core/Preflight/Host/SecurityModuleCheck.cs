@@ -22,6 +22,6 @@ internal sealed record SecurityModuleCheck() : PreflightCheck("selinux-apparmor"
             && !subject.Facts.Commands.Contains("apparmor_parser");
         return isProgramMissing
             ? Found(HostGuards.AppArmor).Warns(PreflightMessages.AppArmorWithoutParser)
-            : Found(string.Join(", ", modules));
+            : Found(Message.Join(", ", modules.Select(PreflightMessages.Guard)));
     }
 }

@@ -21,20 +21,24 @@ internal sealed record ConnectionsCheck() : PreflightCheck("connections")
             .Select(o => (Host: o, Address: ClusterMember.AddressOf(o, subject.Request) ?? ""))
             .Where(o => blocked.ContainsKey(o.Address))
             .ToList();
+        var missed = subject.Request.Members.Where(m => blocked.ContainsKey(m.Address)).ToList();
+        var down = missed.Where(m => subject.DownMembers.Contains(m.HostId)).ToList();
         List<string> found =
         [
             .. others.Select(o => $"{o.Host.Name} ({o.Address}: {blocked[o.Address]})"),
-            .. subject.Request.Members.Where(m => blocked.ContainsKey(m.Address)).Select(m => $"{m.HostName} ({blocked[m.Address]})"),
+            .. missed.Except(down).Select(m => $"{m.HostName} ({blocked[m.Address]})"),
         ];
         if (found.Count == 0)
         {
-            return subject.Network.TriedPorts ? Found(PreflightMessages.Open) : Skipped(PreflightMessages.NotTried);
+            return down.Count > 0 ? Found(PreflightMessages.OpenExceptDown(down))
+                : subject.Network.TriedPorts ? Found(PreflightMessages.Open)
+                : Skipped(PreflightMessages.NotTried);
         }
 
-        // The deployment opens the ports in firewalls that it knows, and a member of the cluster may be off.
+        // The deployment opens the ports in firewalls that it knows, and a single member must not keep hosts from joining.
         var isFailure = others.Any(o => !o.Host.Facts!.Guards.Any(HostGuards.IsFirewall));
         return isFailure || others.Count < found.Count
-            ? Found(found[0]).FailsOrWarns(isFailure, PreflightMessages.PortsBlocked(found))
+            ? Found(found[0]).FailsOrWarns(isFailure, PreflightMessages.PortsBlocked(found) + " " + FirewallCheck.PortsToOpen(subject))
             : Found(found[0]).Warns(PreflightMessages.PortsOpenedLater(found));
     }
 }

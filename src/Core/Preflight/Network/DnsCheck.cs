@@ -1,5 +1,6 @@
+using System.Net;
 using ClusterPanel.Core.Checks;
-using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -8,6 +9,15 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed record DnsCheck() : PreflightCheck("dns")
 {
+    private static readonly HostFix SetNameserver = new(
+        ShellScript.Text("set-nameserver", ("STILL_LOOPS", FixRefusal.StillLoops)),
+        ShellScript.Text("restore-nameserver")
+    )
+    {
+        Input = FixInput.Nameserver,
+        Effects = [FixMessages.SetsNameserver],
+    };
+
     public override Finding Judge(PreflightSubject subject)
     {
         var (file, servers) = (subject.Network.ResolverFile, subject.Network.Nameservers);
@@ -18,26 +28,44 @@ internal sealed record DnsCheck() : PreflightCheck("dns")
 
         if (!subject.Network.HasResolver)
         {
-            return Found(PreflightMessages.NoFile).Fails(PreflightMessages.ResolverMissing(file));
+            return Found(PreflightMessages.NoFile).Fails(PreflightMessages.ResolverMissing(file)).Offers(Offer(subject));
         }
 
-        // Cluster DNS usually runs on the masters.
-        var isMaster = subject.Role == NodeRole.ControlPlane;
-        var found = Found(servers.Count == 0 ? PreflightMessages.NoNameserver : string.Join(", ", servers));
+        // Workers fail too, because cluster DNS can move to any node.
         if (servers.Count == 0)
         {
-            return found.FailsOrWarns(isMaster, PreflightMessages.NameserverMissing(file));
+            return Found(PreflightMessages.NoNameserver).Fails(PreflightMessages.NameserverMissing(file)).Offers(Offer(subject));
         }
 
-        // In a pod, this is the pod itself.
-        if (servers.Any(s => s.StartsWith("127.", StringComparison.Ordinal) || s == "::1"))
+        var found = Found(string.Join(", ", servers));
+        if (servers.Any(Loops))
         {
-            return found.FailsOrWarns(isMaster, PreflightMessages.NameserverIsLocal(file));
+            return found.Fails(PreflightMessages.NameserverIsLocal(file)).Offers(Offer(subject));
         }
 
         var (other, network) = subject.Networks.FirstOrDefault(o =>
-            o.Value.Nameservers.Count > 0 && !o.Value.Nameservers.Order().SequenceEqual(servers.Order())
+            o.Value.Nameservers is [_, ..] theirs && !theirs.Any(Loops) && !theirs.Order().SequenceEqual(servers.Order())
         );
         return network is null ? found : found.Warns(PreflightMessages.NameserversDiffer(other, network.Nameservers));
+    }
+
+    public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts) => [SetNameserver];
+
+    /// <summary>True for an address that pods can use as their nameserver.</summary>
+    public static bool IsUsable(string server) =>
+        IPAddress.TryParse(server, out var address)
+        // The parser also takes short forms, ports and zones.
+        && (server.Contains(':') ? server.All(c => c == ':' || char.IsAsciiHexDigit(c)) : address.ToString() == server)
+        && !Loops(address.ToString())
+        && !address.Equals(IPAddress.IPv6Any)
+        && !address.IsIPv4MappedToIPv6;
+
+    // In a pod, this is the pod itself.
+    private static bool Loops(string server) => server.StartsWith("127.", StringComparison.Ordinal) || server is "::1" or "0.0.0.0";
+
+    private static HostFix[] Offer(PreflightSubject subject)
+    {
+        var known = subject.Networks.Values.Prepend(subject.Network).SelectMany(n => n.Nameservers.Concat(n.Upstreams));
+        return [SetNameserver with { Suggestion = known.FirstOrDefault(IsUsable) }];
     }
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Steps;
 
@@ -16,15 +17,22 @@ internal sealed record FirewallCheck() : PreflightCheck("firewall")
             return Found(PreflightMessages.Off);
         }
 
-        var package = subject.Package.Manifest;
-        var network = PodNetworkRules.Choose(package, subject.Request.CniManifest) is { } path
-            ? PodNetworkManifest.Of(package, path)
-            : null;
-        var opened = PreflightMessages.FirewallOpened(
-            OpenFirewall.Ports(subject.Role, Clusters.ClusterSpec.DefaultApiServerPort, network),
-            subject.Request.Settings.PodSubnet
-        );
-        return Found(string.Join(", ", firewalls))
-            .Warns(network?.Network is null ? opened + " " + PreflightMessages.PodNetworkPortsUnknown : opened);
+        var opened = PreflightMessages.FirewallOpened(Ports(subject, subject.Role), subject.Request.Settings.PodSubnet);
+        return Found(Message.Join(", ", firewalls.Select(PreflightMessages.Guard))).Warns(WithUnknownPorts(subject, opened));
     }
+
+    /// <summary>Everything that a firewall between the hosts must accept, also what preflight cannot try, such as UDP.</summary>
+    public static Message PortsToOpen(PreflightSubject subject) =>
+        WithUnknownPorts(subject, PreflightMessages.PortsToOpen(Ports(subject, NodeRole.ControlPlane), Ports(subject, NodeRole.Worker)));
+
+    private static IReadOnlyList<string> Ports(PreflightSubject subject, NodeRole role) =>
+        OpenFirewall.Ports(role, Clusters.ClusterSpec.DefaultApiServerPort, NetworkOf(subject));
+
+    private static Message WithUnknownPorts(PreflightSubject subject, Message known) =>
+        NetworkOf(subject)?.Network is null ? known + " " + PreflightMessages.PodNetworkPortsUnknown : known;
+
+    private static PodNetworkManifest? NetworkOf(PreflightSubject subject) =>
+        PodNetworkRules.Choose(subject.Package.Manifest, subject.Request.CniManifest ?? subject.Request.Existing?.CniManifest) is { } path
+            ? PodNetworkManifest.Of(subject.Package.Manifest, path)
+            : null;
 }

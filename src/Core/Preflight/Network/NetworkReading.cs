@@ -18,6 +18,9 @@ public sealed record NetworkReading
     /// <summary>Its nameservers.</summary>
     public IReadOnlyList<string> Nameservers { get; init; } = [];
 
+    /// <summary>The nameservers that a DNS cache on the host forwards to.</summary>
+    public IReadOnlyList<string> Upstreams { get; init; } = [];
+
     /// <summary>Where a proxy is set for all programs: <c>/etc/environment</c>, <c>systemd</c> (DefaultEnvironment).</summary>
     public IReadOnlyList<string> Proxies { get; init; } = [];
 

@@ -72,6 +72,7 @@ internal static class NetworkScript
                 ResolverFile = All("resolver").Concat(All("no-resolver")).FirstOrDefault() ?? "",
                 HasResolver = lines.Contains("resolver"),
                 Nameservers = [.. All("nameserver").Distinct()],
+                Upstreams = [.. All("upstream")],
                 Proxies = [.. All("proxy")],
                 NoProxy = [.. All("no-proxy")],
                 TriedPorts = lines.Contains("tried"),

@@ -23,7 +23,8 @@ internal static class NodePeers
     // New ones only if the host connects to them. Otherwise, each of a thousand workers would be compared with all others.
     private static IEnumerable<(string Address, NodeRole Role)> Nodes(ClusterRequest request, Host host, IEnumerable<Host> all) =>
         request
-            .Members.Select(m => (m.Address, m.Role))
+            .Members.Where(m => m.HostId != request.PoweredOffHostId)
+            .Select(m => (m.Address, m.Role))
             .Concat(
                 all.Where(h => h.Id != host.Id && h.Facts is not null && PortsOf(request.RoleOf(host.Id), request.RoleOf(h.Id)).Length > 0)
                     .Select(h => (Address: ClusterMember.AddressOf(h, request) ?? "", Role: request.RoleOf(h.Id)))

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Checks;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Preflight;
@@ -9,13 +10,31 @@ internal sealed record PortsCheck() : PreflightCheck("ports")
     private static readonly int[] ControlPlanePorts = [2379, 2380, 6443, 10250, 10257, 10259];
     private static readonly int[] WorkerPorts = [10250];
 
+    /// <summary>The ports that a node of this role needs, and on which something listens.</summary>
+    public static IReadOnlyList<int> Taken(HostFacts facts, NodeRole role) =>
+        [.. facts.ListeningPorts.Intersect(role == NodeRole.ControlPlane ? ControlPlanePorts : WorkerPorts)];
+
     public override Finding Judge(PreflightSubject subject)
     {
-        var taken = subject
-            .Facts.ListeningPorts.Intersect(subject.Role == NodeRole.ControlPlane ? ControlPlanePorts : WorkerPorts)
-            .ToList();
-        return taken.Count == 0
-            ? Found(PreflightMessages.Free)
-            : Found(string.Join(", ", taken)).Fails(PreflightMessages.PortsTaken(taken));
+        var taken = Taken(subject.Facts, subject.Role);
+        if (taken.Count == 0)
+        {
+            return Found(PreflightMessages.Free);
+        }
+
+        var named = subject.Listeners.IntersectBy(taken, l => l.Port).ToList();
+        var unnamed = taken.Except(named.Select(l => l.Port)).ToList();
+        var measured = named.Select(PreflightMessages.Listener);
+        // Without the ID of the process, so that hosts with the same program share an issue.
+        var advice = named
+            .GroupBy(l => (l.Program, l.Unit), l => l.Port)
+            .Select(g => PreflightMessages.PortTakenBy(g.Key.Program, g.Key.Unit, g));
+        if (unnamed.Count > 0)
+        {
+            measured = measured.Append(string.Join(", ", unnamed));
+            advice = advice.Append(PreflightMessages.PortsTaken(unnamed));
+        }
+
+        return Found(Message.Join(", ", measured)).Fails(Message.Join(" ", advice));
     }
 }

@@ -66,6 +66,8 @@ printf '%s\n' @NAMES@ | set_aside - /etc/hosts 2>/dev/null | awk -v resolver="$r
     digits = "123456789ABCDEF"
     list("sources", "/etc/nsswitch.conf", "hosts:")
     list("nameserver", resolver, "nameserver[ \t]")
+    list("upstream", "/run/NetworkManager/no-stub-resolv.conf", "nameserver[ \t]")
+    list("upstream", "/run/dnsmasq/resolv.conf", "nameserver[ \t]")
     count = split(ranges, each, " ")
     for (i = 1; i <= count; i++) routes("/proc/net/route", each[i])
     while ((getline line < "/etc/environment") > 0) proxies("/etc/environment", line)

@@ -49,7 +49,7 @@ internal sealed class Docker : IContainerRuntime
     public string Judge(PlanInput input) => ShellScript.Text("judge-docker");
 
     public Message? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver) =>
-        installed.State == "running" ? null : installed.State;
+        installed.State == "running" ? null : RuntimeMessages.State(installed.State);
 
     public Message Advice(KubernetesVersion version, CgroupDriver driver) => RuntimeMessages.DockerAdvice(version);
 

@@ -14,6 +14,9 @@ internal static class HostRestore
     // Chains of kube-proxy and kubelet (KUBE-), CNI plugins (CNI-), flannel, calico and kube-router.
     private const string Chains = "^(KUBE|CNI|FLANNEL|cali|KUBE-ROUTER)-";
 
+    // Reserved, so that no host has it or a route to it.
+    private const string NoAddress = "255.255.255.254";
+
     /// <summary>
     /// Undoes kubeadm's changes, removes every container of the cluster, and stops the container runtime if the panel has installed it.
     /// </summary>
@@ -33,13 +36,19 @@ internal static class HostRestore
     }
 
     /// <summary>Undoes everything else. The order allows the script to run again after an interruption.</summary>
-    public static string Undo(ClusterSpec spec) =>
+    public static string Undo(ClusterSpec spec) => Undo(ContainerRuntimes.Of(spec), Functions(spec));
+
+    /// <summary>The same without the cluster's ranges. Routes into them stay, because a guess could match those of the owner.</summary>
+    public static string UndoUnknownCluster(IContainerRuntime runtime) =>
+        Undo(runtime, Functions(runtime, $"{NoAddress}/32", NoAddress, $"{NoAddress}/32"));
+
+    private static string Undo(IContainerRuntime runtime, string functions) =>
         ShellScript.Text(
             "clean-host",
-            ("FUNCTIONS", Functions(spec)),
+            ("FUNCTIONS", functions),
             ("OTHER_HOSTS", HostsFile.Original),
             ("TURN_GUARDS_ON", HostGuards.TurnOn),
-            ("RUNTIME", ContainerRuntimes.Of(spec).Unit)
+            ("RUNTIME", runtime.Unit)
         );
 
     /// <summary>Prints the cluster's remains, one per line, or "clean".</summary>
@@ -63,15 +72,18 @@ internal static class HostRestore
 
     /// <summary>Shell functions that list the objects on a host and decide which ones belong to the cluster.</summary>
     public static string Functions(ClusterSpec spec) =>
+        Functions(ContainerRuntimes.Of(spec), spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet);
+
+    private static string Functions(IContainerRuntime runtime, string pods, string virtualIp, string services) =>
         ShellScript.Text(
             "cleaning-functions",
             ("TREES", string.Join(' ', HostSnapshot.Trees)),
             ("LINKED_TREES", string.Join(' ', HostSnapshot.LinkedTrees)),
-            ("MARK", ContainerRuntimes.Of(spec).Mark()),
-            ("RUNTIME_TREES", string.Join(' ', ContainerRuntimes.Of(spec).Trees)),
-            ("PODS", spec.PodSubnet),
-            ("VIP", spec.VirtualIp),
+            ("MARK", runtime.Mark()),
+            ("RUNTIME_TREES", string.Join(' ', runtime.Trees)),
+            ("PODS", pods),
+            ("VIP", virtualIp),
             ("CHAINS", Chains),
-            ("SERVICES", spec.ServiceSubnet)
+            ("SERVICES", services)
         );
 }

@@ -10,8 +10,4 @@ elif [ -e /var/lib/clusterpanel/before/images ]; then
   @CLUSTER_IMAGES@ | while read -r image; do @REMOVE_IMAGE@ "$image" >/dev/null || :; done
 @UNPIN@
 fi
-systemctl stop kubepods.slice 2>/dev/null || :
-find /sys/fs/cgroup -path '*kubepods*' -name cgroup.procs -exec cat {} + 2>/dev/null | grep -vx 0 | sort -u | while read -r pid; do
-  kill -KILL "$pid" 2>/dev/null || :
-done
-find /sys/fs/cgroup -depth -type d -path '*kubepods*' -exec rmdir {} \; 2>/dev/null || :
+. kill-pods.sh

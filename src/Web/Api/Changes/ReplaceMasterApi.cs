@@ -67,6 +67,7 @@ internal sealed class ReplaceMasterApi : ChangeApi
         };
         var joining = ClusterResolver.Joining(cluster);
         joining.MasterHostIds = [change.NewHostId];
+        joining.PoweredOffHostId = change.PoweredOff ? change.HostId : null;
         if (body.Address is { } address)
         {
             joining.Addresses[change.NewHostId] = address;

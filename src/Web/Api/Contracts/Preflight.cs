@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Preflight;
 
 namespace ClusterPanel.Web.Api.Contracts;
@@ -47,7 +48,7 @@ internal sealed record PreflightRow(Guid HostId, string HostName, IReadOnlyList<
                 .. row.Findings.Select(r => new CheckResult(
                     r.Verdict.ToContract(),
                     r.Measured.English,
-                    [.. r.Commands.Select(c => new FixAnswer(c.Script, c.Title?.English))],
+                    [.. r.Commands.Select(FixAnswer.Of)],
                     r.IsChecked,
                     r.Fix?.English,
                     r.Limit?.English
@@ -77,10 +78,33 @@ internal sealed record CheckResult(
     string? Limit = null
 );
 
-/// <summary>A command that fixes a host. The panel can undo it exactly.</summary>
+/// <summary>A command that fixes a host.</summary>
 /// <param name="Command">Text of the script.</param>
 /// <param name="Title">What it does, if there are several to choose from. Otherwise null.</param>
-internal sealed record FixAnswer(string Command, string? Title);
+internal sealed record FixAnswer(string Command, string? Title)
+{
+    /// <summary>What to send as input: "hostName" (its name in the inventory, to confirm), "nameserver" (an address), or null.</summary>
+    public string? Needs { get; init; }
+
+    /// <summary>An input that the panel suggests, or null.</summary>
+    public string? Suggestion { get; init; }
+
+    /// <summary>True if it deletes the remains of an earlier cluster. The panel can undo all other commands exactly.</summary>
+    public bool IsFinal { get; init; }
+
+    public static FixAnswer Of(HostFix fix) =>
+        new(fix.Script, fix.Title?.English)
+        {
+            Needs = fix.Input switch
+            {
+                FixInput.HostName => "hostName",
+                FixInput.Nameserver => "nameserver",
+                _ => null,
+            },
+            Suggestion = fix.Suggestion,
+            IsFinal = fix.Undo.Length == 0,
+        };
+}
 
 /// <summary>Whether a host passes a check. Failed must be fixed before the host can be used.</summary>
 internal enum Verdict

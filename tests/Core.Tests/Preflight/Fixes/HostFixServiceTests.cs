@@ -20,7 +20,7 @@ public sealed class HostFixServiceTests : IDisposable
     {
         var host = Samples.Host(1);
         host.Facts = Samples.Facts(1) with { ImmutablePaths = ["/etc/hosts"] };
-        _service = new HostFixService(new FakeAccess(), new FakeHostStore(host), _sessions, _audit);
+        _service = new HostFixService(new FakeAccess(), new FakeHostStore(host), new FakeClusterStore(), _sessions, _audit);
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
@@ -33,7 +33,7 @@ public sealed class HostFixServiceTests : IDisposable
     [Fact]
     public async Task FixAsync_Host_RunsTheShownCommandAndIsAudited()
     {
-        await _service.FixAsync(Samples.HostId(1), "files", Offered, Stop);
+        await _service.FixAsync(Samples.HostId(1), "files", Offered, null, Stop);
 
         var (_, command) = Assert.Single(_sessions.Ran);
         Assert.EndsWith(Offered, command.Script, StringComparison.Ordinal);
@@ -50,7 +50,7 @@ public sealed class HostFixServiceTests : IDisposable
     {
         _sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Result(1, "", "chattr: not permitted\n"));
 
-        var e = await Assert.ThrowsAsync<CommandFailedException>(() => _service.FixAsync(Samples.HostId(1), "files", Offered, Stop));
+        var e = await Assert.ThrowsAsync<CommandFailedException>(() => _service.FixAsync(Samples.HostId(1), "files", Offered, null, Stop));
 
         Assert.Contains("chattr: not permitted", e.Message, StringComparison.Ordinal);
         Assert.StartsWith(AuditEntry.NotDone, _audit.Entries[^1].Result, StringComparison.Ordinal);
@@ -63,7 +63,7 @@ public sealed class HostFixServiceTests : IDisposable
     [InlineData("hostname", Offered)]
     public async Task FixAsync_CommandThatTheCheckDoesNotOffer_IsRefusedBeforeAnythingHappens(string check, string command)
     {
-        await Assert.ThrowsAsync<ConflictException>(() => _service.FixAsync(Samples.HostId(1), check, command, Stop));
+        await Assert.ThrowsAsync<ConflictException>(() => _service.FixAsync(Samples.HostId(1), check, command, null, Stop));
 
         Assert.Empty(_sessions.Ran);
         Assert.Empty(_audit.Entries);

@@ -17,6 +17,7 @@ public sealed class ConnectionsCheckTests
         var result = Judge(new ClusterRequest());
 
         Assert.Equal((Verdict.Failed, "h2 (10.0.0.12: 2379, 2380)"), (result.Verdict, result.Measured));
+        Assert.Contains("Masters must accept 6443/tcp, 2379-2380/tcp, 10250/tcp", result.Fix?.English, StringComparison.Ordinal);
         Assert.Contains("h3 (10.0.0.13: 10250)", result.Fix?.English, StringComparison.Ordinal);
     }
 
@@ -51,7 +52,33 @@ public sealed class ConnectionsCheckTests
         Assert.Contains("the deployment opens them", result.Fix?.English, StringComparison.Ordinal);
     }
 
-    // It may be the lost master that is being replaced.
+    [Theory]
+    [InlineData(false, Verdict.Ok)]
+    [InlineData(true, Verdict.Warning)]
+    public async Task Judge_MemberGivesThePanelNoSession_BlamesAFirewallOnlyIfItResponds(bool responds, Verdict expected)
+    {
+        var request = new ClusterRequest(Samples.Spec());
+        var sessions = new FakeSessions { OnReadKey = (at, _) => throw new HostUnreachableException(at, "no session", null, responds) };
+        var subject = new PreflightSubject(Samples.Host(9), Samples.Facts(9), NodeRole.ControlPlane, Samples.Package(), request, [])
+        {
+            Network = _network,
+            DownMembers = await new DownMembers(sessions, request.Members, _others).FindAsync(
+                _network,
+                TestContext.Current.CancellationToken
+            ),
+        };
+
+        Assert.Equal(expected, new ConnectionsCheck().Judge(subject).Verdict);
+    }
+
+    [Fact]
+    public void Ports_MasterIsPoweredOff_AreNotTried()
+    {
+        var request = new ClusterRequest(Samples.Spec()) { PoweredOffHostId = Samples.HostId(1) };
+
+        Assert.Equal(["10.0.0.12:6443", "10.0.0.13:6443"], NodePeers.Ports(request, Samples.Host(9), []));
+    }
+
     [Fact]
     public void Judge_MemberOfTheClusterGivesNoAnswer_IsAWarning()
     {

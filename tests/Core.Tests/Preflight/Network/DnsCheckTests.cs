@@ -20,8 +20,16 @@ public sealed class DnsCheckTests
     [Theory]
     [InlineData("")]
     [InlineData("127.0.0.1")]
-    public void Judge_WorkerWithoutAUsableNameserver_IsAWarning(string servers) =>
-        Assert.Equal(Verdict.Warning, Judge(Network(servers), role: NodeRole.Worker).Verdict);
+    public void Judge_WorkerWithoutAUsableNameserver_FailsAndSuggestsThatOfAnotherHost(string servers)
+    {
+        var result = Judge(Network(servers), Network("10.0.0.2"), NodeRole.Worker);
+
+        Assert.Equal((Verdict.Failed, "10.0.0.2"), (result.Verdict, Assert.Single(result.Commands).Suggestion));
+    }
+
+    [Fact]
+    public void Judge_LocalCache_SuggestsTheServerThatItAsks() =>
+        Assert.Equal("10.0.0.9", Judge(Network("127.0.0.1") with { Upstreams = ["10.0.0.9"] }, Network("10.0.0.2")).Commands[0].Suggestion);
 
     [Fact]
     public void Judge_SystemdResolved_AdvisesItsSettings()
@@ -42,6 +50,7 @@ public sealed class DnsCheckTests
 
     [Theory]
     [InlineData("10.0.0.3 10.0.0.2", Verdict.Ok)]
+    [InlineData("127.0.0.1", Verdict.Ok)]
     [InlineData("10.0.0.2", Verdict.Warning)]
     public void Judge_AnotherHostHasOtherNameservers_IsAWarning(string others, Verdict expected) =>
         Assert.Equal(expected, Judge(Network("10.0.0.2 10.0.0.3"), Network(others)).Verdict);

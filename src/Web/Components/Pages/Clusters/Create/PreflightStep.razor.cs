@@ -44,12 +44,14 @@ public sealed partial class PreflightStep
 
     private IReadOnlyList<(Guid Id, string Name)> Hosts { get; set; } = [];
 
-    private string WithWarnings =>
-        _rows.Values.Sum(r => r.Findings.Count(c => c.Verdict == Verdict.Warning)) switch
+    // Green only without warnings, because some of them mean that a part of the cluster will not work.
+    private (Verdict Verdict, string Text) Outcome =>
+        _report!.HostWarnings.Count() switch
         {
-            0 => "",
-            1 => ", with 1 warning",
-            var warnings => $", with {warnings} warnings",
+            _ when !_report.Passed => (Verdict.Failed, T("Some checks failed. Fix the issues and check again.")),
+            0 => (Verdict.Ok, T("All hosts passed.")),
+            1 => (Verdict.Warning, T("No check failed, but there is 1 warning.")),
+            var warnings => (Verdict.Warning, T("No check failed, but there are {0} warnings.", warnings)),
         };
 
     private bool IsAccepted => _report?.NotAccepted(Model.AcceptedCodes).Any() == false;
@@ -123,10 +125,7 @@ public sealed partial class PreflightStep
     }
 
     private Task FixAsync(PreflightIssue issue) =>
-        ChangeAsync(
-            issue.Check,
-            [.. issue.Rows.Select(r => new HostToFix(r.HostId, r.HostName, r[issue.Check.Key].Commands)).Where(h => h.Fixes.Count > 0)]
-        );
+        ChangeAsync(issue.Check, [.. issue.Rows.Select(r => new HostToFix(r.HostId, r.HostName, r[issue.Check.Key].Commands))]);
 
     private Task UndoAsync(Check check) =>
         ChangeAsync(check, [.. _rows.Values.Where(r => r.Fixed.Contains(check)).Select(r => new HostToFix(r.HostId, r.HostName, []))]);
@@ -135,7 +134,7 @@ public sealed partial class PreflightStep
     {
         var parameters = new DialogParameters<FixHostsDialog> { { d => d.Check, check }, { d => d.Hosts, hosts } };
         var dialog = await Dialogs.ShowAsync<FixHostsDialog>(
-            hosts.All(h => h.Fixes.Count == 0) ? $"Undo the fix: {check.Title}" : $"Fix: {check.Title}",
+            hosts.All(h => h.Fixes.Count == 0) ? T("Undo the fix: {0}", check.Title) : T("Fix: {0}", check.Title),
             parameters,
             new DialogOptions { MaxWidth = MaxWidth.Medium, FullWidth = true }
         );

@@ -31,9 +31,9 @@ public sealed partial class ReplaceMasterPage
     public Guid HostId { get; set; }
 
     private string Reachability =>
-        !_responds ? "checking whether it is reachable…"
-        : IsSelected(HostId) ? "Reachable, reinstalled."
-        : "Reachable, will be cleaned.";
+        !_responds ? T("checking whether it is reachable…")
+        : IsSelected(HostId) ? T("Reachable, reinstalled.")
+        : T("Reachable, will be cleaned.");
 
     protected override async Task OnLoadedAsync()
     {
@@ -57,6 +57,12 @@ public sealed partial class ReplaceMasterPage
         catch (RefusedException e)
         {
             _error = e.Reason.ToString();
+        }
+
+        // A reachable master is a second choice, because it may have been reinstalled.
+        if (!_responds && _model.Hosts.Where(h => _model.NotEligible(h) is null).ToList() is [var only])
+        {
+            _model.Request.MasterHostIds = [only.Id];
         }
 
         Plan();
@@ -83,7 +89,8 @@ public sealed partial class ReplaceMasterPage
         Plan();
     }
 
-    private void Plan() =>
+    private void Plan()
+    {
         _change =
             _model.Request.MasterHostIds is [var host] && (_responds || _poweredOff) && _drain is not null
                 ? new ReplaceMaster(Id, HostId, host, !_responds || host == HostId, _drain)
@@ -91,4 +98,6 @@ public sealed partial class ReplaceMasterPage
                     Address = _model.Request.Addresses.GetValueOrDefault(host),
                 }
                 : null;
+        _model.Request.PoweredOffHostId = _change is { PoweredOff: true } ? HostId : null;
+    }
 }

@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Checks;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -15,11 +16,29 @@ internal sealed partial record InterfacesCheck() : PreflightCheck("interfaces")
 
     public override Finding Judge(PreflightSubject subject)
     {
-        var left = subject.Facts.Addresses.Select(a => a.Split(' ')[0]).Where(IsOfCluster).Distinct().ToList();
+        var left = Left(subject.Facts);
         return left.Count == 0
             ? Found(PreflightMessages.NoneLeft)
-            : Found(string.Join(", ", left)).Fails(PreflightMessages.InterfacesLeft(left));
+            : Found(string.Join(", ", left)).Fails(PreflightMessages.InterfacesLeft(left)).Offers(Fixes(subject.Host, subject.Facts));
     }
+
+    public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts)
+    {
+        // A cluster that is still installed may need them.
+        if (EarlierKubernetes.IsOn(facts) || Left(facts) is not [_, ..] left)
+        {
+            return [];
+        }
+
+        var script = ShellScript.Text(
+            "delete-interfaces",
+            ("INTERFACES", string.Join(' ', left.Select(ShellText.Quote))),
+            ("NODE_RUNS", FixRefusal.NodeRuns)
+        );
+        return [new HostFix(script, "") { Effects = [FixMessages.DeletesInterfaces] }];
+    }
+
+    private static List<string> Left(HostFacts facts) => [.. facts.Addresses.Select(a => a.Split(' ')[0]).Where(IsOfCluster).Distinct()];
 
     [GeneratedRegex(
         @"^(?:cni[0-9]*|flannel[.-].*|cali[0-9a-f]+|tunl0|vxlan(?:-v6)?\.calico|wireguard\.cali"
