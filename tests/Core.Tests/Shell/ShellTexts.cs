@@ -57,7 +57,6 @@ internal static class ShellTexts
             ["leftovers-interfaces"] = Final(new InterfacesCheck(), Samples.Facts(1) with { Addresses = ["cni0 10.244.0.1/24"] }),
             ["leftovers-kubernetes"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Leftovers = ["/var/lib/etcd/member"] }),
             ["leftovers-of-a-panel"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Owner = "panel cluster" }),
-            ["preflight-listeners"] = PortListener.Command([6443, 10250]).Script,
             ["hosts-keeper"] = HostsFile.Keeper,
             ["load-balancer"] = ApiLoadBalancer.Script,
             ["load-balancer-rules"] = ShellScript.Text("apilb-rules"),
@@ -65,6 +64,7 @@ internal static class ShellTexts
             ["preflight-network"] = NetworkScript
                 .For(new ClusterRequest(), Samples.Host(4), Samples.Host(4).Address, [Samples.Host(1)])
                 .Script,
+            ["preflight-listeners"] = PortListener.Command([6443, 10250]).Script,
             ["mounted-paths"] = MountedPathsScript.For(["/etc/kubernetes/audit.yaml", "/srv/a b"]).Script,
             ["install-conntrack"] = Samples.Fence.Guard(
                 Planned(new InstallKubernetes(), "install-binaries", Samples.Spec(), Samples.Package(Samples.OldVersion, "conntrack"))
