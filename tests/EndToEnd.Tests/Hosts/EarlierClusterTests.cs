@@ -16,6 +16,9 @@ public sealed class EarlierClusterTests
 {
     // A local volume is a bind mount of the same disk. kubelet's folder is a link, and the volume's name has a blank.
     private const string Volume = """
+        set -e
+        umount /var/lib/kubelet
+        rmdir /var/lib/kubelet
         mkdir -p /srv/data '/srv/kubelet/pods/1/volumes/pv 1'
         ln -s /srv/kubelet /var/lib/kubelet
         echo precious > /srv/data/file

@@ -14,9 +14,6 @@ internal static class HostRestore
     // Chains of kube-proxy and kubelet (KUBE-), CNI plugins (CNI-), flannel, calico and kube-router.
     private const string Chains = "^(KUBE|CNI|FLANNEL|cali|KUBE-ROUTER)-";
 
-    // Reserved, so that no host has it or a route to it.
-    private const string NoAddress = "255.255.255.254";
-
     /// <summary>
     /// Undoes kubeadm's changes, removes every container of the cluster, and stops the container runtime if the panel has installed it.
     /// </summary>
@@ -38,9 +35,14 @@ internal static class HostRestore
     /// <summary>Undoes everything else. The order allows the script to run again after an interruption.</summary>
     public static string Undo(ClusterSpec spec) => Undo(ContainerRuntimes.Of(spec), Functions(spec));
 
-    /// <summary>The same without the cluster's ranges. Routes into them stay, because a guess could match those of the owner.</summary>
-    public static string UndoUnknownCluster(IContainerRuntime runtime) =>
-        Undo(runtime, Functions(runtime, $"{NoAddress}/32", NoAddress, $"{NoAddress}/32"));
+    /// <summary>The same for a cluster without a spec, whose ranges the host knows.</summary>
+    public static string UndoUnknownCluster(IContainerRuntime runtime)
+    {
+        // Reserved, so that no host has it. A guess could match routes of the owner. The load balancer removes its own route.
+        const string NoAddress = "255.255.255.254";
+        var ranges = ShellScript.Text("cluster-ranges", ("NO_ADDRESS", NoAddress));
+        return Undo(runtime, ranges + "\n" + Functions(runtime, "\"$pod_cidr\"", NoAddress, "\"$service_cidr\""));
+    }
 
     private static string Undo(IContainerRuntime runtime, string functions) =>
         ShellScript.Text(

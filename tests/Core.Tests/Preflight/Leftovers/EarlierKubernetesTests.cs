@@ -81,6 +81,18 @@ public sealed class EarlierKubernetesTests
         Assert.True(File.Exists(box.Folder["var/lib/clusterpanel/lock"]));
     }
 
+    [Fact]
+    public async Task Ranges_NodeOfAPanel_AreReadFromItsScript()
+    {
+        using var box = new Sandbox();
+        var spec = Samples.Spec();
+        box.Folder.Write("usr/local/lib/clusterpanel/node-network", Core.Steps.InstallKubernetes.Network(spec, spec.Members[0]));
+
+        var result = await box.RunAsync(ShellScript.Text("cluster-ranges", ("NO_ADDRESS", "none")) + "\necho $pod_cidr $service_cidr");
+
+        Assert.Equal($"{spec.PodSubnet} {spec.ServiceSubnet}\n", result.Output);
+    }
+
     private static HostFacts Facts(int number) => Samples.Facts(number) with { Leftovers = ["/etc/kubernetes/kubelet.conf"] };
 
     private Task RemoveAsync(int number, HostFacts facts, string? name)
