@@ -30,10 +30,16 @@ public static class AddNodesPlan
     /// <summary>The stages after the preparation of the new hosts.</summary>
     internal static void Join(this PlanBuilder plan, IReadOnlyList<ClusterMember> added, IReadOnlyList<ClusterMember> members)
     {
+        plan.JoinMasters(added.Masters());
+        plan.CompleteJoin(added, members);
+    }
+
+    /// <summary>The stages after the new masters have their control planes.</summary>
+    internal static void CompleteJoin(this PlanBuilder plan, IReadOnlyList<ClusterMember> added, IReadOnlyList<ClusterMember> members)
+    {
         var (masters, workers) = (added.Masters(), added.Workers());
         if (masters.Count > 0)
         {
-            plan.JoinMasters(masters);
             plan.PatchKubelets(masters).Suffixed("-masters");
             plan.Label(masters).Named("labels-of-masters");
             plan.Run(new ConfigureKubectl()).On(masters);

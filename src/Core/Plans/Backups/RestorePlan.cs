@@ -66,10 +66,11 @@ public static class RestorePlan
             plan.Then().Renew(nodes.Cleaned, bare);
         }
 
-        plan.Then().Join(joining, [.. starting, .. nodes.Kept.Workers()]);
-        plan.Then().Complete(built);
-        plan.Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
-        plan.Run(new VerifyNode()).On([.. starting, .. nodes.Kept.Workers()]).Named("verify-restored");
+        plan.Then().JoinMasters(joining.Masters());
+        plan.Then().Run(new RegisterNode()).On(built);
+        plan.CompleteJoin(bare, nodes.Kept);
+        plan.Then().Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
+        plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
 
@@ -85,16 +86,5 @@ public static class RestorePlan
         plan.Run(new CleanHost()).On(cleaned);
         plan.Run(new ClaimHost()).On(bare.Intersect(cleaned));
         plan.Prepare(bare);
-    }
-
-    // What a join would have given a built master.
-    private static void Complete(this PlanBuilder plan, IReadOnlyList<ClusterMember> built)
-    {
-        const string Suffix = "-of-built";
-        plan.Run(new RegisterNode()).On(built);
-        plan.PatchKubelets(built).Suffixed(Suffix);
-        plan.Label(built).Suffixed(Suffix);
-        plan.Run(new ConfigureKubectl()).On(built).Suffixed(Suffix);
-        plan.KeepEtcdRunning().On(built).Suffixed(Suffix);
     }
 }
