@@ -50,6 +50,7 @@ public static class DeploymentServices
         services.AddScoped<UpgradeService>();
         services.AddScoped<HostLeftovers>();
         services.AddScoped<HostsHealthService>();
+        services.AddSingleton<EditWatch>();
         services.AddSingleton<CertificateReader>();
         services.AddScoped<ClusterCertificateService>();
         services.AddScoped<HostService>();

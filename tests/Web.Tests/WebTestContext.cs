@@ -71,6 +71,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<DiagnosisService>()
             .AddScoped<HostLeftovers>()
             .AddScoped<HostsHealthService>()
+            .AddSingleton<EditWatch>()
             .AddSingleton<CertificateReader>()
             .AddScoped<ClusterCertificateService>()
             .AddSingleton(CertificateLimits.Default);

@@ -33,6 +33,7 @@ public sealed class ClusterChangeService
         IHostStore hosts,
         IPackageStore packages,
         QueueingService queue,
+        EditWatch edits,
         BackupVault backups,
         PanelIdentity panel
     )
@@ -46,6 +47,7 @@ public sealed class ClusterChangeService
             new LeavingMembers(health),
             new UpgradePath(hosts, packages),
             health,
+            edits,
             backups,
             panel
         );

@@ -64,11 +64,8 @@ internal sealed class EditReader(Guid clusterId, HostsHealthService health, Sett
             f => f.Key,
             f => Checksum(Encoding.UTF8.GetBytes(settings + f.Value.Result.Output + ObjectsOf(f.Key)?.Output))
         );
-        var outdated = _files
-            .Keys.Where(n =>
-                !Earlier.TryGetValue(n.HostId, out var last) || last.Checksum != checksums[n] || last.Result.Problem is not null
-            )
-            .ToList();
+        var results = _files.Keys.ToDictionary(n => n, n => Earlier.GetValueOrDefault(n.HostId));
+        var outdated = _files.Keys.Where(n => results[n].Checksum != checksums[n] || results[n].Result.Problem is not null).ToList();
         Dictionary<string, string> contents = [];
         foreach (var file in outdated.Count > 0 ? spec.Files ?? [] : [])
         {
@@ -79,16 +76,13 @@ internal sealed class EditReader(Guid clusterId, HostsHealthService health, Sett
             var (node, result, error) in await RunAsync(spec, outdated, (n, run) => CompareAsync(spec, n, contents, run), cancellationToken)
         )
         {
-            Earlier[node.HostId] = (checksums[node], result ?? new(node, [], error!.Reason));
+            Earlier[node.HostId] = results[node] = (checksums[node], result ?? new(node, [], error!.Reason));
         }
 
         var failed = _failed.ToLookup(f => f.Error is HostAnswerException);
         return new(
             spec,
-            [
-                .. _files.Keys.Select(n => Earlier[n.HostId].Result),
-                .. failed[true].Select(f => new NodeComparison(f.Node, [], f.Error.Reason)),
-            ],
+            [.. _files.Keys.Select(n => results[n].Result), .. failed[true].Select(f => new NodeComparison(f.Node, [], f.Error.Reason))],
             [.. failed[false].Select(f => EditMessages.NotCompared(f.Node.HostName, f.Error.Reason))]
         );
     }

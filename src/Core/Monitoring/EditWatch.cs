@@ -5,7 +5,7 @@ using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.Core.Monitoring;
 
-/// <summary>Reads the edits by hand of one cluster again and again.</summary>
+/// <summary>Reads the edits by hand again and again, for pages and backups. A panel process has one.</summary>
 public sealed class EditWatch
 {
     private readonly ConcurrentDictionary<Guid, (string, NodeComparison)> _earlier = new();
@@ -19,8 +19,10 @@ public sealed class EditWatch
         CancellationToken cancellationToken
     )
     {
-        var reader = new EditReader(cluster.Id, health, new SettingSecrets(clusters)) { Earlier = _earlier };
-        var found = await reader.ReadAsync(cluster.Spec, cancellationToken);
+        var found = await Reader(cluster.Id, health, new(clusters)).ReadAsync(cluster.Spec, cancellationToken);
         return found.Describe(new EditFold(cluster.Spec, found, found.Edits, cluster.Spec.Version).Refused, now);
     }
+
+    internal EditReader Reader(Guid clusterId, HostsHealthService health, SettingSecrets secrets) =>
+        new(clusterId, health, secrets) { Earlier = _earlier };
 }

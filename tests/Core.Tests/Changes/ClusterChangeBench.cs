@@ -37,6 +37,7 @@ internal sealed class ClusterChangeBench
             hosts,
             Packages,
             new QueueingService(Store, Time),
+            new EditWatch(),
             Vault,
             new PanelIdentity(Samples.PanelId, "panel-1")
         );

@@ -32,6 +32,21 @@ public sealed class EditPlanningTests
     }
 
     [Fact]
+    public async Task Backup_OneNodeChangedSinceTheLast_HasItsEditAndOtherwiseRunsNoKubeadm()
+    {
+        _bench.Backups.RecoveryKey = "key";
+        var backup = new BackUpCluster(Samples.ClusterId);
+        await _bench.PlanAsync(backup);
+        _bench.Sessions.Ran.Clear();
+
+        await _bench.PlanAsync(backup);
+        Assert.DoesNotContain(_bench.Sessions.Ran, r => r.Command.Summary == EditMessages.Render);
+
+        _hosts.Flags["h2"] += " --v=2";
+        Assert.Equal(["h2"], Assert.Single((await _bench.PlanAsync(backup)).Spec.Patches!).Nodes!);
+    }
+
+    [Fact]
     public async Task Keep_FlagsOfAllAndOfOne_BecomeSettingsWithoutARestart()
     {
         _hosts.AddEverywhere("--profiling=false");

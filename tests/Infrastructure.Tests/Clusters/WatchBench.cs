@@ -34,6 +34,7 @@ internal sealed class WatchBench : IDisposable
             .AddSingleton(Views)
             .AddSingleton(new CertificateLimits(30))
             .AddSingleton<HostsHealthService>()
+            .AddSingleton<EditWatch>()
             .AddSingleton<CertificateReader>()
             .AddSingleton<QueueingService>()
             .AddSingleton<HostContacts>()

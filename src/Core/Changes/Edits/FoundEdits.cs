@@ -30,10 +30,11 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
         ClusterSpec spec,
         HostsHealthService health,
         SettingSecrets secrets,
-        CancellationToken cancellationToken
+        CancellationToken cancellationToken,
+        EditWatch? watch = null
     )
     {
-        var reader = new EditReader(clusterId, health, secrets);
+        var reader = (watch ?? new()).Reader(clusterId, health, secrets);
         return new(clusterId, reader, secrets, await reader.ReadAsync(spec, cancellationToken));
     }
 

@@ -40,7 +40,6 @@ internal sealed class WatchedCluster(
     private static readonly TimeSpan AskedEdits = TimeSpan.FromSeconds(90);
 
     private readonly ReturnedWorkers _returned = new();
-    private readonly EditWatch _edits = new();
     private Dictionary<Guid, PeriodicReading> _masters = [];
     private HostsReader? _hosts;
     private (int Version, string Activity, bool KeepsWorkers)? _followed;
@@ -226,13 +225,14 @@ internal sealed class WatchedCluster(
         {
             await using var scope = scopes.CreateAsyncScope();
             var health = scope.ServiceProvider.GetRequiredService<HostsHealthService>();
+            var watch = scope.ServiceProvider.GetRequiredService<EditWatch>();
             // What a deployment changes would look like edits, also beside the spec from just before its end.
             edits = await deployments.FindCurrentAsync(Cluster.Id, stop) is { IsFinished: false } current
                 ? edits with
                 {
                     Unread = [current.InTheWay],
                 }
-                : await _edits.ReadAsync(await clusters.FindAsync(Cluster.Id, stop) ?? Cluster, health, clusters, now, stop);
+                : await watch.ReadAsync(await clusters.FindAsync(Cluster.Id, stop) ?? Cluster, health, clusters, now, stop);
         }
         finally
         {
