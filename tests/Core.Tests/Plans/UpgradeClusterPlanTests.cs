@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
 
@@ -185,11 +186,19 @@ public sealed class UpgradeClusterPlanTests
             Build(Samples.Spec(before), after).Stages.Where(s => s.Step == "configure-upgrade").Select(s => s.Key)
         );
 
-    [Fact]
-    public void Build_WithEditsByHand_StoresThemOnceAndChecksEachNodeBeforeItsTurn()
+    [Theory]
+    [InlineData("mirror/coredns:own", "revert-coredns-image ")]
+    [InlineData("k8s.gcr.io/coredns:1.7.0", "")]
+    public void Build_WithEditsByHand_StoresThemOnceAndChecksEachNodeBeforeItsTurn(string dns, string revert)
     {
         var spec = Samples.Spec(masters: 2);
-        var image = new Difference("corednsdeployment", ["[name=coredns]", "image"], null, null, null);
+        var image = new Difference(
+            "corednsdeployment",
+            ["[name=coredns]", "image"],
+            ConfigurationNode.Text("mirror/coredns:1.7.0"),
+            ConfigurationNode.Text(dns),
+            null
+        );
         var edits = new EditHandling(spec)
         {
             Known = [],
@@ -209,7 +218,7 @@ public sealed class UpgradeClusterPlanTests
         );
 
         Assert.Equal(
-            "check-edits-to-store store-edits check-edits revert-coredns-image check-edits-h2 check-edits-workers "
+            $"check-edits-to-store store-edits check-edits {revert}check-edits-h2 check-edits-workers "
                 + "2-check-edits 2-check-edits-h1 2-check-edits-workers",
             string.Join(' ', plan.Stages.Select(s => s.Key).Where(k => k.Contains("edits") || k.Contains("revert")))
         );

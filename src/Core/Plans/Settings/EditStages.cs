@@ -51,10 +51,12 @@ internal static class EditStages
     /// <summary>kubeadm refuses an upgrade if it does not know the tag of CoreDNS.</summary>
     public static void RevertDnsImage(this PlanBuilder plan, EditHandling? edits, ClusterMember master)
     {
-        if (edits?.Undone.FirstOrDefault(d => d.IsImage && d.AddOn == KubeadmAddOn.CoreDns) is { } image)
+        // After an edit of imageRepository, the untouched image differs too, and no node may have the expected one.
+        var images = edits?.Undone.Where(d => d.IsImage && d.AddOn == KubeadmAddOn.CoreDns);
+        if (images?.FirstOrDefault(d => Path.GetFileName(d.ExpectedMeaning) != Path.GetFileName(d.ActualMeaning)) is { } image)
         {
             var change = new KubeadmAddOnChange(KubeadmAddOn.CoreDns.Name) { Targets = [image.Target], Waits = true };
-            var before = plan.For(new PlanInput(plan.Input.ClusterId, edits.Spec, null));
+            var before = plan.For(new PlanInput(plan.Input.ClusterId, edits!.Spec, null));
             before.Then().Run(new ConfigureKubeadmAddOn(), change).On(master).Named("revert-coredns-image");
         }
     }
