@@ -8,6 +8,9 @@ public sealed class FakeAccess(Role role = Role.Administrator, string name = "ol
 {
     public Role Role { get; set; } = role;
 
+    /// <summary>Name of the caller's token. Null for a browser.</summary>
+    public string? ApiToken { get; set; }
+
     /// <summary>True if no user is signed in any longer.</summary>
     public bool Refuse { get; set; }
 
@@ -25,7 +28,7 @@ public sealed class FakeAccess(Role role = Role.Administrator, string name = "ol
         LastToken = cancellationToken;
         await Hold.WaitAsync(cancellationToken);
         return Role >= role && !Refuse
-            ? new Actor("1", name, Role, "10.0.0.99", null)
+            ? new Actor("1", name, Role, "10.0.0.99", ApiToken)
             : throw new AccessDeniedException(true, $"This requires the role {role}.");
     }
 

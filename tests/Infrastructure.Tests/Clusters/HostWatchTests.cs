@@ -25,16 +25,6 @@ public sealed class HostWatchTests : IDisposable
     }
 
     [Fact]
-    public async Task Check_TwoHostsWithGeneratedNamesAndOneHostname_RenamesOne()
-    {
-        Host[] hosts = [_bench.AddHost("host-10-0-0-1", "10.0.0.1"), _bench.AddHost("host-10-0-0-2", "10.0.0.2")];
-
-        await _bench.WatchAsync(140);
-
-        Assert.Equal(["node-1", "host-10-0-0-2"], hosts.Select(h => h.Name));
-    }
-
-    [Fact]
     public async Task Check_LoginWorksButFactsCannotBeRead_StaysFailing()
     {
         var host = _bench.AddHost("spare", "10.0.0.1");

@@ -24,12 +24,15 @@ public static class HostNaming
         || name.Equals(host.Facts?.GeneratedName, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Gives a stored host its <see cref="NewName"/> if possible. Returns true if it has changed.</summary>
-    public static async Task<bool> AdoptHostNameAsync(this IHostStore store, Host host, CancellationToken cancellationToken) =>
-        host.NewName() is { } name
+    public static async Task<bool> AdoptHostNameAsync(this IHostStore store, Host host, Actor actor, CancellationToken cancellationToken) =>
+        // A program can depend on the name that it was told when it added the host.
+        actor.Token
+            is null
+        && host.NewName() is { } name
         && await store.TryRenameAsync(
             host.Id,
             name,
-            Actor.Panel.Did("host.rename", HostsMessages.AuditedHost(host), host.Name, name),
+            actor.Did("host.rename", HostsMessages.AuditedHost(host), host.Name, name),
             cancellationToken
         );
 

@@ -291,7 +291,7 @@ public sealed class HostService(
         CancellationToken cancellationToken
     )
     {
-        await access.RequireAsync(Role.Operator, cancellationToken);
+        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
         var host = await RequireAsync(id, cancellationToken);
         var command = HostFactsScript.Command;
         if (next is not null)
@@ -325,7 +325,8 @@ public sealed class HostService(
         }
 
         await store.UpdateAsync(host, null, cancellationToken);
-        return (await store.AdoptHostNameAsync(host, cancellationToken) ? await RequireAsync(id, cancellationToken) : host, result, error);
+        var isRenamed = await store.AdoptHostNameAsync(host, actor, cancellationToken);
+        return (isRenamed ? await RequireAsync(id, cancellationToken) : host, result, error);
     }
 
     private async Task<Credential> CheckAsync(

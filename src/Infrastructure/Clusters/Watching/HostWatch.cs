@@ -52,17 +52,9 @@ internal sealed class HostWatch(
         {
             _listedAt = now;
             var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched);
-            var inventory = await hosts.ListAsync(stop);
-
-            // A host gets its name when its facts are read. These could not get it then, or are from an earlier version.
-            var names = inventory.Select(h => h.Name).ToHashSet(StringComparer.OrdinalIgnoreCase);
-            foreach (var host in inventory.Where(h => h.NewName() is { } name && !names.Contains(name)))
-            {
-                await hosts.AdoptHostNameAsync(host, stop);
-            }
 
             // Only hosts with facts: the first login is up to a user.
-            _visits = inventory
+            _visits = (await hosts.ListAsync(stop))
                 .Where(h => h is { Facts: not null, Condition: HostCondition.Usable or HostCondition.Failing })
                 .Select(h => h.Id)
                 .Except(watched.SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned)).Select(m => m.HostId))

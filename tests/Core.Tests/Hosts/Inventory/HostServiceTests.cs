@@ -300,6 +300,15 @@ public sealed class HostServiceTests
     }
 
     [Fact]
+    public async Task ProbeAsync_ByAProgram_KeepsTheGeneratedName()
+    {
+        (_host.Name, _access.ApiToken) = ("host-10-0-0-11", "ci");
+        _sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok("hostname web1\nend ok\n"));
+
+        Assert.Equal("host-10-0-0-11", (await _service.ProbeAsync(_host.Id, Stop)).Name);
+    }
+
+    [Fact]
     public async Task ProbeAsync_HostnameChanges_NameFollowsAndTheGeneratedOneStillWorks()
     {
         _host.Name = "host-10-0-0-11";
