@@ -14,9 +14,6 @@ public sealed partial class MessageCatalog(string className)
 {
     private const string Ending = "Messages";
 
-    // Without ICU, the culture calls itself zh-HANS.
-    private const string Chinese = "zh-Hans";
-
     private static readonly ConcurrentDictionary<string, ResourceManager?> Resources = new();
 
     // Parsers name a field for every word that they read.
@@ -35,8 +32,8 @@ public sealed partial class MessageCatalog(string className)
     // A stored message can be older than its template, which may be gone or have other placeholders.
     internal static string? Translate(string key, IReadOnlyList<Message> arguments, CultureInfo language) =>
         key.Split('.', 2) is [var catalog, var name]
-        && language.Name.Equals(Chinese, StringComparison.OrdinalIgnoreCase)
-        && Template($"{catalog}{Ending}.{Chinese}", name) is { } template
+        && language.Name == Translations.Chinese.Name
+        && Template($"{catalog}{Ending}.{Translations.ChineseTag}", name) is { } template
         && CompositeFormat.Parse(template).MinimumArgumentCount == arguments.Count
             ? MessageSpacing.Concat(Placeholder().Split(template).Select(part => string.Format(language, part, [.. arguments])))
             : null;

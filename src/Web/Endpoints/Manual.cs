@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using ClusterPanel.Web.Languages;
 using Markdig;
 using Markdig.Extensions.AutoIdentifiers;
 using Markdig.Extensions.Tables;
@@ -37,7 +36,7 @@ internal static class Manual
     {
         using var reader = new StreamReader(content);
         var text = reader.ReadToEnd();
-        var language = address.AbsolutePath.EndsWith(".zh-CN.md", StringComparison.Ordinal) ? Language.Chinese.Name : "en";
+        var language = address.AbsolutePath.EndsWith(".zh-CN.md", StringComparison.Ordinal) ? "zh-Hans" : "en";
         return $"""
             <!DOCTYPE html>
             <html lang="{language}" data-theme="{ThemeChoice.Read(request)}">

@@ -47,13 +47,13 @@ public static class Show
             : string.Create(CultureInfo.InvariantCulture, $"{mib / 1024.0:0.0} GiB");
 
     /// <summary>Date and time to the minute, in the reader's time zone.</summary>
-    public static string Moment(DateTimeOffset moment, TimeProvider time) =>
-        Local(moment, time).ToString("yyyy-MM-dd HH:mm ", CultureInfo.InvariantCulture) + Zone(moment);
+    public static string Moment(DateTimeOffset moment) =>
+        Local(moment).ToString("yyyy-MM-dd HH:mm ", CultureInfo.InvariantCulture) + Zone(moment);
 
     /// <summary>The reader's time zone at a moment: "UTC", "UTC+8" or "UTC-03:30".</summary>
     public static string Zone(DateTimeOffset moment)
     {
-        var local = TimeZoneInfo.ConvertTime(moment, Reader.Zone);
+        var local = Local(moment);
         return local.Offset == TimeSpan.Zero
             ? "UTC"
             : local.ToString(local.Offset.Minutes == 0 ? "UTCz" : "UTCzzz", CultureInfo.InvariantCulture);
@@ -72,8 +72,7 @@ public static class Show
     }
 
     /// <summary>Time of day to the millisecond, in the reader's time zone.</summary>
-    public static string Clock(DateTimeOffset moment, TimeProvider time) =>
-        Local(moment, time).ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
+    public static string Clock(DateTimeOffset moment) => Local(moment).ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
 
     /// <summary>"h1, h2", or "50 hosts" if there are more than four.</summary>
     public static string Hosts(IEnumerable<string> names)
@@ -89,5 +88,5 @@ public static class Show
     public static string Node(ClusterMember member) =>
         member.NodeName == member.HostName ? member.NodeName : $"{member.NodeName} ({member.HostName})";
 
-    private static DateTimeOffset Local(DateTimeOffset moment, TimeProvider time) => TimeZoneInfo.ConvertTime(moment, Reader.Zone);
+    private static DateTimeOffset Local(DateTimeOffset moment) => TimeZoneInfo.ConvertTime(moment, Reader.Zone);
 }

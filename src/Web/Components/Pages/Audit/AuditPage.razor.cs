@@ -19,9 +19,6 @@ public sealed partial class AuditPage
     [Inject]
     public required NavigationManager Navigation { get; init; }
 
-    [Inject]
-    public required TimeProvider Time { get; init; }
-
     /// <summary>The text to search for.</summary>
     [SupplyParameterFromQuery]
     public string? Q { get; set; }

@@ -21,9 +21,6 @@ public sealed partial class CredentialsPage
     [Inject]
     public required IDialogService Dialogs { get; init; }
 
-    [Inject]
-    public required TimeProvider Time { get; init; }
-
     private static string WhatToAdd =>
         T("Add a user that exists on your hosts, with a password or private key, and a sudo password if it is not root. Then add hosts.");
 

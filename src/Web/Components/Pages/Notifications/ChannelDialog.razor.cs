@@ -94,13 +94,13 @@ public sealed partial class ChannelDialog
             _ => kind.ToString(),
         };
 
-    internal static string LanguageName(string tag) => tag == Translations.Chinese.Name ? T("Simplified Chinese") : T("English");
+    internal static string LanguageName(string tag) => tag == Translations.ChineseTag ? T("Simplified Chinese") : T("English");
 
     protected override void OnInitialized()
     {
         _channel = Stored ?? _channel with { PanelUrl = Navigation.BaseUri };
         (_name, _panelUrl, _authorities) = (_channel.Name, _channel.PanelUrl, _channel.Authorities);
-        _language = Stored is null && Language.IsChinese ? Translations.Chinese.Name : _channel.Language;
+        _language = Stored is null && Language.IsChinese ? Translations.ChineseTag : _channel.Language;
         _events = [.. _channel.Events ?? EventTypes.All];
         _chosen = [.. Clusters.Select(c => c.Id).Intersect(_channel.Clusters ?? [])];
         _allClusters = _channel.Clusters is null;

@@ -69,7 +69,7 @@ public sealed partial class CertificatesPage
 
     private bool EndsSoon(NodeCertificate certificate) => certificate.EndsSoon(Time.GetUtcNow(), Limits.WarnDays);
 
-    private string Day(DateTimeOffset moment) => Show.Moment(moment, Time)[..10];
+    private static string Day(DateTimeOffset moment) => Show.Moment(moment)[..10];
 
     private StatusStyle Style(NodeCertificate certificate)
     {

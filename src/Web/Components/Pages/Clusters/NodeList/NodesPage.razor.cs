@@ -31,9 +31,6 @@ public sealed partial class NodesPage
     [Inject]
     public required NavigationManager Navigation { get; init; }
 
-    [Inject]
-    public required TimeProvider Time { get; init; }
-
     [SupplyParameterFromQuery]
     public string? Q { get; set; }
 

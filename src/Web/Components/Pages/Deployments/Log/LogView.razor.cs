@@ -31,9 +31,6 @@ public sealed partial class LogView : IAsyncDisposable
     [Inject]
     public required IJSRuntime Js { get; init; }
 
-    [Inject]
-    public required TimeProvider Time { get; init; }
-
     [Parameter, EditorRequired]
     public required LogTail Tail { get; set; }
 
