@@ -10,7 +10,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 [assembly: System.Runtime.Versioning.SupportedOSPlatform("linux")]
 
-// Arguments: folder with the keys and for the panels' data, minutes of the measurement.
+// Arguments: folder with the keys and for the panels' data, minutes of the measurement (0 for only the pages).
 const int Masters = 3;
 const int ClusterSize = 10;
 
@@ -28,6 +28,12 @@ await using var large = await StartAsync("large", 100, false);
 
 // Reading every host for the first time needs a core for each of the two large panels.
 await Task.Delay(TimeSpan.FromMinutes(5));
+if (minutes == TimeSpan.Zero)
+{
+    await PageTimes.PrintAsync(large, Path.Combine(folder, "large"));
+    return;
+}
+
 await using var server = await StartAsync("server", 100, true);
 (string What, PanelProcess Panel)[] panels =
 [
@@ -57,6 +63,7 @@ await server.KillAsync();
 Console.WriteLine();
 await MeasureDeadMastersAsync("large", "100 clusters");
 await MeasureDeadMastersAsync("small", "1 cluster");
+await PageTimes.PrintAsync(large, Path.Combine(folder, "large"));
 
 async Task MeasureDeadMastersAsync(string name, string what)
 {

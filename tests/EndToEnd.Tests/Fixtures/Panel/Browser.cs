@@ -70,7 +70,7 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>What the panel sent to pages over SignalR. It renders all pages this way, except those of the user's own account.</summary>
     public IReadOnlyCollection<string> Frames => _frames;
 
-    public static async Task<Browser> OpenAsync(string address)
+    public static async Task<Browser> OpenAsync(string address, string? timeZone = null)
     {
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = Starter, Args = Arguments });
@@ -78,6 +78,7 @@ internal sealed class Browser : IAsyncDisposable
             new()
             {
                 BaseURL = address,
+                TimezoneId = timeZone,
                 ViewportSize = new() { Width = 1440, Height = 900 },
                 AcceptDownloads = true,
                 IgnoreHTTPSErrors = true,
@@ -159,7 +160,11 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>The serious and critical accessibility problems that axe finds on the page.</summary>
     public async Task<IEnumerable<string>> FaultsForReadersAsync()
     {
-        await Page.EvaluateAsync(Axe);
+        if (!await Page.EvaluateAsync<bool>("'axe' in window"))
+        {
+            await Page.EvaluateAsync(Axe);
+        }
+
         return await Page.EvaluateAsync<string[]>(FindFaults);
     }
 

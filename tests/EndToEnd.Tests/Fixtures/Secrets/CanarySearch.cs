@@ -1,10 +1,8 @@
 using System.Data.Common;
 using System.Net;
 using System.Net.Http.Json;
-using System.Reflection;
 using System.Text;
 using System.Text.Json;
-using Microsoft.AspNetCore.Components;
 using Microsoft.Data.Sqlite;
 using Microsoft.Playwright;
 using Npgsql;
@@ -167,28 +165,12 @@ internal sealed class CanarySearch(Canaries canaries)
     /// <param name="onPage">An additional action on each page. It receives the route.</param>
     public async Task PagesAsync(Browser browser, Guid cluster, Guid host, Guid deployment, Func<string, Task>? onPage = null)
     {
-        // They contain no user's data. CanaryTests and OpenPageTests open them.
-        string[] anonymous = ["/login", "/login/code", "/setup"];
-        var routes = typeof(Web.Components.App)
-            .Assembly.GetTypes()
-            .SelectMany(t => t.GetCustomAttributes<RouteAttribute>())
-            .Select(r => r.Template)
-            .Except(anonymous)
-            .ToList();
+        // The simulator has no backups.
+        var routes = PageRoutes.Of(cluster, host, deployment, Guid.Empty);
         Assert.True(routes.Count > 20, $"only {routes.Count} pages were found");
-        foreach (var route in routes)
+        foreach (var (route, path) in routes)
         {
-            var id =
-                route.StartsWith("/hosts/", StringComparison.Ordinal) ? host
-                : route.StartsWith("/deployments/", StringComparison.Ordinal) ? deployment
-                : cluster;
-            await browser.Page.GotoAsync(
-                route
-                    .Replace("{Id:guid}", $"{id}", StringComparison.Ordinal)
-                    .Replace("{HostId:guid}", $"{host}", StringComparison.Ordinal)
-                    // The simulator has no backups.
-                    .Replace("{BackupId:guid}", $"{Guid.Empty}", StringComparison.Ordinal)
-            );
+            await browser.Page.GotoAsync(path);
             await Assertions.Expect(browser.Page.Locator("h1")).ToBeVisibleAsync();
             await Assertions.Expect(browser.Page.GetByText("Loading…")).ToHaveCountAsync(0);
             Text($"the page {route}", await browser.Page.ContentAsync());

@@ -1,0 +1,102 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.EndToEnd.Tests.Fixtures;
+using static Microsoft.Playwright.Assertions;
+
+namespace ClusterPanel.EndToEnd.Tests;
+
+/// <summary>Pictures of every page with a real cluster, for people to look at. <c>build/pictures</c> takes the README's from here.</summary>
+public sealed class TourTests
+{
+    private static readonly CancellationToken None = CancellationToken.None;
+    private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
+
+    [Fact]
+    public async Task Pages_EachLanguageThemeAndWidth_FitAndAreAccessible()
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
+        var package = await RealPackage.AnyAsync();
+        await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
+        await using var scenario = await Scenario.BeginAsync(4, postgres.ConnectionString);
+        await scenario.StopProcessWatchAsync();
+        await using var browser = await Browser.OpenAsync(scenario.Panel.Address, "Asia/Shanghai");
+        var (page, camera, backend) = (browser.Page, new PageCamera(browser), scenario.Backend);
+        await camera.ResizeAsync(1366);
+        await VisitAsync("", ("/setup", "/setup"));
+        await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        await backend.Packages.RegisterAsync(package, None);
+        await backend.Backups.CreateRecoveryKeyAsync(None);
+
+        await WizardAsync(browser, camera);
+        var creation = (await backend.Journal.ListAsync(null, 1, None))[0];
+        await scenario.UntilAsync(creation, (_, attempts) => attempts.Count(a => a.Stage == "join-control-plane") > 1, Limit);
+        await browser.ShootAsync("pictures/deployment");
+        await camera.InBothLanguagesAsync(() => camera.LookAsync("running"));
+        await browser.OpenClusterWhenFinishedAsync();
+        var backup = await scenario.StartAsync(new BackUpCluster(creation.ClusterId));
+        await scenario.EndsAsync(backup, DeploymentStatus.Succeeded, Limit);
+        var routes = PageRoutes.Of(creation.ClusterId, hosts[1].Id, creation.Id, backup.Id);
+        await VisitAsync("", [.. routes]);
+        await page.GotoAsync("/manual/docs/first-cluster.zh-CN.md");
+        await camera.LookAsync("manual");
+
+        await page.GotoAsync($"/clusters/{creation.ClusterId}");
+        await Expect(page.Locator(".page-title")).ToContainTextAsync("Healthy");
+        await Expect(page.Locator("main")).ToContainTextAsync("UTC+8");
+        await browser.ShootAsync("pictures/cluster");
+        await scenario.Lab.DoAsync("kill", "h2");
+        await Expect(page.Locator(".page-title")).ToContainTextAsync("Degraded");
+        await VisitAsync(
+            "dead",
+            [.. routes.Where(r => Regex.IsMatch(r.Route, @"^/(hosts.*|clusters(/[^/]+\}(/nodes|/history|.*/replace)?)?)?$"))]
+        );
+        await page.Context.ClearCookiesAsync();
+        await VisitAsync("", ("/login", "/login"));
+
+        browser.AssertClean();
+        Assert.True(camera.Faults.Count == 0, string.Join('\n', camera.Faults));
+
+        Task VisitAsync(string prefix, params (string Route, string Path)[] pages) =>
+            camera.InBothLanguagesAsync(async () =>
+            {
+                foreach (var (route, path) in pages)
+                {
+                    await page.GotoAsync(path);
+                    await camera.LookAsync($"{prefix}page{Regex.Replace(route, @"\{.*?\}", "id").Replace('/', '-')}");
+                }
+            });
+    }
+
+    private static async Task WizardAsync(Browser browser, PageCamera camera)
+    {
+        var page = browser.Page;
+        await page.GotoAsync("/clusters/new");
+        await page.GetByLabel("Cluster name").FillAsync("production");
+        await StepAsync("Next", "nodes");
+        await Expect(page.Locator("dd.count")).ToHaveTextAsync(["3", "1"]);
+        await browser.ShootAsync("pictures/wizard");
+        await StepAsync("Next", "network");
+        await StepAsync("Run preflight", "preflight");
+        await browser.AcceptWarningsAsync();
+        await StepAsync("Review plan", "plan");
+        await browser.OffersAsync("Create cluster");
+        await browser.ShootAsync("pictures/plan");
+        await browser.Button("Create cluster").ClickAsync();
+        await Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
+
+        async Task StepAsync(string button, string step)
+        {
+            await browser.Button(button).ClickAsync();
+            await Expect(page).ToHaveURLAsync(new Regex($"step={step}$"));
+            await camera.InBothLanguagesAsync(async () =>
+            {
+                await Expect(page.Locator("main .mud-button-filled-primary:enabled, main [type=checkbox]").First).ToBeVisibleAsync();
+                await camera.LookAsync($"wizard-{step}");
+            });
+        }
+    }
+}
