@@ -27,11 +27,11 @@ internal static class AuditDownload
         }
         catch (AccessDeniedException e) when (!context.Response.HasStarted)
         {
-            await Results.Text(e.Message, statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(context);
+            await Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status403Forbidden).ExecuteAsync(context);
         }
         catch (InvalidInputException e) when (!context.Response.HasStarted)
         {
-            await Results.Text(e.Message, statusCode: StatusCodes.Status400BadRequest).ExecuteAsync(context);
+            await Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status400BadRequest).ExecuteAsync(context);
         }
     }
 }

@@ -18,7 +18,7 @@ internal static class BackupDownload
         }
         catch (AccessDeniedException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status403Forbidden);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status403Forbidden);
         }
         catch (NotFoundException)
         {
@@ -26,7 +26,7 @@ internal static class BackupDownload
         }
         catch (ConflictException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status409Conflict);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status409Conflict);
         }
     }
 }

@@ -34,15 +34,15 @@ internal static partial class KubeconfigDownload
         }
         catch (AccessDeniedException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status403Forbidden);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status403Forbidden);
         }
         catch (InvalidInputException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status400BadRequest);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status400BadRequest);
         }
         catch (ConflictException e)
         {
-            return Results.Text(e.Message, statusCode: StatusCodes.Status409Conflict);
+            return Results.Text(e.Reason.ToString(), statusCode: StatusCodes.Status409Conflict);
         }
     }
 

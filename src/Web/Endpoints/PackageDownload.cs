@@ -23,7 +23,7 @@ internal static class PackageDownload
         catch (Exception e) when (e is KeyNotFoundException or RefusedException)
         {
             return Results.Text(
-                e.Message,
+                e.Reason.ToString(),
                 statusCode: e is AccessDeniedException ? StatusCodes.Status403Forbidden : StatusCodes.Status404NotFound
             );
         }

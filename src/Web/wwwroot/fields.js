@@ -68,7 +68,7 @@
     }
   }, true);
 
-  // Enter presses a dialog's main button, which is the filled one. In a text area, that takes Ctrl or Cmd too.
+  // Enter presses a dialog's filled button, or that of the field's subform. In a text area, that takes Ctrl or Cmd too.
   document.addEventListener("keydown", async event => {
     // An input method takes Enter to accept its text. Safari has ended the composition by then, and shows it only by this code.
     if (event.key !== "Enter" || event.repeat || event.isComposing || event.keyCode === 229) {
@@ -83,7 +83,8 @@
     }
 
     // A field sends its text when it loses the focus, and the panel's answer may enable the button.
-    const mainButton = () => dialog.querySelector(".mud-dialog-actions .mud-button-filled");
+    const mainButton = () =>
+      field.closest("[data-subform]")?.querySelector("button") ?? dialog.querySelector(".mud-dialog-actions .mud-button-filled");
     const label = mainButton()?.textContent;
     event.preventDefault();
     field.blur();

@@ -75,7 +75,7 @@ public sealed partial class TranslationTests
     private static partial Regex AnyCall();
 
     // Neither C# in an attribute, nor a text for the panel's own log.
-    [GeneratedRegex("""(?<!=|LoggerMessage.*|OperationException\(\$?)"[A-Z][a-z]+,? [a-z{].*""")]
+    [GeneratedRegex("""(?<!=|LoggerMessage.*|OperationException\(\$?)"(?!Kubernetes \{)[A-Z][a-z]+,? [a-z{].*|new\("[A-Z][a-z]+", .*""")]
     private static partial Regex Sentence();
 
     [GeneratedRegex(@"\{\d+(:(?!upper|lower)[^}]+)?|\}|\]\([^)]+\)|`[^`]+`")]

@@ -50,13 +50,9 @@ public sealed partial class RenewCertificatesPage
         Plan();
     }
 
-    private void Toggle<TItem>(HashSet<TItem> chosen, TItem item)
+    private void Choose<TItem>(HashSet<TItem> chosen, TItem item, ChangeEventArgs e)
     {
-        if (!chosen.Remove(item))
-        {
-            chosen.Add(item);
-        }
-
+        chosen.Choose(item, e);
         Plan();
     }
 

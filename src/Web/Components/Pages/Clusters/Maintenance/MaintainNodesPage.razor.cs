@@ -59,29 +59,24 @@ public sealed partial class MaintainNodesPage
         _errors.Clear();
     }
 
-    private void Toggle(Guid host)
+    private void Choose(Guid host, ChangeEventArgs e)
     {
-        if (!_hosts.Remove(host))
-        {
-            _hosts.Add(host);
-        }
-
+        _hosts.Choose(host, e);
         _change = null;
     }
 
-    private void ToggleAll()
+    private void ChooseAll(ChangeEventArgs e)
     {
-        var all = _hosts.Count < Nodes.Count;
         _hosts.Clear();
-        _hosts.UnionWith(all ? Nodes.Select(m => m.HostId) : []);
+        _hosts.UnionWith(e.Value is true ? Nodes.Select(m => m.HostId) : []);
         _change = null;
     }
 
     // The fields of the drain begin with their defaults again.
-    private void ToggleDrain()
+    private void ChooseDrain(ChangeEventArgs e)
     {
-        Set(ref _drains, !_drains);
-        _drain = new DrainOptions();
+        Set(ref _drains, e.Value is true);
+        _drain = _drains ? _drain : new DrainOptions();
     }
 
     private void SetDrain(DrainOptions? drain) => Set(ref _drain, drain);

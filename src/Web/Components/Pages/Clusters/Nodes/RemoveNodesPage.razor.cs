@@ -33,11 +33,12 @@ public sealed partial class RemoveNodesPage
         _rows = [.. Cluster.Spec.Members.OrderBy(m => !_asked.Contains(m.HostId)).Select(m => new RemoveRow(m))];
     }
 
-    protected override Task OnShownAsync() => Task.WhenAll(_rows.Where(r => _asked.Contains(r.Member.HostId)).Select(ChooseAsync));
+    protected override Task OnShownAsync() =>
+        Task.WhenAll(_rows.Where(r => _asked.Contains(r.Member.HostId)).Select(r => ChooseAsync(r, true)));
 
-    private async Task ChooseAsync(RemoveRow row)
+    private async Task ChooseAsync(RemoveRow row, bool isChosen)
     {
-        row.Chosen = !row.Chosen;
+        row.Chosen = isChosen;
         if (row.Chosen && !row.Checking)
         {
             // Checked again each time, because the host may have been restarting.
@@ -60,9 +61,9 @@ public sealed partial class RemoveNodesPage
         StateHasChanged();
     }
 
-    private void SetPoweredOff(RemoveRow row)
+    private void SetPoweredOff(RemoveRow row, bool isOff)
     {
-        row.PoweredOff = !row.PoweredOff;
+        row.PoweredOff = isOff;
         Plan();
     }
 
