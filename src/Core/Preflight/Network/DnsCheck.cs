@@ -1,6 +1,7 @@
 using System.Net;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -31,16 +32,19 @@ internal sealed record DnsCheck() : PreflightCheck("dns")
             return Found(PreflightMessages.NoFile).Fails(PreflightMessages.ResolverMissing(file)).Offers(Offer(subject));
         }
 
-        // Workers fail too, because cluster DNS can move to any node.
+        // Cluster DNS usually runs on the masters.
+        var isMaster = subject.Role == NodeRole.ControlPlane;
         if (servers.Count == 0)
         {
-            return Found(PreflightMessages.NoNameserver).Fails(PreflightMessages.NameserverMissing(file)).Offers(Offer(subject));
+            return Found(PreflightMessages.NoNameserver)
+                .FailsOrWarns(isMaster, PreflightMessages.NameserverMissing(file))
+                .Offers(Offer(subject));
         }
 
         var found = Found(string.Join(", ", servers));
         if (servers.Any(Loops))
         {
-            return found.Fails(PreflightMessages.NameserverIsLocal(file)).Offers(Offer(subject));
+            return found.FailsOrWarns(isMaster, PreflightMessages.NameserverIsLocal(file)).Offers(Offer(subject));
         }
 
         var (other, network) = subject.Networks.FirstOrDefault(o =>

@@ -20,11 +20,11 @@ public sealed class DnsCheckTests
     [Theory]
     [InlineData("")]
     [InlineData("127.0.0.1")]
-    public void Judge_WorkerWithoutAUsableNameserver_FailsAndSuggestsThatOfAnotherHost(string servers)
+    public void Judge_WorkerWithoutAUsableNameserver_WarnsAndSuggestsThatOfAnotherHost(string servers)
     {
         var result = Judge(Network(servers), Network("10.0.0.2"), NodeRole.Worker);
 
-        Assert.Equal((Verdict.Failed, "10.0.0.2"), (result.Verdict, Assert.Single(result.Commands).Suggestion));
+        Assert.Equal((Verdict.Warning, "10.0.0.2"), (result.Verdict, Assert.Single(result.Commands).Suggestion));
     }
 
     [Fact]
