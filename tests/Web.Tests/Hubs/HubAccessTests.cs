@@ -87,11 +87,14 @@ public sealed class HubAccessTests(PanelHost host) : IClassFixture<PanelHost>
         await using var hub = await ConnectAsync(token);
         var store = host.Services.GetRequiredService<ITokenStore>();
         var known = await store.FindAsync(TokenService.HashOf(token), Token);
+        var closed = new TaskCompletionSource<Exception?>();
+        hub.Closed += reason => Task.FromResult(closed.TrySetResult(reason));
 
         await store.DeleteAsync(known!.Id, Actor.Panel.Did("test", "token"), Token);
 
-        // With long polling, the next poll is already refused.
+        // With long polling, the next poll is already refused. That can close the connection before the call.
         var e = await Assert.ThrowsAnyAsync<Exception>(() => ReadAsync(hub));
+        e = e is InvalidOperationException ? await closed.Task.WaitAsync(TimeSpan.FromMinutes(1), Token) ?? e : e;
 
         Assert.True(
             e is HttpRequestException { StatusCode: System.Net.HttpStatusCode.Unauthorized }

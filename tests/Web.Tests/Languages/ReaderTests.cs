@@ -42,7 +42,11 @@ public sealed class ReaderTests(PanelHost host) : IClassFixture<PanelHost>
         context.Request.Headers.Cookie = $"zone={Uri.EscapeDataString(cookie)}";
         TimeZoneInfo? zone = null;
 
-        await Reader.ServeAsync(context, _ => Task.FromResult(zone = Reader.Zone));
+        await Reader.ServeAsync(context, _ =>
+        {
+            zone = Reader.Zone;
+            return Task.CompletedTask;
+        });
 
         Assert.Equal(TimeSpan.FromMinutes(minutes), zone?.BaseUtcOffset);
         Assert.Equal(TimeZoneInfo.Utc, Reader.Zone);

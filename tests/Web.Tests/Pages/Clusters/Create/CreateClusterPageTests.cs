@@ -136,7 +136,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
         await page.InvokeAsync(() => Button(page, "Run preflight").Click());
 
         Assert.Equal("true", Field(page, "Pod CIDR").GetAttribute("aria-invalid"));
-        Assert.Empty(page.FindAll("table[aria-label='Preflight']"));
+        Assert.Empty(page.FindAll(".outcome"));
     }
 
     [Fact]
