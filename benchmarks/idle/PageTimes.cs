@@ -52,7 +52,8 @@ internal static class PageTimes
         Console.WriteLine("{0,-24} {1,10} {2,10} {3,6}", "page", "first, ms", "median, ms", "ratio");
         foreach (var (name, all) in times)
         {
-            Console.WriteLine($"{name, -24} {all[0], 10:0} {Median(all), 10:0} {Median(all) / Median(times[pages[0].Name]), 6:0.0}");
+            var ratio = Median(all) / Median(times[pages[0].Name]);
+            Console.WriteLine("{0,-24} {1,10:0} {2,10:0} {3,6:0.0}", name, all[0], Median(all), ratio);
         }
 
         static double Median(List<double> all) => all.Order().ElementAt(Runs / 2);

@@ -27,17 +27,21 @@ public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
         var nodes = (view.State?.Nodes ?? []).ToLookup(n => n.Name);
         var drift = view.Drift(cluster.Spec).Where(d => d.CanBeRepaired && CanChange).ToLookup(d => d.Node.HostId);
         var joined = (busy ? cluster.Spec.Members : view.Existing(cluster.Spec)).ToHashSet();
-        return from member in cluster.Spec.Members
-            let node = nodes[member.NodeName].FirstOrDefault(n => n.Address != cluster.Spec.TwinOf(member)?.Address)
-            where node is not null || joined.Contains(member)
-            select Row(member, node) with
+        foreach (var member in cluster.Spec.Members)
+        {
+            var node = nodes[member.NodeName].FirstOrDefault(n => n.Address != cluster.Spec.TwinOf(member)?.Address);
+            if (node is not null || joined.Contains(member))
             {
-                Drift = drift[member.HostId].FirstOrDefault(),
-                Remark =
-                    !joined.Contains(member) ? T("Not joined")
-                    : member.HostName != member.NodeName ? T("on host {0}", member.HostName)
-                    : null,
-            };
+                yield return Row(member, node) with
+                {
+                    Drift = drift[member.HostId].FirstOrDefault(),
+                    Remark =
+                        !joined.Contains(member) ? T("Not joined")
+                        : member.HostName != member.NodeName ? T("on host {0}", member.HostName)
+                        : null,
+                };
+            }
+        }
     }
 
     private ListedNode Unmanaged(NodeState node) =>
