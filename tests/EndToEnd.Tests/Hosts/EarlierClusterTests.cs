@@ -128,7 +128,7 @@ public sealed class EarlierClusterTests
         );
         var results = (await answer.Content.ReadFromJsonAsync<JsonNode>(None))!["rows"]![0]!["results"]!.AsArray();
         var command = (string?)
-            results.SelectMany(r => r!["commands"]!.AsArray()).Single(c => (string?)c!["needs"] == "hostName")!["command"];
+            results.SelectMany(r => r!["commandsToConfirm"]!.AsArray()).Single(c => (string?)c!["needs"] == "hostName")!["command"];
 
         await FixAsync("h1", HttpStatusCode.Conflict, "belongs to the cluster first");
         await scenario.Backend.Clusters.DeleteAsync(id, None);

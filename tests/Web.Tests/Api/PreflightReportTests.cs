@@ -21,6 +21,24 @@ public sealed class PreflightReportTests
         Assert.Equal(["files"], answer.FixedKeys);
     }
 
+    // The manual's script runs the first of the commands for every failed check.
+    [Fact]
+    public void Report_FixIsFinalOrNeedsAnInput_IsNotAmongTheCommands()
+    {
+        var result = Check("interfaces").Found("cni0").Fails("Delete it.") with
+        {
+            Commands = [new HostFix("delete", ""), new HostFix("set", "restore") { Input = FixInput.Nameserver, Suggestion = "10.0.0.2" }],
+        };
+
+        var answer = Web.Api.Contracts.PreflightReport.Of(new Core.Preflight.PreflightReport([new(Guid.Empty, "h1", [result])]));
+
+        Assert.Empty(answer.Rows[0].Results[0].Commands);
+        Assert.Equal(
+            [new FixToConfirm("delete", null, null, true), new FixToConfirm("set", "nameserver", "10.0.0.2", false)],
+            answer.Rows[0].Results[0].CommandsToConfirm
+        );
+    }
+
     [Fact]
     public void Report_Warnings_NameCheckAndHostWithoutTheMeasuredValue()
     {

@@ -48,7 +48,8 @@ internal sealed record PreflightRow(Guid HostId, string HostName, IReadOnlyList<
                 .. row.Findings.Select(r => new CheckResult(
                     r.Verdict.ToContract(),
                     r.Measured.English,
-                    [.. r.Commands.Select(FixAnswer.Of)],
+                    [.. r.Commands.Where(c => !FixToConfirm.Is(c)).Select(c => new FixAnswer(c.Script, c.Title?.English))],
+                    [.. r.Commands.Where(FixToConfirm.Is).Select(FixToConfirm.Of)],
                     r.IsChecked,
                     r.Fix?.English,
                     r.Limit?.English
@@ -65,6 +66,7 @@ internal sealed record PreflightRow(Guid HostId, string HostName, IReadOnlyList<
 /// <param name="Verdict">Ok, Warning or Failed.</param>
 /// <param name="Measured">What was measured, such as "3 CPUs".</param>
 /// <param name="Commands">What the panel can run to fix it (POST /hosts/{id}/fix), the best way first.</param>
+/// <param name="CommandsToConfirm">Other commands for the same request, about which a person should decide.</param>
 /// <param name="IsChecked">False if the check does not apply to the host or could not run. Measured says which.</param>
 /// <param name="Fix">How to fix it, or null.</param>
 /// <param name="Limit">The limit for the measured value, or null.</param>
@@ -72,38 +74,40 @@ internal sealed record CheckResult(
     Verdict Verdict,
     string Measured,
     IReadOnlyList<FixAnswer> Commands,
+    IReadOnlyList<FixToConfirm> CommandsToConfirm,
     bool IsChecked,
     // The default is part of the schema.
     string? Fix = null,
     string? Limit = null
 );
 
-/// <summary>A command that fixes a host.</summary>
+/// <summary>A command that fixes a host. The panel can undo it exactly.</summary>
 /// <param name="Command">Text of the script.</param>
 /// <param name="Title">What it does, if there are several to choose from. Otherwise null.</param>
-internal sealed record FixAnswer(string Command, string? Title)
+internal sealed record FixAnswer(string Command, string? Title);
+
+/// <summary>A command that fixes a host, but needs an input or cannot be undone.</summary>
+/// <param name="Command">Text of the script.</param>
+/// <param name="Needs">What to send as input: "hostName" (its name in the inventory), "nameserver" (an address), or null.</param>
+/// <param name="Suggestion">An input that the panel suggests, or null.</param>
+/// <param name="IsFinal">True if it deletes the remains of an earlier cluster, which cannot be undone.</param>
+internal sealed record FixToConfirm(string Command, string? Needs, string? Suggestion, bool IsFinal)
 {
-    /// <summary>What to send as input: "hostName" (its name in the inventory, to confirm), "nameserver" (an address), or null.</summary>
-    public string? Needs { get; init; }
+    // Programs run the first of "commands" without asking anybody.
+    public static bool Is(HostFix fix) => fix.Input != FixInput.None || fix.Undo.Length == 0;
 
-    /// <summary>An input that the panel suggests, or null.</summary>
-    public string? Suggestion { get; init; }
-
-    /// <summary>True if it deletes the remains of an earlier cluster. The panel can undo all other commands exactly.</summary>
-    public bool IsFinal { get; init; }
-
-    public static FixAnswer Of(HostFix fix) =>
-        new(fix.Script, fix.Title?.English)
-        {
-            Needs = fix.Input switch
+    public static FixToConfirm Of(HostFix fix) =>
+        new(
+            fix.Script,
+            fix.Input switch
             {
                 FixInput.HostName => "hostName",
                 FixInput.Nameserver => "nameserver",
                 _ => null,
             },
-            Suggestion = fix.Suggestion,
-            IsFinal = fix.Undo.Length == 0,
-        };
+            fix.Suggestion,
+            fix.Undo.Length == 0
+        );
 }
 
 /// <summary>Whether a host passes a check. Failed must be fixed before the host can be used.</summary>
