@@ -79,11 +79,14 @@ internal static class DeploymentsApi
         // Read before the lines, so that a client that stops at the end misses none.
         var finished = (await RequireAsync(id, deployments, stop)).HasEnded;
         var limit = take ?? 1000;
+        var renamed = host is null
+            ? null
+            : (await deployments.ReadPlanAsync(id, stop)).Members().FirstOrDefault(m => m.GeneratedName == host);
         var lines = await deployments.ReadLogAsync(
             id,
             new LogQuery(after ?? 0, limit)
             {
-                Host = host,
+                Host = renamed?.HostName ?? host,
                 Stage = stage,
                 Search = search,
             },

@@ -62,6 +62,16 @@ public sealed class FileComparerTests
     }
 
     [Fact]
+    public async Task Compare_SpareHostHasTakenTheNameOfANode_ChangesNothing()
+    {
+        _hosts[3].Name = "host-10-0-0-14";
+        _hosts[5].Name = "host-10-0-0-16";
+        _hosts[5].Rename("h4");
+
+        Assert.Empty((await CompareAsync(new ApplyRequest(Head + "{masters: [h1, h2, h3], workers: [h4, h5]}") { Prune = true })).Changes);
+    }
+
+    [Fact]
     public async Task Compare_EverythingDiffers_DeadMastersLeaveFirstAndOthersLast()
     {
         const string Spec =

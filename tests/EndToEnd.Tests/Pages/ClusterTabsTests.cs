@@ -27,8 +27,13 @@ public sealed class ClusterTabsTests
         var creation = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
         await using var browser = await scenario.BrowseAsync();
         var page = browser.Page;
-        await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
+        using var api = await scenario.ApiAsync();
+        await browser.SignInAsync(scenario.AdministratorPassword);
         await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(8));
+
+        // Programs know a host by the name that it had when they added it.
+        var log = $"api/v1/deployments/{creation.Id}/logs?take=1&host={added[1].Name}";
+        Assert.Contains("\"host\":\"h2\"", await api.GetStringAsync(log, TestContext.Current.CancellationToken), StringComparison.Ordinal);
 
         await page.GotoAsync("/clusters");
         await Assertions.Expect(page.Locator("a[href$='/certificates']")).ToHaveTextAsync(new Regex("^2[0-9-]{9}$"));

@@ -100,7 +100,11 @@ internal sealed class FileHosts(ClusterFile file, IReadOnlyList<Host> inventory,
     private Host? Named(string name, string? address, string path)
     {
         var member = address is null ? cluster?.Members.FirstOrDefault(m => m.NodeName == name) : null;
-        var host = _byName[name].FirstOrDefault() ?? inventory.FirstOrDefault(h => h.Id == member?.HostId);
+        var named = _byName[name].FirstOrDefault();
+
+        // Another machine with the node's hostname can take that name at any time, and must not take the node's place in a file.
+        var host = named is { Facts.GeneratedName: not null } or null ? inventory.FirstOrDefault(h => h.Id == member?.HostId) : null;
+        host ??= named;
         return host is null || address is null || address.Equals(host.Address, StringComparison.OrdinalIgnoreCase)
             ? host
             : throw file.Invalid($"{path}.address", ClusterFileMessages.HostElsewhere(host.Name, host.Endpoint));
