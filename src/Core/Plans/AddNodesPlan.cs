@@ -31,13 +31,13 @@ public static class AddNodesPlan
     internal static void Join(this PlanBuilder plan, IReadOnlyList<ClusterMember> added, IReadOnlyList<ClusterMember> members)
     {
         plan.JoinMasters(added.Masters());
-        plan.CompleteJoin(added, members);
+        plan.CompleteMasters(added.Masters(), members);
+        plan.Then().JoinWorkers(added.Workers());
     }
 
     /// <summary>The stages after the new masters have their control planes.</summary>
-    internal static void CompleteJoin(this PlanBuilder plan, IReadOnlyList<ClusterMember> added, IReadOnlyList<ClusterMember> members)
+    internal static void CompleteMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, IReadOnlyList<ClusterMember> members)
     {
-        var (masters, workers) = (added.Masters(), added.Workers());
         if (masters.Count > 0)
         {
             plan.PatchKubelets(masters).Suffixed("-masters");
@@ -48,8 +48,12 @@ public static class AddNodesPlan
             plan.Then().KeepEtcdRunning().On(masters);
             plan.Then().UpdateLoadBalancers(PlanMessages.ListAddedMasters).On(members.Workers()).Named("enter-load-balancer-lists");
         }
+    }
 
-        plan.Then().Run(new InstallLoadBalancer()).On(workers);
+    /// <summary>The stages from the load balancer of new workers to their verification.</summary>
+    internal static void JoinWorkers(this PlanBuilder plan, IReadOnlyList<ClusterMember> workers)
+    {
+        plan.Run(new InstallLoadBalancer()).On(workers);
         plan.Run(new JoinWorker()).On(workers);
         plan.PatchKubelets(workers);
         plan.Label(workers);

@@ -109,6 +109,19 @@ public sealed class RestoreTests
         Assert.Contains("goes from Kubernetes v1.31.0 to v1.20.2", plan.Warning!.English, StringComparison.Ordinal);
     }
 
+    // The verification waits for cluster DNS, which may run only on workers.
+    [Fact]
+    public async Task Restore_NoNodeIsKept_WorkersDoNotWaitForTheVerificationOfMasters()
+    {
+        var restore = await RestoreOfAsync();
+        _bench.Cluster.Spec.Members.ToList().ForEach(m => _nodes[m.HostName] = Node(Samples.NewVersion));
+
+        var plan = await _bench.PlanAsync(restore);
+
+        var keys = plan.Stages.Select(s => s.Key).ToList();
+        Assert.InRange(keys.IndexOf("join-worker"), 0, keys.IndexOf("verify-masters"));
+    }
+
     [Fact]
     public async Task Restore_MasterOnlyRefusesThePanel_IsRefused()
     {

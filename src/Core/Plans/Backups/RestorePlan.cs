@@ -68,7 +68,10 @@ public static class RestorePlan
 
         plan.Then().JoinMasters(joining.Masters());
         plan.Then().Run(new RegisterNode()).On(built);
-        plan.CompleteJoin(bare, nodes.Kept);
+
+        // Side by side, because the verification of a master waits for cluster DNS, which may run only on workers.
+        plan.JoinWorkers(bare.Workers());
+        plan.CompleteMasters(bare.Masters(), nodes.Kept);
         plan.Then().Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
         plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
