@@ -3,7 +3,9 @@ looping='^[[:space:]]*nameserver[[:space:]]+(127[.]|0[.]0[.]0[.]0|::1([[:space:]
 if [ -d /run/systemd/resolve ] && systemctl is-active -q systemd-resolved; then
   file=/run/systemd/resolve/resolv.conf
   mkdir -p "${resolved%/*}"
-  printf '[Resolve]\nDNS=\nDNS=%s\n' "${nameserver:?}" > "$resolved"
+  ## The empty setting drops the working servers too.
+  others=$(grep -Esv "$looping" "$file" | awk -v new="${nameserver:?}" '$1 == "nameserver" && $2 != new { printf " %s", $2 }')
+  printf '[Resolve]\nDNS=\nDNS=%s%s\n' "$nameserver" "$others" > "$resolved"
   systemctl restart systemd-resolved
 else
   file=/etc/resolv.conf

@@ -37,8 +37,17 @@ internal sealed record ConnectionsCheck() : PreflightCheck("connections")
 
         // The deployment opens the ports in firewalls that it knows, and a single member must not keep hosts from joining.
         var isFailure = others.Any(o => !o.Host.Facts!.Guards.Any(HostGuards.IsFirewall));
-        return isFailure || others.Count < found.Count
-            ? Found(found[0]).FailsOrWarns(isFailure, PreflightMessages.PortsBlocked(found) + " " + FirewallCheck.PortsToOpen(subject))
-            : Found(found[0]).Warns(PreflightMessages.PortsOpenedLater(found));
+        if (!isFailure && others.Count == found.Count)
+        {
+            return Found(found[0]).Warns(PreflightMessages.PortsOpenedLater(found));
+        }
+
+        // The advice is no part of the cause, from which programs have the codes that they accept.
+        var finding = Found(found[0]).FailsOrWarns(isFailure, PreflightMessages.PortsBlocked(found));
+        return finding with
+        {
+            Cause = finding.Cause,
+            Fix = PreflightMessages.PortsBlocked(found) + " " + FirewallCheck.PortsToOpen(subject),
+        };
     }
 }

@@ -48,14 +48,14 @@ public sealed class NameserverFixTests : IDisposable
     }
 
     [Theory]
-    [InlineData("nameserver 10.0.0.2\n", 0)]
-    [InlineData(Looping, FixRefusal.StillLoops)]
-    public async Task Fix_SystemdResolved_GetsASettingAndIsVerified(string afterRestart, int exitCode)
+    [InlineData("nameserver 10.0.0.2\n", "10.0.0.2", 0)]
+    [InlineData(Looping, "10.0.0.2 10.0.0.3", FixRefusal.StillLoops)]
+    public async Task Fix_SystemdResolved_KeepsWorkingServersAndIsVerified(string servers, string setting, int exitCode)
     {
-        _box.Folder.Write("run/systemd/resolve/resolv.conf", afterRestart);
+        _box.Folder.Write("run/systemd/resolve/resolv.conf", servers);
 
         Assert.Equal(exitCode, await FixAsync());
-        Assert.Equal("[Resolve]\nDNS=\nDNS=10.0.0.2\n", _box.Folder.Read("etc/systemd/resolved.conf.d/zz-clusterpanel.conf"));
+        Assert.Equal($"[Resolve]\nDNS=\nDNS={setting}\n", _box.Folder.Read("etc/systemd/resolved.conf.d/zz-clusterpanel.conf"));
         await _box.RunAsync(_fix.Undo);
 
         Assert.Empty(Directory.GetFileSystemEntries(_box.Folder["etc/systemd"]));

@@ -22,6 +22,16 @@ public sealed class ConnectionsCheckTests
     }
 
     [Fact]
+    public void Judge_PortsGiveNoAnswer_TheAdviceDoesNotChangeItsCode() =>
+        Assert.Equal(
+            new ConnectionsCheck()
+                .Found("")
+                .Fails(PreflightMessages.PortsBlocked(["h2 (10.0.0.12: 2379, 2380)", "h3 (10.0.0.13: 10250)"]))
+                .Cause,
+            Judge(new ClusterRequest()).Cause
+        );
+
+    [Fact]
     public void Judge_HostIsUnreachableForThePanelToo_IsNotReportedTwice()
     {
         _others[0].LastError = "h2 does not respond.";
