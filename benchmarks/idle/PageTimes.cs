@@ -22,10 +22,17 @@ internal static class PageTimes
         })
         """;
 
-    public static async Task PrintAsync(PanelProcess panel, string data)
+    public static async Task PrintAsync(PanelProcess panel, string data, string spareAddress)
     {
         await using var backend = await PanelBackend.OpenAsync(data, null);
         var cluster = (await backend.Clusters.ListAsync(CancellationToken.None))[0];
+
+        // Without a host to choose, the wizard and Add nodes would not list any.
+        var credential = (await backend.Credentials.ListAsync(CancellationToken.None))[0];
+        var spare = (await backend.Hosts.AddAsync([new("spare", spareAddress)], credential.Id, null, CancellationToken.None))[0];
+        var key = (await backend.Hosts.ReadKeyAsync(spare.Id, CancellationToken.None)).SeenKey!;
+        await backend.Hosts.TrustAsync(spare.Id, key.Fingerprint, false, CancellationToken.None);
+        await backend.Hosts.ProbeAsync(spare.Id, CancellationToken.None);
         (string Name, string Path, string Content)[] pages =
         [
             ("About, the baseline", "/about", "h1"),
@@ -36,6 +43,8 @@ internal static class PageTimes
             ("a cluster", $"/clusters/{cluster.Id}", "dl"),
             ("the wizard", "/clusters/new", ".input"),
             ("a cluster's nodes", $"/clusters/{cluster.Id}/nodes", "tbody tr"),
+            ("Add nodes", $"/clusters/{cluster.Id}/nodes/add", "tbody tr"),
+            ("a cluster's history", $"/clusters/{cluster.Id}/history", "ol li"),
             ("Credentials", "/credentials", "tbody tr"),
             ("Backups", "/backups", ".panel"),
             ("Audit log", "/audit", "tbody tr"),

@@ -30,7 +30,7 @@ await using var large = await StartAsync("large", 100, false);
 await Task.Delay(TimeSpan.FromMinutes(5));
 if (minutes == TimeSpan.Zero)
 {
-    await PageTimes.PrintAsync(large, Path.Combine(folder, "large"));
+    await PageTimes.PrintAsync(large, Path.Combine(folder, "large"), Address(1001));
     return;
 }
 
@@ -63,7 +63,7 @@ await server.KillAsync();
 Console.WriteLine();
 await MeasureDeadMastersAsync("large", "100 clusters");
 await MeasureDeadMastersAsync("small", "1 cluster");
-await PageTimes.PrintAsync(large, Path.Combine(folder, "large"));
+await PageTimes.PrintAsync(large, Path.Combine(folder, "large"), Address(1001));
 
 async Task MeasureDeadMastersAsync(string name, string what)
 {

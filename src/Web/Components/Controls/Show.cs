@@ -74,6 +74,9 @@ public static class Show
     /// <summary>Time of day to the millisecond, in the reader's time zone.</summary>
     public static string Clock(DateTimeOffset moment) => Local(moment).ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
 
+    /// <summary>Time of day to the second, with the reader's time zone.</summary>
+    public static string Time(DateTimeOffset moment) => $"{Clock(moment)[..8]} {Zone(moment)}";
+
     /// <summary>"h1, h2", or "50 hosts" if there are more than four.</summary>
     public static string Hosts(IEnumerable<string> names)
     {

@@ -46,6 +46,21 @@ public sealed class ClusterDraftTests : CreateClusterPageContext
     }
 
     [Fact]
+    public async Task Reload_StepWithAnOmittedSettingIsRefused_StillNamesIt()
+    {
+        var page = await OpenAsync();
+        ToNetwork(page);
+        page.FindComponent<NetworkStep>().Instance.Model.Request.Settings = new() { KubeadmConfiguration = "token: zq7x" };
+        Field(page, "Pod CIDR").Change("no network");
+        page = await OpenAtAsync("network");
+
+        await ClickAsync(page, "Run preflight");
+
+        Assert.Contains("Correct the entries", page.Markup, StringComparison.Ordinal);
+        Assert.Equal("Your kubeadm configuration", page.Find(".notice.tone-warn li").TextContent.Trim());
+    }
+
+    [Fact]
     public async Task Reload_HostWasDeleted_DropsIt()
     {
         ToNodes(await OpenAsync());

@@ -127,6 +127,28 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
     }
 
     [Fact]
+    public async Task Wizard_ManyUnavailableHosts_ListsTwentyAndCountsTheOthers()
+    {
+        var page = await OpenAsync();
+        ToNodes(page);
+        var (model, usable) = (page.FindComponent<NodesStep>().Instance.Model, page.FindComponents<NodeRow>().Count);
+        var unapproved = Enumerable
+            .Range(1, 25)
+            .Select(i => new Core.Hosts.Host
+            {
+                Name = $"new{i}",
+                Address = $"10.9.0.{i}",
+                CredentialId = Guid.Empty,
+            });
+        model.SetHosts([.. unapproved, .. model.Inventory]);
+
+        var table = Render<RolesTable>(p => p.Add(t => t.Model, model));
+
+        Assert.Equal((usable * 3, usable + 20), (table.FindAll("[type=radio]").Count, table.FindComponents<NodeRow>().Count));
+        Assert.Equal("… and 5 more hosts that are not available.", table.Find("td[colspan]").TextContent);
+    }
+
+    [Fact]
     public async Task Wizard_InvalidPodCidr_StaysOnNetworkWithAnErrorAtTheField()
     {
         var page = await OpenAsync();

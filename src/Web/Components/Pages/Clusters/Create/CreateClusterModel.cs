@@ -26,7 +26,7 @@ public sealed class CreateClusterModel
 
     public IReadOnlyList<Host> Inventory { get; private set; } = [];
 
-    /// <summary>Hosts to choose from: all except the cluster's members, eligible ones first.</summary>
+    /// <summary>Hosts to choose from: all except the cluster's members, eligible ones first and those of other clusters last.</summary>
     public IReadOnlyList<Host> Hosts { get; private set; } = [];
 
     public IReadOnlyList<Cluster> Clusters { get; set; } = [];
@@ -191,7 +191,8 @@ public sealed class CreateClusterModel
     public void SetHosts(IReadOnlyList<Host> hosts)
     {
         Inventory = hosts;
-        Hosts = [.. hosts.Where(h => Request.Members.All(m => m.HostId != h.Id)).OrderBy(h => NotEligible(h) is not null)];
+        var others = hosts.Where(h => Request.Members.All(m => m.HostId != h.Id));
+        Hosts = [.. others.OrderBy(h => ClusterOf(h) is not null).ThenBy(h => NotEligible(h) is not null)];
     }
 
     /// <summary>The list whose roles were used last, or null.</summary>

@@ -179,9 +179,12 @@ public sealed partial class CreateClusterPage
         }
         else if (!_busy && CanContinue)
         {
-            _model.Omitted = _step == NetworkIndex ? Omitted.None : _model.Omitted;
+            // To continue from here is to do without what the draft has omitted, unless the step is refused.
+            var (from, omitted) = (_step, _model.Omitted);
+            _model.Omitted = _step == NetworkIndex ? Omitted.None : omitted;
             _busy = true;
             await MoveAsync(_step + 1);
+            _model.Omitted = _step == from ? omitted : _model.Omitted;
             _busy = false;
         }
     }
