@@ -95,6 +95,10 @@ public sealed class ClusterFileTests
         await page.GetByLabel("(prune)").CheckAsync();
         await page.GetByLabel("Powered off").FillAsync("h3");
         await ApplyAsync("changes");
+        var camera = new PageCamera(browser);
+        await camera.ResizeAsync(1366);
+        await camera.InBothLanguagesAsync(() => camera.LookAsync("apply"));
+        Assert.Empty(camera.Faults);
 
         Assert.Equal(
             [DeploymentKind.RemoveNodes, DeploymentKind.AddNodes, DeploymentKind.RemoveNodes],

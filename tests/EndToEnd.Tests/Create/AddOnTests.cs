@@ -56,7 +56,7 @@ public sealed class AddOnTests
         await scenario.Lab.ApplyAsync("h1", "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop, labels: {team: sales}}");
         var next = await UpgradeLab.RegisterAsync(scenario, second);
         await ApplyAsync(overwrite: false);
-        await Assertions.Expect(browser.Page.GetByText(".metadata.labels.color").First).ToBeVisibleAsync(new() { Timeout = 600_000 });
+        await Assertions.Expect(browser.Page.Locator(".failure")).ToContainTextAsync(".metadata.labels.color", new() { Timeout = 600_000 });
         await Assertions.Expect(browser.Button("Stop")).ToHaveCountAsync(0);
         await Assertions.Expect(browser.Link("apply the add-on again")).ToBeVisibleAsync();
         await browser.ShootAsync("add-ons-conflict", whole: true);

@@ -71,6 +71,42 @@ public sealed class TourTests
             });
     }
 
+    // A change of the language reloads the page, which ends the approval of keys.
+    [Theory]
+    [InlineData("en")]
+    [InlineData("zh-Hans")]
+    public async Task EmptyPanel_WizardTakesHosts_FitsAndIsAccessible(string language)
+    {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        await using var scenario = await Scenario.BeginAsync(2);
+        await scenario.Backend.Packages.RegisterAsync(Scenario.Simulator!, None);
+        await using var browser = await scenario.BrowseAsync();
+        var (page, camera) = (browser.Page, new PageCamera(browser));
+        var next = page.Locator("main .mud-button-filled-primary:enabled");
+        await camera.ResizeAsync(1366);
+        await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
+        if (language != "en")
+        {
+            await page.Locator(".language-switch").ClickAsync();
+            await Expect(page.Locator($"html[lang={language}] h1")).ToBeVisibleAsync();
+        }
+
+        await camera.LookAsync("empty-home");
+        await page.GotoAsync("/clusters/new");
+        await page.Locator("main input").First.FillAsync("production");
+        await next.ClickAsync();
+        await page.Locator("main textarea").First.FillAsync(string.Join('\n', scenario.Lab.Hosts.Select(h => h.Address)));
+        await page.Locator("main [type=password]").FillAsync(scenario.Password);
+        await camera.LookAsync("wizard-hosts");
+        await next.ClickAsync();
+        await Expect(page.GetByText("SHA256:")).ToHaveCountAsync(2);
+        await camera.LookAsync("wizard-keys");
+
+        browser.AssertClean();
+        Assert.True(camera.Faults.Count == 0, string.Join('\n', camera.Faults));
+    }
+
     private static async Task WizardAsync(Browser browser, PageCamera camera)
     {
         var page = browser.Page;
