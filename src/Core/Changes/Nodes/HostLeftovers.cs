@@ -8,6 +8,9 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Lists the cluster's remains on a host without changing anything.</summary>
 public sealed class HostLeftovers(IAccess access, IHostStore hosts, IHostSessions sessions)
 {
+    /// <summary>A list ends after so many.</summary>
+    public const int Most = HostRestore.MostLines;
+
     /// <summary>The remains that cleaning the host would undo. Empty if it is clean.</summary>
     /// <exception cref="HostException">The host does not respond, or its output is invalid.</exception>
     /// <exception cref="ConflictException">The host is no longer in the inventory.</exception>

@@ -24,6 +24,16 @@ public sealed class ResetPageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Hosts_MoreLeftoversThanAreListed_SaysThatTheCountIsAMinimum()
+    {
+        Sessions.Left["10.0.0.11"] = string.Concat(Enumerable.Range(1, 150).Select(n => $"file /etc/{n}\n"));
+
+        var page = await OpenAsync();
+
+        await UntilAsync(() => Assert.Contains("at least 100 changes to undo", Row(page, "master1").TextContent, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Reset_NameNotEntered_DoesNothing()
     {
         var page = await OpenAsync();

@@ -19,6 +19,14 @@ public sealed partial class ResetPage
             ? T("checking {0} of {1} hosts…", open, _rows.Count)
             : T("{0} of {1} unreachable", _rows.Count(r => r.Error is not null), _rows.Count);
 
+    private static string Changes(int count) =>
+        count switch
+        {
+            1 => T("1 change to undo"),
+            HostLeftovers.Most => T("at least {0} changes to undo", count),
+            _ => T("{0} changes to undo", count),
+        };
+
     protected override void OnLoaded()
     {
         _rows = [.. Cluster.Spec.Members.Concat(Cluster.Spec.NotCleaned).Select(m => new ResetRow(m))];
