@@ -34,6 +34,7 @@ public sealed class TourTests
         await WizardAsync(browser, camera);
         var creation = (await backend.Journal.ListAsync(null, 1, None))[0];
         await scenario.UntilAsync(creation, (_, attempts) => attempts.Count(a => a.Stage == "join-control-plane") > 1, Limit);
+        await Expect(page.GetByText("Join masters on h3")).ToBeVisibleAsync();
         await browser.ShootAsync("pictures/deployment");
         await camera.InBothLanguagesAsync(() => camera.LookAsync("running"));
         await browser.OpenClusterWhenFinishedAsync();
