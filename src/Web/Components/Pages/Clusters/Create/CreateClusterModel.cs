@@ -17,6 +17,9 @@ public sealed class CreateClusterModel
 {
     private static readonly IReadOnlyList<string[]> FieldsOfStep = [BasicsStep.Fields, NodesStep.Fields, NetworkStep.Fields];
 
+    // Every render asks for the cluster of each host, several times.
+    private ILookup<Guid, Cluster>? _clustersOfHosts;
+
     public ClusterRequest Request { get; private set; } = new();
 
     /// <summary>Codes of the preflight warnings that the user has accepted.</summary>
@@ -29,7 +32,17 @@ public sealed class CreateClusterModel
     /// <summary>Hosts to choose from: all except the cluster's members, eligible ones first and those of other clusters last.</summary>
     public IReadOnlyList<Host> Hosts { get; private set; } = [];
 
-    public IReadOnlyList<Cluster> Clusters { get; set; } = [];
+    public IReadOnlyList<Cluster> Clusters
+    {
+        get;
+        set
+        {
+            field = value;
+            _clustersOfHosts = value
+                .SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned), (cluster, member) => (member.HostId, Cluster: cluster))
+                .ToLookup(m => m.HostId, m => m.Cluster);
+        }
+    } = [];
 
     public FieldErrors Errors { get; } = new();
 
@@ -72,7 +85,7 @@ public sealed class CreateClusterModel
 
     private IEnumerable<Guid> Chosen => Request.MasterHostIds.Concat(Request.WorkerHostIds);
 
-    public Cluster? ClusterOf(Host host) => Clusters.FirstOrDefault(c => c.Spec.Holds(host.Id));
+    public Cluster? ClusterOf(Host host) => _clustersOfHosts?[host.Id].FirstOrDefault();
 
     /// <summary>Why a host cannot be selected, or null.</summary>
     public string? NotEligible(Host host) =>
