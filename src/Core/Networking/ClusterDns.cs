@@ -27,7 +27,7 @@ public static class ClusterDns
             return Addresses(answer);
         }
         catch (Exception e)
-            when (e is SocketException or ArgumentOutOfRangeException or IndexOutOfRangeException
+            when (e is SocketException or IOException or ArgumentOutOfRangeException or IndexOutOfRangeException
                 || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested)
             )
         {

@@ -93,11 +93,15 @@ public sealed class ClusterDnsTests
     }
 
     [Fact]
-    public async Task LookUpAsync_ServerHangsUp_IsAnIOException()
+    public async Task LookUpAsync_ServerHangsUp_SaysThatDnsDoesNotRespond()
     {
         await using var dns = new FakeDns("10.96.0.1") { Answer = null };
 
-        await Assert.ThrowsAnyAsync<IOException>(() => ClusterDns.LookUpAsync(dns.Port, "a", TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAnyAsync<IOException>(() =>
+            ClusterDns.LookUpAsync(dns.Port, "a", TestContext.Current.CancellationToken)
+        );
+
+        Assert.Equal("cluster DNS does not respond", error.Message);
     }
 
     [Fact]
