@@ -85,11 +85,11 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
         configurationBuilder.Properties<DateTimeOffset>().HaveConversion<UtcMicroseconds>();
         configurationBuilder.Properties<Enum>().HaveConversion<string>();
         configurationBuilder.Properties<HostKey>().HaveConversion<JsonColumn<HostKey>, JsonColumnComparer<HostKey>>();
-        configurationBuilder.Properties<HostFacts>().HaveConversion<JsonColumn<HostFacts>, JsonColumnComparer<HostFacts>>();
+        configurationBuilder.Properties<HostFacts>().HaveConversion<CachedJsonColumn<HostFacts>, JsonColumnComparer<HostFacts>>();
         configurationBuilder
             .Properties<PackageManifest>()
             .HaveConversion<JsonColumn<PackageManifest>, JsonColumnComparer<PackageManifest>>();
-        configurationBuilder.Properties<ClusterSpec>().HaveConversion<JsonColumn<ClusterSpec>, JsonColumnComparer<ClusterSpec>>();
+        configurationBuilder.Properties<ClusterSpec>().HaveConversion<CachedJsonColumn<ClusterSpec>, JsonColumnComparer<ClusterSpec>>();
         configurationBuilder.Properties<StepFailure>().HaveConversion<JsonColumn<StepFailure>, JsonColumnComparer<StepFailure>>();
     }
 
