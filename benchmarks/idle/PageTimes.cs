@@ -30,9 +30,15 @@ internal static class PageTimes
         // Without a host to choose, the wizard and Add nodes would not list any.
         var credential = (await backend.Credentials.ListAsync(CancellationToken.None))[0];
         var spare = (await backend.Hosts.AddAsync([new("spare", spareAddress)], credential.Id, null, CancellationToken.None))[0];
-        var key = (await backend.Hosts.ReadKeyAsync(spare.Id, CancellationToken.None)).SeenKey!;
-        await backend.Hosts.TrustAsync(spare.Id, key.Fingerprint, false, CancellationToken.None);
-        await backend.Hosts.ProbeAsync(spare.Id, CancellationToken.None);
+        spare = await backend.ApproveAsync(spare);
+
+        // Nodes have facts since their preflight, and these are most of what a list of hosts loads.
+        foreach (var host in (await backend.Inventory.ListAsync(CancellationToken.None)).Where(h => h.Facts is null))
+        {
+            (host.Facts, host.FactsAt) = (spare.Facts! with { HostName = host.Name }, spare.FactsAt);
+            await backend.Inventory.UpdateAsync(host, null, CancellationToken.None);
+        }
+
         (string Name, string Path, string Content)[] pages =
         [
             ("About, the baseline", "/about", "h1"),

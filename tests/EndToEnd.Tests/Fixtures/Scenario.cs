@@ -260,13 +260,7 @@ internal sealed class Scenario : IAsyncDisposable
         }
     }
 
-    public async Task<Host> ApproveAsync(Host host)
-    {
-        var seen = await Backend.Hosts.ReadKeyAsync(host.Id, None);
-        Assert.Null(seen.LastError);
-        await Backend.Hosts.TrustAsync(host.Id, seen.SeenKey!.Fingerprint, false, None);
-        return await Backend.Hosts.ProbeAsync(host.Id, None);
-    }
+    public Task<Host> ApproveAsync(Host host) => Backend.ApproveAsync(host);
 
     private async Task EndAsync()
     {

@@ -100,5 +100,14 @@ internal sealed class PanelBackend : IAsyncDisposable
         return new PanelBackend(provider);
     }
 
+    /// <summary>Approves the key that a host presents, and reads its facts.</summary>
+    public async Task<Core.Hosts.Host> ApproveAsync(Core.Hosts.Host host)
+    {
+        var seen = await Hosts.ReadKeyAsync(host.Id, CancellationToken.None);
+        Assert.Null(seen.LastError);
+        await Hosts.TrustAsync(host.Id, seen.SeenKey!.Fingerprint, false, CancellationToken.None);
+        return await Hosts.ProbeAsync(host.Id, CancellationToken.None);
+    }
+
     public ValueTask DisposeAsync() => _services.DisposeAsync();
 }
