@@ -19,7 +19,7 @@ async Task CompareBackupsAsync()
     var (hosts, created) = await CreateAsync(scenario, 1);
 
     // Once, because a backup can leave memory behind for the next.
-    var memory = scenario.Panel.MemoryMiB;
+    var memory = (scenario.Panel.MemoryMiB, scenario.Panel.OwnMemoryMiB);
     Console.WriteLine($"database of {await SampleData.FillAsync(scenario.Lab, megabytes * 1_000_000L) / 1e6:0} MB");
     List<(double, double)> times = [];
     while (times.Count < runs)
@@ -40,16 +40,16 @@ async Task<double> ByHandAsync(Host master)
 }
 
 // Returns the seconds from the request until the file is stored.
-async Task<double> BackUpAsync(Scenario scenario, Guid clusterId, long memory)
+async Task<double> BackUpAsync(Scenario scenario, Guid clusterId, (long All, long Own) memory)
 {
     var (backend, change) = (scenario.Backend, new BackUpCluster(clusterId));
     var preview = await backend.Changes.PreviewAsync(change, none);
-    var (requested, peak) = (DateTimeOffset.UtcNow, 0L);
+    var (requested, peak, ownPeak) = (DateTimeOffset.UtcNow, 0L, 0L);
     var ending = scenario.EndsAsync(await backend.Changes.StartAsync(change, preview.Hash, none), DeploymentStatus.Succeeded, limit);
     using var samples = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
     while (!ending.IsCompleted && await samples.WaitForNextTickAsync(none))
     {
-        peak = Math.Max(peak, scenario.Panel.MemoryMiB);
+        (peak, ownPeak) = (Math.Max(peak, scenario.Panel.MemoryMiB), Math.Max(ownPeak, scenario.Panel.OwnMemoryMiB));
     }
 
     var ended = await ending;
@@ -58,7 +58,7 @@ async Task<double> BackUpAsync(Scenario scenario, Guid clusterId, long memory)
     Console.WriteLine(
         $"panel {(stored - requested).TotalSeconds:0.0} s ({(ended.StartedAt!.Value - requested).TotalSeconds:0.0} s of plan and queue), "
             + $"{backup.Size / 1e6:0} MB; verification {(ended.EndedAt!.Value - stored).TotalSeconds:0.0} s; "
-            + $"memory {memory} + {peak - memory} MiB"
+            + $"memory {memory.All} + {peak - memory.All} MiB, without file-backed pages {memory.Own} + {ownPeak - memory.Own} MiB"
     );
     await backend.Backups.DeleteAsync(backup.Id, none);
     return (stored - requested).TotalSeconds;
