@@ -35,6 +35,13 @@ public sealed class Cluster
     /// <summary>True until a started creation or reset succeeds.</summary>
     public bool IsIncomplete => Status is ClusterStatus.Creating or ClusterStatus.Resetting;
 
+    /// <summary>The cluster that <see cref="ClusterSpec.Holds"/> a host, by the host's ID.</summary>
+    public static IReadOnlyDictionary<Guid, Cluster> ByHost(IEnumerable<Cluster> clusters) =>
+        clusters
+            .SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned), (cluster, member) => (member.HostId, Cluster: cluster))
+            .DistinctBy(m => m.HostId)
+            .ToDictionary(m => m.HostId, m => m.Cluster);
+
     /// <summary>Sets the state that the cluster has until a change succeeds. New members belong to it from now on.</summary>
     /// <param name="spec">The spec after the change. A change that leaves no member is a reset.</param>
     /// <param name="neededPackageId">ID of the package that the change sends to hosts first, or null.</param>

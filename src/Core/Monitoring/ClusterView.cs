@@ -52,6 +52,10 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
                 ),
             ];
 
+    /// <summary>True if a page need not ask for another reading, which logs in to every host. Large clusters are read less often.</summary>
+    public bool HasFreshHosts(ClusterSpec spec, DateTimeOffset now) =>
+        Health?.ReadAt >= now - TimeSpan.FromSeconds(Math.Max(10, spec.Members.Count));
+
     /// <summary>The last probe of a master, or null.</summary>
     public MasterProbe? ProbeOf(ClusterMember master) => Probes.FirstOrDefault(p => p.Master.HostId == master.HostId);
 

@@ -15,10 +15,7 @@ public sealed record HostRow(Host Host, Credential? Credential, Cluster? Cluster
     )
     {
         var credentialOf = credentials.ToDictionary(c => c.Id);
-        var clusterOf = clusters
-            .SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned).Select(m => (m.HostId, Cluster: c)))
-            .DistinctBy(m => m.HostId)
-            .ToDictionary(m => m.HostId, m => m.Cluster);
+        var clusterOf = Cluster.ByHost(clusters);
         return [.. hosts.Select(h => new HostRow(h, credentialOf.GetValueOrDefault(h.CredentialId), clusterOf.GetValueOrDefault(h.Id)))];
     }
 }

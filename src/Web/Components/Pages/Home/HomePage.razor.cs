@@ -8,6 +8,9 @@ namespace ClusterPanel.Web.Components.Pages.Home;
 
 public sealed partial class HomePage
 {
+    private const int MostTroubled = 5;
+
+    private bool _showsAll;
     private IReadOnlyList<Deployment> _running = [];
     private IReadOnlyList<Deployment> _finished = [];
     private IReadOnlyList<Cluster> _clusters = [];

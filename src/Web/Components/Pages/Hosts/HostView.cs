@@ -8,8 +8,8 @@ namespace ClusterPanel.Web.Components.Pages.Hosts;
 /// <summary>Sorts the hosts that match the filters, divides them into pages, and remembers which are selected.</summary>
 public sealed partial class HostView
 {
-    /// <summary>Hosts on a page. Browsers take long to update thousands of rows.</summary>
-    public const int PageSize = 100;
+    /// <summary>Hosts on a page. A browser needs a few milliseconds for each row.</summary>
+    public const int PageSize = 25;
 
     private readonly HashSet<Guid> _selected = [];
     private int _first;
@@ -31,7 +31,7 @@ public sealed partial class HostView
 
     public bool HasNext => _first + PageSize < Matching.Count;
 
-    /// <summary>"1–100 of 300".</summary>
+    /// <summary>"1–25 of 300".</summary>
     public string Range => T("{0}–{1} of {2}", _first + 1, Math.Min(_first + PageSize, Matching.Count), Matching.Count);
 
     public void Show(IReadOnlyList<HostRow> rows, HostFilter filter)
@@ -82,7 +82,7 @@ public sealed partial class HostView
                     ? filled.ThenByDescending(r => r.Key, StringComparer.OrdinalIgnoreCase)
                     : filled.ThenBy(r => r.Key, StringComparer.OrdinalIgnoreCase)
             )
-                .ThenBy(r => Padded(r.Row.Host.Name), StringComparer.OrdinalIgnoreCase)
+                .ThenBy(r => SortedBy == HostColumn.Name ? "" : Padded(r.Row.Host.Name), StringComparer.OrdinalIgnoreCase)
                 .Select(r => r.Row),
         ];
     }

@@ -76,7 +76,8 @@ public sealed partial class HostsPage
     // The export has the same filters as the page.
     private string ExportAddress => "/hosts.csv" + new Uri(Navigation.Uri).Query;
 
-    protected override Task OnInitializedAsync() => LoadAsync();
+    // OnParametersSet follows.
+    protected override Task OnInitializedAsync() => ReadAsync();
 
     protected override void OnParametersSet() => Arrange();
 
@@ -84,10 +85,15 @@ public sealed partial class HostsPage
 
     private async Task LoadAsync()
     {
+        await ReadAsync();
+        Arrange();
+    }
+
+    private async Task ReadAsync()
+    {
         _credentials = await Credentials.ListAsync(Leaving);
         _clusters = await Clusters.ListAsync(Leaving);
         _hosts = await Hosts.ListAsync(Leaving);
-        Arrange();
     }
 
     private void Arrange()

@@ -144,8 +144,8 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
 
         var table = Render<RolesTable>(p => p.Add(t => t.Model, model));
 
-        Assert.Equal((usable * 3, usable + 20), (table.FindAll("[type=radio]").Count, table.FindComponents<NodeRow>().Count));
-        Assert.Equal("… and 5 more hosts that are not available.", table.Find("td[colspan]").TextContent);
+        Assert.Equal((usable * 3, usable + 10), (table.FindAll("[type=radio]").Count, table.FindComponents<NodeRow>().Count));
+        Assert.Equal("… and 15 more hosts that are not available.", table.Find("td[colspan]").TextContent);
     }
 
     [Fact]

@@ -63,6 +63,47 @@ public sealed class HealthPagesTests : ClusterPageContext
     }
 
     [Fact]
+    public async Task Lists_ManyClusters_AreFoldedWithTheWorstFirst()
+    {
+        var spec = (await AddReadyClusterAsync()).Spec;
+        for (var i = 10; i < 40; i++)
+        {
+            var cluster = new Cluster
+            {
+                Name = $"c{i}",
+                Spec = spec,
+                Status = ClusterStatus.Ready,
+            };
+            Clusters.Add(cluster);
+            await ReportAsync(cluster, new HealthFinding("cause", i == 39 ? HealthLevel.Down : HealthLevel.Degraded, "Dead."));
+        }
+
+        var (home, list) = (Render<HomePage>(), Render<ClustersPage>());
+
+        Assert.Equal(["c39", "c10", "c11", "c12", "c13"], home.FindAll("h3").Select(Text));
+        Assert.Equal((10, 25), (home.FindAll("[aria-label=Clusters] .name").Count, list.FindAll(".name").Count));
+        Assert.Equal("c39", Text(list.Find(".name")));
+        await ClickAsync(home, "Show 25 more");
+        await ClickAsync(list, "Show 6 more");
+        Assert.Equal((30, 31), (home.FindAll("h3").Count, list.FindAll(".name").Count));
+    }
+
+    [Theory]
+    [InlineData(9, false)]
+    [InlineData(11, true)]
+    public async Task Tabs_Opened_AskForAReadingOnlyIfTheLastIsOld(int seconds, bool asks)
+    {
+        var (cluster, views) = (await AddReadyClusterAsync(), Services.GetRequiredService<ClusterViews>());
+        var health = await Services.GetRequiredService<HostsHealthService>().ReadAsync(cluster, null, Token);
+        views.Set(cluster.Id, v => v with { Health = health with { ReadAt = Time.GetUtcNow().AddSeconds(-seconds) } });
+
+        var page = Render<ClusterPage>(p => p.Add(c => c.Id, cluster.Id));
+        Assert.Equal(asks, views.TakeAsked(cluster.Id));
+        NodesTab(page);
+        Assert.Equal(asks, views.TakeAsked(cluster.Id));
+    }
+
+    [Fact]
     public async Task Home_DeploymentRestartsANode_NeedsNoAttention()
     {
         await ReportAsync(await AddReadyClusterAsync(), new HealthFinding(HealthFinding.WorkKey, HealthLevel.Healthy, "Restarting."));

@@ -324,6 +324,25 @@ public sealed class ChangeNodesPageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Replace_ManyUnavailableHosts_ListsOnlyTheFirst()
+    {
+        var cluster = await AddReadyClusterAsync();
+        var unapproved = Enumerable
+            .Range(1, 25)
+            .Select(i => new Core.Hosts.Host
+            {
+                Name = $"new{i}",
+                Address = $"10.9.0.{i}",
+                CredentialId = Guid.Empty,
+            });
+        await Hosts.AddAsync([.. unapproved], Samples.Seeded, Token);
+
+        var page = Render<ReplaceMasterPage>(p => p.Add(c => c.Id, cluster.Id).Add(c => c.HostId, cluster.Spec.Members[0].HostId));
+
+        await UntilAsync(() => Assert.Equal("… and 15 more hosts that are not available.", page.Find("td[colspan]").TextContent));
+    }
+
+    [Fact]
     public async Task Replace_ReachableMaster_IsDrainedAsTheFieldsSay()
     {
         var cluster = await AddReadyClusterAsync();

@@ -15,10 +15,10 @@ namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 /// <summary>The data that the wizard's steps share. Core validates every field.</summary>
 public sealed class CreateClusterModel
 {
-    private static readonly IReadOnlyList<string[]> FieldsOfStep = [BasicsStep.Fields, NodesStep.Fields, NetworkStep.Fields];
+    // In a large inventory, nearly all hosts are in other clusters.
+    private const int MostUnavailable = 10;
 
-    // Every render asks for the cluster of each host, several times.
-    private ILookup<Guid, Cluster>? _clustersOfHosts;
+    private static readonly IReadOnlyList<string[]> FieldsOfStep = [BasicsStep.Fields, NodesStep.Fields, NetworkStep.Fields];
 
     public ClusterRequest Request { get; private set; } = new();
 
@@ -32,17 +32,8 @@ public sealed class CreateClusterModel
     /// <summary>Hosts to choose from: all except the cluster's members, eligible ones first and those of other clusters last.</summary>
     public IReadOnlyList<Host> Hosts { get; private set; } = [];
 
-    public IReadOnlyList<Cluster> Clusters
-    {
-        get;
-        set
-        {
-            field = value;
-            _clustersOfHosts = value
-                .SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned), (cluster, member) => (member.HostId, Cluster: cluster))
-                .ToLookup(m => m.HostId, m => m.Cluster);
-        }
-    } = [];
+    /// <summary>The cluster of each host that has one.</summary>
+    public IReadOnlyDictionary<Guid, Cluster> ClusterOfHost { get; set; } = new Dictionary<Guid, Cluster>();
 
     public FieldErrors Errors { get; } = new();
 
@@ -77,7 +68,10 @@ public sealed class CreateClusterModel
     /// <summary>True while the hosts were selected by the page, not by the user.</summary>
     internal bool IsProposal { get; set; }
 
-    internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(h => NotEligible(h) is null)];
+    internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(IsEligible)];
+
+    /// <summary>The eligible hosts, and the first of the others.</summary>
+    internal IReadOnlyList<Host> Offered => [.. Hosts.Take(Eligible.Count + MostUnavailable)];
 
     /// <summary>The eligible hosts, except bastions and those that have failed.</summary>
     internal IReadOnlyList<Host> Free =>
@@ -85,7 +79,7 @@ public sealed class CreateClusterModel
 
     private IEnumerable<Guid> Chosen => Request.MasterHostIds.Concat(Request.WorkerHostIds);
 
-    public Cluster? ClusterOf(Host host) => _clustersOfHosts?[host.Id].FirstOrDefault();
+    public Cluster? ClusterOf(Host host) => ClusterOfHost.GetValueOrDefault(host.Id);
 
     /// <summary>Why a host cannot be selected, or null.</summary>
     public string? NotEligible(Host host) =>
@@ -103,7 +97,7 @@ public sealed class CreateClusterModel
     /// <summary>Starts selecting additional hosts for an existing cluster.</summary>
     public void BeginFor(Cluster cluster, IReadOnlyList<Cluster> clusters, IReadOnlyList<Host> hosts)
     {
-        Clusters = clusters;
+        ClusterOfHost = Cluster.ByHost(clusters);
         Request = ClusterResolver.Joining(cluster);
         SetHosts(hosts);
     }
@@ -185,7 +179,7 @@ public sealed class CreateClusterModel
     /// <summary>Gives a role to those of these hosts that have none. A cluster that has masters gets workers.</summary>
     internal void Propose(IEnumerable<Host> hosts)
     {
-        var open = hosts.Where(h => NotEligible(h) is null).ExceptBy(Chosen, h => h.Id).ToList();
+        var open = hosts.Where(IsEligible).ExceptBy(Chosen, h => h.Id).ToList();
         var masters = Request.Members.Count + Request.MasterHostIds.Count == 0 ? RoleProposal.Masters(open) : [];
         open.ForEach(h => Choose(h.Id, masters.Contains(h) ? NodeRole.ControlPlane : NodeRole.Worker));
     }
@@ -205,7 +199,7 @@ public sealed class CreateClusterModel
     {
         Inventory = hosts;
         var others = hosts.Where(h => Request.Members.All(m => m.HostId != h.Id));
-        Hosts = [.. others.OrderBy(h => ClusterOf(h) is not null).ThenBy(h => NotEligible(h) is not null)];
+        Hosts = [.. others.OrderBy(h => ClusterOf(h) is not null).ThenByDescending(IsEligible)];
     }
 
     /// <summary>The list whose roles were used last, or null.</summary>
@@ -268,4 +262,7 @@ public sealed class CreateClusterModel
 
         return relevant.Count == 0;
     }
+
+    // The first condition saves a text for each of a thousand nodes.
+    private bool IsEligible(Host host) => ClusterOf(host) is null && NotEligible(host) is null;
 }

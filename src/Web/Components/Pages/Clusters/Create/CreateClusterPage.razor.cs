@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
@@ -139,7 +140,11 @@ public sealed partial class CreateClusterPage
 
     private async Task<CreateClusterModel> NewModelAsync()
     {
-        var model = new CreateClusterModel { Packages = await Packages.ListAsync(Leaving), Clusters = await Clusters.ListAsync(Leaving) };
+        var model = new CreateClusterModel
+        {
+            Packages = await Packages.ListAsync(Leaving),
+            ClusterOfHost = Cluster.ByHost(await Clusters.ListAsync(Leaving)),
+        };
         model.SetHosts(await Hosts.ListAsync(Leaving));
 
         // A package that cannot be used is selected only if there is no other one, and the page says why.

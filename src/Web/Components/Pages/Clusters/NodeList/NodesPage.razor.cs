@@ -23,6 +23,9 @@ public sealed partial class NodesPage
     private int _page;
 
     [Inject]
+    public required TimeProvider Time { get; init; }
+
+    [Inject]
     public required DeploymentService Deployments { get; init; }
 
     [Inject]
@@ -67,7 +70,7 @@ public sealed partial class NodesPage
         }
     }
 
-    protected override Task OnLoadedAsync() => LoadAsync(soon: true);
+    protected override Task OnLoadedAsync() => LoadAsync(soon: !Views.Of(Id).HasFreshHosts(Cluster.Spec, Time.GetUtcNow()));
 
     private async Task LoadAsync(bool soon)
     {

@@ -60,7 +60,7 @@ public sealed partial class ReplaceMasterPage
         }
 
         // A reachable master is a second choice, because it may have been reinstalled.
-        if (!_responds && _model.Hosts.Where(h => _model.NotEligible(h) is null).ToList() is [var only])
+        if (!_responds && _model.Eligible is [var only])
         {
             _model.Request.MasterHostIds = [only.Id];
         }

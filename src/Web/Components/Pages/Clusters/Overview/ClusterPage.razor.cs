@@ -54,7 +54,7 @@ public sealed partial class ClusterPage
             ? newest
             : null;
 
-    protected override Task OnLoadedAsync() => LoadAsync(soon: true);
+    protected override Task OnLoadedAsync() => LoadAsync(soon: !Views.Of(Id).HasFreshHosts(Cluster.Spec, Time.GetUtcNow()));
 
     private async Task LoadAsync(bool soon)
     {
@@ -68,9 +68,7 @@ public sealed partial class ClusterPage
         // First, so that the page does not stay green while the database is down.
         _view = Views.Of(Id);
         await ReadClusterAsync();
-
-        // Requests new data if it is too old. Large clusters are read less often.
-        await LoadAsync(soon: _view.Health?.ReadAt < Time.GetUtcNow() - TimeSpan.FromSeconds(Math.Max(10, Cluster.Spec.Members.Count)));
+        await LoadAsync(soon: _view.Health is not null && !_view.HasFreshHosts(Cluster.Spec, Time.GetUtcNow()));
     }
 
     private async Task ResumeAsync(Deployment stopped)
