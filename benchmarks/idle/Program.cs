@@ -28,6 +28,7 @@ await using var large = await StartAsync("large", 100, false);
 
 // Reading every host for the first time needs a core for each of the two large panels.
 await Task.Delay(TimeSpan.FromMinutes(5));
+await UntilHostsAreReadAsync("large");
 if (minutes == TimeSpan.Zero)
 {
     await PageTimes.PrintAsync(large, Path.Combine(folder, "large"), Address(1001));
@@ -44,6 +45,7 @@ await using var server = await StartAsync("server", 100, true);
 ];
 
 await Task.Delay(TimeSpan.FromMinutes(10));
+await UntilHostsAreReadAsync("server");
 var before = panels.Select(p => p.Panel.ProcessorTime).ToList();
 await Task.Delay(minutes);
 Console.WriteLine("{0,-32} {1,12} {2,18} {3,10} {4,7}", "panel", "memory, MiB", "without files, MiB", "peak, MiB", "CPU, %");
@@ -64,6 +66,18 @@ Console.WriteLine();
 await MeasureDeadMastersAsync("large", "100 clusters");
 await MeasureDeadMastersAsync("small", "1 cluster");
 await PageTimes.PrintAsync(large, Path.Combine(folder, "large"), Address(1001));
+
+// A slow machine needs more than five minutes. The figures would then be those of this reading.
+async Task UntilHostsAreReadAsync(string name)
+{
+    await using var backend = await PanelBackend.OpenAsync(Path.Combine(folder, name), null);
+    using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(30));
+    while ((await backend.Inventory.ListAsync(limit.Token)).Count(h => h.AnsweredAt is null) is > 0 and var unread)
+    {
+        Console.WriteLine($"The panel \"{name}\" has not read {unread} hosts yet.");
+        await Task.Delay(TimeSpan.FromSeconds(30), limit.Token);
+    }
+}
 
 async Task MeasureDeadMastersAsync(string name, string what)
 {
