@@ -130,6 +130,8 @@ internal static class NodeStepMessages
 
     public static Message NodeNotReady(string condition) => Texts.Get([condition]);
 
+    public static Message NodeStateMissing => Texts.Get();
+
     public static Message LeaseNotRenewed(string lastRenewal) => Texts.Get([lastRenewal]);
 
     public static Message DnsResponse(ClusterMember node) => Texts.Get([node.NodeName]);

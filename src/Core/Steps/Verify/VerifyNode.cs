@@ -90,7 +90,10 @@ internal sealed class VerifyNode : IStep
                             firstRenewal ??= "";
                         }
 
-                        return result.LastLine;
+                        // If the template finds no condition or no Lease, kubectl prints the whole Node.
+                        return result.Error.Contains("error executing jsonpath", StringComparison.Ordinal)
+                            ? NodeStepMessages.NodeStateMissing
+                            : result.LastLine;
                     }
 
                     firstRenewal ??= words[1];

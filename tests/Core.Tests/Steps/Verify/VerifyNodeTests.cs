@@ -222,6 +222,20 @@ public sealed class VerifyNodeTests : IAsyncDisposable
     }
 
     [Fact]
+    public void RunAsync_NodeHasNoLease_DoesNotShowKubectlsDump()
+    {
+        const string Error = """
+            Error from server (NotFound): leases.coordination.k8s.io "h4" not found
+            error executing jsonpath "{.items[1].spec.renewTime}": Error executing template: array index out of bounds
+            map[string]interface {}{"apiVersion":"v1"}
+            """;
+
+        var e = _worker.On("h1", "node", FakeSessions.Result(1, "", Error)).RunFails();
+
+        Assert.StartsWith("its kubelet has not reported its state yet.", Assert.Single(e.LastLines), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void RunAsync_DnsReturnsAnotherAddress_Fails()
     {
         _dns.Answer = "10.96.0.99";
