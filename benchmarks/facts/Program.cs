@@ -176,7 +176,7 @@ async Task<string> PagesAsync()
     var times = new List<double>();
     for (var i = 0; i < Turns; i++)
     {
-        string[] turn = i % 2 == 0 ? ["Next", $"26–50 of {all.Count}"] : ["Previous", $"1–25 of {all.Count}"];
+        string[] turn = i % 2 == 0 ? ["Next", $"21–40 of {all.Count}"] : ["Previous", $"1–20 of {all.Count}"];
         times.Add(await browser.Page.EvaluateAsync<double>(TurnPage, turn));
     }
 

@@ -84,7 +84,7 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
     {
         configurationBuilder.Properties<DateTimeOffset>().HaveConversion<UtcMicroseconds>();
         configurationBuilder.Properties<Enum>().HaveConversion<string>();
-        configurationBuilder.Properties<HostKey>().HaveConversion<JsonColumn<HostKey>, JsonColumnComparer<HostKey>>();
+        configurationBuilder.Properties<HostKey>().HaveConversion<CachedJsonColumn<HostKey>, JsonColumnComparer<HostKey>>();
         configurationBuilder.Properties<HostFacts>().HaveConversion<CachedJsonColumn<HostFacts>, JsonColumnComparer<HostFacts>>();
         configurationBuilder
             .Properties<PackageManifest>()

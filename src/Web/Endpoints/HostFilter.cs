@@ -14,14 +14,14 @@ public sealed record HostFilter(string? Search, string? State, string? Cluster, 
     public const string NoCluster = "none";
 
     public bool Matches(HostRow row) =>
-        Is(State, row.Host.Condition.ToString())
-        && Is(Cluster, row.Cluster?.Id.ToString() ?? NoCluster)
-        && Is(Credential, row.Host.CredentialId.ToString())
+        Is(State, row.Host.Condition)
+        && (row.Cluster is { } cluster ? Is(Cluster, cluster.Id) : Is(Cluster, NoCluster))
+        && Is(Credential, row.Host.CredentialId)
         && (string.IsNullOrEmpty(Label) || HostLabels.Read(row.Host.Labels).Contains(Label, StringComparer.OrdinalIgnoreCase))
         && (Search ?? "").Split(' ', StringSplitOptions.RemoveEmptyEntries).All(word => Contains(row, word));
 
-    private static bool Is(string? wanted, string value) =>
-        string.IsNullOrEmpty(wanted) || wanted.Equals(value, StringComparison.OrdinalIgnoreCase);
+    private static bool Is<T>(string? wanted, T value) =>
+        string.IsNullOrEmpty(wanted) || wanted.Equals($"{value}", StringComparison.OrdinalIgnoreCase);
 
     private static bool Contains(HostRow row, string word) =>
         new[]

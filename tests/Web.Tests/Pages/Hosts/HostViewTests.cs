@@ -48,8 +48,8 @@ public sealed class HostViewTests
     {
         var rows = Rows([.. Enumerable.Range(1, 250).Select(i => string.Create(CultureInfo.InvariantCulture, $"h{i}"))]);
         _view.Show(rows, All);
-        _view.Turn(9);
-        Assert.Equal(("226–250 of 250", 25, false), (_view.Range, _view.Shown.Count, _view.HasNext));
+        _view.Turn(12);
+        Assert.Equal(("241–250 of 250", 10, false), (_view.Range, _view.Shown.Count, _view.HasNext));
 
         _view.SelectAll(true);
         Assert.Equal(250, _view.Selected.Count);

@@ -7,7 +7,7 @@ namespace ClusterPanel.Web.Components.Pages.Audit;
 
 public sealed partial class AuditPage
 {
-    private const int PageSize = 100;
+    private const int PageSize = 50;
     private List<AuditEntry>? _entries;
     private AuditQuery? _shown;
     private string? _error;

@@ -9,7 +9,7 @@ namespace ClusterPanel.Web.Components.Pages.Hosts;
 public sealed partial class HostView
 {
     /// <summary>Hosts on a page. A browser needs a few milliseconds for each row.</summary>
-    public const int PageSize = 25;
+    public const int PageSize = 20;
 
     private readonly HashSet<Guid> _selected = [];
     private int _first;
@@ -31,7 +31,7 @@ public sealed partial class HostView
 
     public bool HasNext => _first + PageSize < Matching.Count;
 
-    /// <summary>"1–25 of 300".</summary>
+    /// <summary>"1–20 of 300".</summary>
     public string Range => T("{0}–{1} of {2}", _first + 1, Math.Min(_first + PageSize, Matching.Count), Matching.Count);
 
     public void Show(IReadOnlyList<HostRow> rows, HostFilter filter)
