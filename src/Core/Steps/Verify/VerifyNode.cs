@@ -91,7 +91,7 @@ internal sealed class VerifyNode : IStep
                         }
 
                         // If the template finds no condition or no Lease, kubectl prints the whole Node.
-                        return result.Error.Contains("error executing jsonpath", StringComparison.Ordinal)
+                        return result.Error.Contains("jsonpath", StringComparison.Ordinal)
                             ? NodeStepMessages.NodeStateMissing
                             : result.LastLine;
                     }
