@@ -82,8 +82,8 @@ public sealed record Message : IFormattable
     /// <inheritdoc/>
     public override int GetHashCode() => English.GetHashCode(StringComparison.Ordinal);
 
-    /// <summary>The text in the reader's language.</summary>
-    public override string ToString() => In(CultureInfo.CurrentUICulture);
+    /// <summary>The text in the reader's language and time zone.</summary>
+    public override string ToString() => ReaderZone.Apply(this, In(CultureInfo.CurrentUICulture));
 
     /// <summary>The text in a language, or in English if it has no translation.</summary>
     public string In(CultureInfo language) =>

@@ -1,26 +1,22 @@
 using System.Globalization;
+using ClusterPanel.Core;
 
 namespace ClusterPanel.Web.Languages;
 
 /// <summary>Gives a request, and the page that it keeps open, the language and the time zone of the person who reads it.</summary>
 internal static class Reader
 {
-    private static readonly AsyncLocal<TimeZoneInfo?> CurrentZone = new();
-
-    /// <summary>The browser's time zone, or UTC if the panel does not know it.</summary>
-    public static TimeZoneInfo Zone => CurrentZone.Value ?? TimeZoneInfo.Utc;
-
     /// <summary>When the day of a date field begins for the reader. Null if the field has no date.</summary>
     public static DateTimeOffset? StartOfDay(string? date, int daysLater = 0) =>
         DateTime.TryParseExact(date, "yyyy-MM-dd", CultureInfo.InvariantCulture, DateTimeStyles.None, out var day)
         && day.Year is > 1970 and < 9999
-            ? new(day.AddDays(daysLater), Zone.GetUtcOffset(day.AddDays(daysLater)))
+            ? new(day.AddDays(daysLater), ReaderZone.Current.GetUtcOffset(day.AddDays(daysLater)))
             : null;
 
     public static async Task ServeAsync(HttpContext context, RequestDelegate next)
     {
         CultureInfo.CurrentUICulture = Language.Of(context.Request);
-        CurrentZone.Value = ZoneOf(context.Request.Cookies["zone"]);
+        ReaderZone.Current = ZoneOf(context.Request.Cookies["zone"]) ?? TimeZoneInfo.Utc;
         await next(context);
     }
 

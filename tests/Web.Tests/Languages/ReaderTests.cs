@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Http.Json;
+using ClusterPanel.Core;
 using ClusterPanel.Web.Languages;
 using ClusterPanel.Web.Tests.Hosting;
 using Microsoft.AspNetCore.Http;
@@ -44,12 +45,12 @@ public sealed class ReaderTests(PanelHost host) : IClassFixture<PanelHost>
 
         await Reader.ServeAsync(context, _ =>
         {
-            zone = Reader.Zone;
+            zone = ReaderZone.Current;
             return Task.CompletedTask;
         });
 
         Assert.Equal(TimeSpan.FromMinutes(minutes), zone?.BaseUtcOffset);
-        Assert.Equal(TimeZoneInfo.Utc, Reader.Zone);
+        Assert.Equal(TimeZoneInfo.Utc, ReaderZone.Current);
     }
 
     [Theory]

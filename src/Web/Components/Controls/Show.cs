@@ -1,7 +1,7 @@
 using System.Globalization;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Web.Languages;
 
 namespace ClusterPanel.Web.Components.Controls;
 
@@ -48,16 +48,7 @@ public static class Show
 
     /// <summary>Date and time to the minute, in the reader's time zone.</summary>
     public static string Moment(DateTimeOffset moment) =>
-        Local(moment).ToString("yyyy-MM-dd HH:mm ", CultureInfo.InvariantCulture) + Zone(moment);
-
-    /// <summary>The reader's time zone at a moment: "UTC", "UTC+8" or "UTC-03:30".</summary>
-    public static string Zone(DateTimeOffset moment)
-    {
-        var local = Local(moment);
-        return local.Offset == TimeSpan.Zero
-            ? "UTC"
-            : local.ToString(local.Offset.Minutes == 0 ? "UTCz" : "UTCzzz", CultureInfo.InvariantCulture);
-    }
+        ReaderZone.Local(moment).ToString("yyyy-MM-dd HH:mm ", CultureInfo.InvariantCulture) + ReaderZone.NameAt(moment);
 
     /// <summary>Until when the Kubernetes project publishes patches: "until 2027-02-28", "ended on 2022-02-28" or "unknown".</summary>
     public static string Support(KubernetesVersion version, TimeProvider time)
@@ -72,10 +63,10 @@ public static class Show
     }
 
     /// <summary>Time of day to the millisecond, in the reader's time zone.</summary>
-    public static string Clock(DateTimeOffset moment) => Local(moment).ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
+    public static string Clock(DateTimeOffset moment) => ReaderZone.Local(moment).ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
 
     /// <summary>Time of day to the second, with the reader's time zone.</summary>
-    public static string Time(DateTimeOffset moment) => $"{Clock(moment)[..8]} {Zone(moment)}";
+    public static string Time(DateTimeOffset moment) => $"{Clock(moment)[..8]} {ReaderZone.NameAt(moment)}";
 
     /// <summary>"h1, h2", or "50 hosts" if there are more than four.</summary>
     public static string Hosts(IEnumerable<string> names)
@@ -90,6 +81,4 @@ public static class Show
     /// <summary>A node's name, and its host's name in the inventory if that differs.</summary>
     public static string Node(ClusterMember member) =>
         member.NodeName == member.HostName ? member.NodeName : $"{member.NodeName} ({member.HostName})";
-
-    private static DateTimeOffset Local(DateTimeOffset moment) => TimeZoneInfo.ConvertTime(moment, Reader.Zone);
 }
