@@ -78,7 +78,20 @@ public sealed class ClusterDraftTests : CreateClusterPageContext
         var page = await OpenAtAsync("plan");
 
         await UntilAsync(() => Assert.Contains("Some checks failed", page.Markup, StringComparison.Ordinal));
-        Assert.EndsWith("step=preflight", Navigation.Uri, StringComparison.Ordinal);
+        Assert.True(Button(page, "Review plan").HasAttribute("disabled"));
+    }
+
+    [Fact]
+    public async Task UrlOfThePlan_HostsPassAgain_IsNotChangedMeanwhile()
+    {
+        ToNetwork(await OpenAsync());
+        var visited = new List<string>();
+        Navigation.LocationChanged += (_, e) => visited.Add(e.Location);
+
+        var page = await OpenAtAsync("plan");
+
+        await UntilAsync(() => Button(page, "Create cluster"));
+        Assert.EndsWith("step=plan", Assert.Single(visited), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -209,7 +209,9 @@ public sealed partial class CreateClusterPage
         _returnsToPlan = wanted == PlanIndex && reached == PreflightIndex && _step < PreflightIndex;
         _step = reached;
         _model.Preflight = _step < PreflightIndex ? null : _model.Preflight;
-        if (_step != _stepOfUrl)
+
+        // The browser reports a new URL back. If that came after the end of preflight, it would lead away from the plan again.
+        if (_step != _stepOfUrl && !_returnsToPlan)
         {
             Navigation.NavigateTo(Navigation.GetUriWithQueryParameter("step", StepNames[_step]), replace: replace);
         }
