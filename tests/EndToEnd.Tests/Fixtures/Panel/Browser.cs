@@ -179,6 +179,7 @@ internal sealed class Browser : IAsyncDisposable
         await Page.GetByLabel("Confirm password").FillAsync("a long enough password");
         await Button("Create administrator").ClickAsync();
         await Assertions.Expect(Page).ToHaveURLAsync(new Regex("/$"));
+        await RepeatWhenAskedAsync("a long enough password");
     }
 
     /// <summary>Signs in as admin.</summary>
@@ -189,7 +190,16 @@ internal sealed class Browser : IAsyncDisposable
         await Page.GetByLabel("Password").FillAsync(password);
         await Button("Sign in").ClickAsync();
         await Assertions.Expect(Page.GetByRole(AriaRole.Heading, new() { Name = "Home" })).ToBeVisibleAsync();
+        await RepeatWhenAskedAsync(password);
     }
+
+    // After 15 minutes, some actions ask for the password again. Which one does depends on the speed of the machine.
+    private Task RepeatWhenAskedAsync(string password) =>
+        Page.AddLocatorHandlerAsync(Page.Locator("[role=dialog] [autocomplete=current-password]"), async field =>
+        {
+            await field.FillAsync(password);
+            await field.PressAsync("Enter");
+        });
 
     /// <summary>Sets the role of a host in the table of the wizard, and waits until the panel has received it.</summary>
     public async Task ChooseRoleAsync(string host, string role)
