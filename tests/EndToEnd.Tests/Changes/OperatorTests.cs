@@ -33,6 +33,7 @@ public sealed class OperatorTests
     [Fact]
     public async Task Stop_WhileInitRuns_EndsItOnTheHostAndResumeUndoesItFirst()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var deployment = await BeginSlowInitAsync(scenario);
 
@@ -61,6 +62,7 @@ public sealed class OperatorTests
     [Fact]
     public async Task Skip_WorkerIsSwitchedOff_FinishesWithoutIt()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);

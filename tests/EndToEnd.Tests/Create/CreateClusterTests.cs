@@ -18,6 +18,7 @@ public sealed class CreateClusterTests
     [Fact]
     public async Task Create_FailureInTheMiddle_RetryDoesNotRepeatCompletedSteps()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h3", "join: fail");
@@ -96,6 +97,7 @@ public sealed class CreateClusterTests
     [Fact]
     public async Task Create_WrongPassword_FailsAtOnceAndSaysWhatToChange()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         var credential = await scenario.RootPasswordAsync();
         var hosts = await scenario.AddHostsAsync(credential);

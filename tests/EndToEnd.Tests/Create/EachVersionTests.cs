@@ -13,8 +13,6 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// </summary>
 public sealed class EachVersionTests
 {
-    private const string Everyday = "1.37.0";
-
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(8);
 
@@ -27,11 +25,11 @@ public sealed class EachVersionTests
     [InlineData("1.34.0")]
     [InlineData("1.35.0")]
     [InlineData("1.36.0")]
-    [InlineData(Everyday)]
+    [InlineData("1.37.0")]
     [InlineData("1.38.0")]
     public async Task CreateAndRepair_SimulatorOfTheVersion_HasNoDrift(string version)
     {
-        Assert.SkipWhen(version != Everyday && Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var parsed = KubernetesVersion.Parse(version);
         await using var scenario = await Scenario.BeginAsync(3);
         if (parsed.IsAtLeast(1, 33))

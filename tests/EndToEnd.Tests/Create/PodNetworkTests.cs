@@ -16,7 +16,7 @@ public sealed class PodNetworkTests
     [InlineData("Flannel")]
     public Task Create_ManifestForAnotherNetwork_IsFitted(string network)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null && network == "Flannel", Scenario.NotFull ?? "");
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         return CreateAsync(network, real: false);
     }
 

@@ -23,7 +23,7 @@ public sealed class DebianContainerdTests
     [InlineData("trixie", "testing")]
     public async Task Preflight_ContainerdWithDefaultSettings_IsMadeToFitOrRefused(string? release, string? ofContainerd)
     {
-        Assert.SkipWhen(release is not null && Scenario.NotFull is not null, Scenario.NotFull ?? "");
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1, release: release);
         await scenario.Lab.InstallAsync("h1", ofContainerd, "containerd");
         var version = (await scenario.Lab.RunAsync("h1", "containerd --version | awk '{ print $3 }'")).Trim();

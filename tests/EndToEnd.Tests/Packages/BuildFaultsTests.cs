@@ -14,6 +14,7 @@ public sealed class BuildFaultsTests
     [Fact]
     public async Task Build_PanelKilledAndThenDiskFull_ContinuesAndSaysWhatToDo()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen((Browser.Missing ?? LabHosts.Missing) is not null, Browser.Missing ?? LabHosts.Missing ?? "");
         var data = Directory.CreateTempSubdirectory("clusterpanel-e2e-");
         var disk = data.CreateSubdirectory("packages").FullName;

@@ -15,6 +15,7 @@ public sealed class HostsFetchPackageTests
     [Fact]
     public async Task Create_PackageWithAnAddress_HostsDownloadItOrReceiveItOverSsh()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var own = Own(scenario);
         await using var server = await ServeAsync(own);

@@ -14,6 +14,7 @@ public sealed class PackageGenerationTests
     [Fact]
     public async Task Life_SimulatorWithDocker_WorksAndRestoresTheHosts()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var life = await Life.BeginAsync(scenario, "h2", await LabPackage.SimulatorAsync("1.16.0"), 12 * Minute);
 

@@ -23,6 +23,7 @@ public sealed class PackageSourcesTests : IAsyncDisposable
     [Fact]
     public async Task Upload_ConnectionCutPanelKilledAndPageClosed_Continues()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var file = Path.Combine(_data, Name);
         await File.WriteAllBytesAsync(file, _package, Stop);
@@ -62,6 +63,7 @@ public sealed class PackageSourcesTests : IAsyncDisposable
     [Fact]
     public async Task Download_PanelKilledInTheMiddle_ContinuesAtItsNextStart()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var server = await FileServer.StartAsync(Stop);
         server.Files["/" + Name] = _package;

@@ -25,6 +25,7 @@ public sealed class PreflightTableTests : IAsyncDisposable
     [Fact]
     public async Task Preflight_Of3And30And300Hosts_ShowsThemInBothThemes()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(
             Scenario.Simulator is null,

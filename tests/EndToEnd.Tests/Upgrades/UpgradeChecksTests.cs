@@ -14,6 +14,7 @@ public sealed class UpgradeChecksTests
     [Fact]
     public async Task Checks_ObstaclesOnHosts_AreNamedUntilTheyAreRemoved()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await LabPackage.SimulatorAsync("1.33.0"));
