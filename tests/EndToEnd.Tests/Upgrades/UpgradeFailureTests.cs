@@ -16,6 +16,7 @@ public sealed class UpgradeFailureTests
     [Fact]
     public async Task Upgrade_StaticPodDoesNotStart_GoesBackAndCanBeRetried()
     {
+        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(6);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await Task.WhenAll(
