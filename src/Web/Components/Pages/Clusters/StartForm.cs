@@ -19,7 +19,7 @@ public sealed class StartForm(TimeZoneInfo timeZone)
     /// <summary>When it closes.</summary>
     public string? To { get; set; } = "04:00";
 
-    /// <summary>The time zone of both. The server's own one can have no name.</summary>
+    /// <summary>The time zone of both. The server may not know the browser's.</summary>
     public string? TimeZone { get; set; } = TimeZoneInfo.TryFindSystemTimeZoneById(timeZone.Id, out _) ? timeZone.Id : "UTC";
 
     /// <summary>True if another user must approve the deployment.</summary>

@@ -9,6 +9,16 @@ public sealed partial class CreateClusterModelTests
     private static readonly FieldError Wrong = new("certificateYears", "Too many years.");
     private readonly CreateClusterModel _model = new();
 
+    [Theory]
+    [InlineData("Asia/Shanghai", "Asia/Shanghai")]
+    [InlineData("Unknown/Place", "UTC")]
+    public void Schedule_Proposed_HasTheReadersZoneIfTheServerKnowsIt(string zone, string expected)
+    {
+        ReaderZone.Current = TimeZoneInfo.CreateCustomTimeZone(zone, TimeSpan.FromHours(8), null, null);
+
+        Assert.Equal(expected, _model.Schedule?.TimeZone);
+    }
+
     [Fact]
     public void Accept_ErrorOfALaterStep_DoesNotBlockThisOne()
     {

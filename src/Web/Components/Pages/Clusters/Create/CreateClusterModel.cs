@@ -119,8 +119,10 @@ public sealed class CreateClusterModel
     public BackupSchedule? FileSchedule { get; private set; }
 
     /// <summary>The schedule that the new cluster gets, or null.</summary>
-    public BackupSchedule? Schedule(TimeProvider time) =>
-        BacksUp && !IsSimulator ? FileSchedule ?? BackupSchedule.Proposed(Request.ClusterId, time.LocalTimeZone) : null;
+    public BackupSchedule? Schedule => BacksUp && !IsSimulator ? FileSchedule ?? ProposedSchedule : null;
+
+    /// <summary>A backup in each of the reader's nights.</summary>
+    public BackupSchedule ProposedSchedule => BackupSchedule.Proposed(Request.ClusterId, ReaderZone.Current);
 
     /// <summary>True if the new cluster gets a schedule for backups.</summary>
     public bool BacksUp { get; set; } = true;

@@ -263,7 +263,7 @@ public sealed partial class CreateClusterPage
         try
         {
             var deployment = await Deployments.StartAsync(_model.Request, _model.Preview!.Hash, CancellationToken.None);
-            if (_model.Schedule(Time) is { } schedule)
+            if (_model.Schedule is { } schedule)
             {
                 await Backups.SaveScheduleAsync(schedule, CancellationToken.None);
             }
