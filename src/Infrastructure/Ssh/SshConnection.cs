@@ -10,6 +10,7 @@ namespace ClusterPanel.Infrastructure.Ssh;
 internal sealed class SshConnection : IDisposable
 {
     private readonly SshClient _client;
+    private readonly SshSettings _settings;
     private readonly ILogger _logger;
     private readonly CancellationTokenSource _lost = new();
     private readonly SshWatchdog _watchdog;
@@ -28,7 +29,7 @@ internal sealed class SshConnection : IDisposable
         ILogger logger
     )
     {
-        (_client, Login, _logger) = (client, login, logger);
+        (_client, Login, _settings, _logger) = (client, login, settings, logger);
         OldAlgorithms = Sha1Algorithms.InUse(client.ConnectionInfo);
         _watchdog = new(client, settings, time, GiveUp);
         Forwarding = new(client, forbidden, settings, time);
@@ -97,6 +98,7 @@ internal sealed class SshConnection : IDisposable
 
             _leases++;
             _commands += commands;
+            AdjustKeepAlive();
             return new SshLease(this, () => ReleaseLease(commands));
         }
     }
@@ -135,9 +137,18 @@ internal sealed class SshConnection : IDisposable
         {
             _leases--;
             _commands -= commands;
+            AdjustKeepAlive();
         }
 
         CloseIfUnused();
+    }
+
+    private void AdjustKeepAlive()
+    {
+        if (!_closed)
+        {
+            _client.KeepAliveInterval = _leases > 0 ? _settings.KeepAlive : _settings.IdleKeepAlive;
+        }
     }
 
     private void CloseIfUnused()

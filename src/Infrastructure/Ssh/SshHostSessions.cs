@@ -99,7 +99,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
                 (await shared.Link.LendAsync(cancellationToken)).Dispose();
             }
 
-            return new SshHostSession(host, shared.Link, _settings, _time, _logger, () => Unshare(key, shared, _settings.KeepUnused));
+            return SessionOf(host, key, shared);
         }
         catch
         {
@@ -124,6 +124,10 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
 
     private static HostKey TrustedKey(Host host) =>
         host.TrustedKey ?? throw new HostKeyNotTrustedException(host.Name, SshMessages.HostKeyNotApproved(host.Name));
+
+    // Apart from OpenAsync, whose closure has the credential. Its scope can list a thousand addresses, and sessions stay open.
+    private SshHostSession SessionOf(Host host, SshLinkKey key, SharedLink shared) =>
+        new(host, shared.Link, _settings, _time, _logger, () => Unshare(key, shared, _settings.KeepUnused));
 
     private SshLogin LoginOf(Host host, Credential credential, CredentialSecrets secrets) =>
         new(host, credential, secrets, TrustedKey(host)) { Tunnel = host.BastionId is null ? null : stop => OpenTunnelAsync(host, stop) };

@@ -31,10 +31,13 @@ public sealed record SshSettings
     public TimeSpan PenaltyPause { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Interval of the messages that keep firewalls and sshd from closing the connection. SSH.NET does not respond to sshd's own messages
-    /// (ClientAliveInterval) if only forwarded ports are open.
+    /// Interval of the messages on a connection in use. They reveal a host that has restarted, and keep sshd from closing the connection:
+    /// SSH.NET does not respond to sshd's own messages (ClientAliveInterval) if only forwarded ports are open.
     /// </summary>
     public TimeSpan KeepAlive { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>The same between uses, where only firewalls need them. Hundreds of connections wait for their next reading.</summary>
+    public TimeSpan IdleKeepAlive { get; init; } = TimeSpan.FromSeconds(45);
 
     /// <summary>The panel checks a connection that was silent for this time.</summary>
     public TimeSpan ProbeAfter { get; init; } = TimeSpan.FromSeconds(15);

@@ -96,7 +96,7 @@ internal sealed class SshDialer(SshSettings settings, TimeProvider time, ILogger
         var connection = new ConnectionInfo(address, port, user, methods) { Timeout = settings.AnswerTimeout };
         HostKeys.Prefer(connection, pinned);
         _sha1.Limit(connection, pinned);
-        var prepared = new Prepared(new SshClient(connection) { KeepAliveInterval = settings.KeepAlive }, connection);
+        var prepared = new Prepared(new SshClient(connection), connection);
         prepared.Client.HostKeyReceived += (_, e) =>
         {
             prepared.Refusal = check(HostKey.Read(e.HostKey));
