@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Net;
+using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
-using System.Text;
 using ClusterPanel.Core.Pki;
 using k8s;
 
@@ -21,16 +21,27 @@ internal static class ApiClient
         var authorities = new X509Certificate2Collection();
         authorities.ImportFromPem(kubeconfig.Authority);
 
+        // Given only a certificate, the platform would search the system's CAs for its chain in every handshake.
+        var chain = new X509Certificate2Collection(authorities);
+        chain.ImportFromPem(kubeconfig.Client.Certificate);
+        var administrator = SslStreamCertificateContext.Create(
+            X509Certificate2.CreateFromPem(kubeconfig.Client.Certificate, kubeconfig.Client.Key),
+            chain,
+            offline: true
+        );
+
         // With a private CA, the library's own check accepts any name. The platform's check also compares the name in the address,
         // but it applies only if the library has no CA.
         var configuration = new KubernetesClientConfiguration
         {
             Host = Address(serverName, serverPort),
-            ClientCertificateData = Base64(kubeconfig.Client.Certificate),
-            ClientCertificateKeyData = Base64(kubeconfig.Client.Key),
             FirstMessageHandlerSetup = handler =>
             {
                 handler.SslOptions.CertificateChainPolicy = CertificatePolicy.For(authorities);
+                handler.SslOptions.ClientCertificateContext = administrator;
+
+                // All clusters have the same server name, by which the platform would find a session to resume.
+                handler.SslOptions.AllowTlsResume = false;
                 handler.UseProxy = false;
                 handler.PooledConnectionIdleTimeout = IdleTimeout;
                 handler.ConnectCallback = (_, cancellationToken) => ConnectAsync(localPort, cancellationToken);
@@ -45,8 +56,6 @@ internal static class ApiClient
 
     private static string Address(string serverName, int serverPort) =>
         string.Create(CultureInfo.InvariantCulture, $"https://{serverName}:{serverPort}");
-
-    private static string Base64(string pem) => Convert.ToBase64String(Encoding.ASCII.GetBytes(pem));
 
     private static async ValueTask<Stream> ConnectAsync(int localPort, CancellationToken cancellationToken)
     {
