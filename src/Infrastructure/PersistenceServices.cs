@@ -31,8 +31,9 @@ public static class PersistenceServices
         services.TryAddSingleton(TimeProvider.System);
 
         // Identity needs the scoped context. Stores create their own.
-        services.AddSingleton<IDbContextFactory<AppDbContext>, AppDbContextFactory>();
-        services.AddScoped(provider => provider.GetRequiredService<IDbContextFactory<AppDbContext>>().CreateDbContext());
+        services.AddSingleton<AppDbContextFactory>();
+        services.AddSingleton<IDbContextFactory<AppDbContext>>(provider => provider.GetRequiredService<AppDbContextFactory>());
+        services.AddScoped(provider => provider.GetRequiredService<AppDbContextFactory>().CreateUnpooled());
 
         services.AddHealthChecks().AddCheck<DatabaseHealth>("database", timeout: TimeSpan.FromSeconds(3));
         services.AddSingleton<SettingStore>();

@@ -1,6 +1,7 @@
 using Microsoft.Data.Sqlite;
 using Microsoft.EntityFrameworkCore;
 using Microsoft.EntityFrameworkCore.Diagnostics;
+using Microsoft.EntityFrameworkCore.Infrastructure;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -9,12 +10,18 @@ namespace ClusterPanel.Infrastructure.Persistence;
 internal sealed class AppDbContextFactory(IOptions<DatabaseOptions> database, IOptions<PanelOptions> panel, ILoggerFactory loggers)
     : IDbContextFactory<AppDbContext>
 {
+    private const int PoolSize = 16;
+
     // Lazy, so that the startup reports a wrong setting, and not the first class that requests the factory.
-    private readonly Lazy<Func<AppDbContext>> _create = new(() => Configure(database.Value, panel.Value, loggers));
+    private readonly Lazy<Contexts> _contexts = new(() => Configure(database.Value, panel.Value, loggers));
 
-    public AppDbContext CreateDbContext() => _create.Value();
+    /// <summary>A context from a pool, because creating one costs as much as a small query.</summary>
+    public AppDbContext CreateDbContext() => _contexts.Value.Pooled();
 
-    private static Func<AppDbContext> Configure(DatabaseOptions database, PanelOptions panel, ILoggerFactory loggers)
+    /// <summary>A context that nobody else gets. A page may still use that of its scope after the scope has ended.</summary>
+    public AppDbContext CreateUnpooled() => _contexts.Value.Unpooled();
+
+    private static Contexts Configure(DatabaseOptions database, PanelOptions panel, ILoggerFactory loggers)
     {
         if (database.IsPostgres)
         {
@@ -22,7 +29,9 @@ internal sealed class AppDbContextFactory(IOptions<DatabaseOptions> database, IO
                 .UseNpgsql(PostgresSettings.Complete(database), o => o.ExecutionStrategy(d => new PatientExecutionStrategy(d)))
                 .AddInterceptors(new PostgresTransactionSettings())
                 .Options;
-            return () => new PostgresDbContext(postgres);
+            return new(new PooledDbContextFactory<PostgresDbContext>(postgres, PoolSize).CreateDbContext, () =>
+                new PostgresDbContext(postgres)
+            );
         }
 
         var file = new SqliteConnectionStringBuilder
@@ -37,7 +46,7 @@ internal sealed class AppDbContextFactory(IOptions<DatabaseOptions> database, IO
             .ConfigureWarnings(w => w.Ignore(RelationalEventId.NonTransactionalMigrationOperationWarning))
             .AddInterceptors(new SqliteConnectionSettings())
             .Options;
-        return () => new SqliteDbContext(sqlite);
+        return new(new PooledDbContextFactory<SqliteDbContext>(sqlite, PoolSize).CreateDbContext, () => new SqliteDbContext(sqlite));
     }
 
     // A rejected change is often expected, for example if a name is taken. Other errors reach the log as exceptions.
@@ -54,4 +63,6 @@ internal sealed class AppDbContextFactory(IOptions<DatabaseOptions> database, IO
                     (RelationalEventId.CommandExecuted, LogLevel.Debug)
                 )
             );
+
+    private sealed record Contexts(Func<AppDbContext> Pooled, Func<AppDbContext> Unpooled);
 }

@@ -4,11 +4,12 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 namespace ClusterPanel.Infrastructure.Persistence;
 
 /// <summary>Queries the database once. Unlike the stores, it does not retry, because monitoring needs the current state.</summary>
-internal sealed class DatabaseHealth(IDbContextFactory<AppDbContext> factory) : IHealthCheck
+internal sealed class DatabaseHealth(AppDbContextFactory factory) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        await using var db = factory.CreateDbContext();
+        // The pool does not promise to close a connection that EF Core has not opened.
+        await using var db = factory.CreateUnpooled();
         var connection = db.Database.GetDbConnection();
         await connection.OpenAsync(cancellationToken);
         await using var command = connection.CreateCommand();
