@@ -37,9 +37,9 @@ public sealed class ClusterWatchTests : IDisposable
 
         var (nodes, hosts) = await CountReadingsAsync(3600);
 
-        Assert.InRange(nodes, 4700, 4900);
-        Assert.InRange(hosts, 110, 130);
-        Assert.All(_bench.Clusters.Clusters, c => Assert.InRange(Now - ReadAt(c), TimeSpan.Zero, TimeSpan.FromMinutes(52)));
+        Assert.InRange(nodes, 4150, 4350);
+        Assert.InRange(hosts, 80, 100);
+        Assert.All(_bench.Clusters.Clusters, c => Assert.InRange(Now - ReadAt(c), TimeSpan.Zero, TimeSpan.FromMinutes(69)));
         Assert.Equal(300, _bench.Sessions.Open);
     }
 

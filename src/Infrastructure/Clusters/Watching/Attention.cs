@@ -14,8 +14,8 @@ internal sealed record Attention(TimeSpan Probes, TimeSpan Nodes, ReadingPace Pr
     /// <summary>For clusters that are not healthy, or in which something happens.</summary>
     public static Attention Unsettled() => new(Seconds(10), Seconds(5), new(Seconds(0.25)), new(Seconds(0.5)), new(Seconds(1)));
 
-    /// <summary>For the others. Masters and nodes of a hundred clusters then have their turn every 75 s.</summary>
-    public static Attention Quiet() => new(Seconds(15), Seconds(15), new(Seconds(0.25)), new(Seconds(0.75)), new(Seconds(3)));
+    /// <summary>For the others. Masters and nodes of a hundred clusters then have their turn every 85 s.</summary>
+    public static Attention Quiet() => new(Seconds(15), Seconds(15), new(Seconds(0.28)), new(Seconds(0.85)), new(Seconds(4)));
 
     private static TimeSpan Seconds(double count) => TimeSpan.FromSeconds(count);
 }
