@@ -10,6 +10,7 @@ namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 internal sealed class Browser : IAsyncDisposable
 {
     private const string Program = "/usr/bin/chromium";
+    private const string FirstPassword = "a long enough password";
 
     // After a change of the theme, text has its new color at once, but backgrounds fade. axe would measure the contrast in between.
     private const string FindFaults = """
@@ -175,11 +176,11 @@ internal sealed class Browser : IAsyncDisposable
         await Assertions.Expect(Page.GetByRole(AriaRole.Heading, new() { Name = "First administrator" })).ToBeVisibleAsync();
         await Page.GetByLabel("Setup code").FillAsync(setupCode);
         await Page.GetByLabel("User name").FillAsync("admin");
-        await Page.GetByLabel("Password", new() { Exact = true }).FillAsync("a long enough password");
-        await Page.GetByLabel("Confirm password").FillAsync("a long enough password");
+        await Page.GetByLabel("Password", new() { Exact = true }).FillAsync(FirstPassword);
+        await Page.GetByLabel("Confirm password").FillAsync(FirstPassword);
         await Button("Create administrator").ClickAsync();
         await Assertions.Expect(Page).ToHaveURLAsync(new Regex("/$"));
-        await RepeatWhenAskedAsync("a long enough password");
+        await RepeatWhenAskedAsync(FirstPassword);
     }
 
     /// <summary>Signs in as admin.</summary>
