@@ -6,8 +6,10 @@ namespace ClusterPanel.Core;
 /// <summary>The time zone of the person who reads a page. It flows with the request, like the language.</summary>
 public static partial class ReaderZone
 {
+    /// <summary>The formats of times in the templates of messages.</summary>
+    internal static readonly string[] Formats = ["yyyy-MM-dd HH:mm:ss", "yyyy-MM-dd HH:mm", "HH:mm:ss"];
+
     private static readonly AsyncLocal<TimeZoneInfo?> Zone = new();
-    private static readonly string[] Formats = ["yyyy-MM-dd HH:mm:ss", "yyyy-MM-dd HH:mm", "HH:mm:ss"];
 
     /// <summary>The browser's time zone, or UTC if the panel does not know it.</summary>
     public static TimeZoneInfo Current
@@ -15,6 +17,9 @@ public static partial class ReaderZone
         get => Zone.Value ?? TimeZoneInfo.Utc;
         set => Zone.Value = value;
     }
+
+    /// <summary>The zone's IANA name, for schedules. "UTC" if the server knows only the browser's offset.</summary>
+    public static string ScheduleName => TimeZoneInfo.TryFindSystemTimeZoneById(Current.Id, out _) ? Current.Id : "UTC";
 
     /// <summary>The moment on the reader's clock.</summary>
     public static DateTimeOffset Local(DateTimeOffset moment) => TimeZoneInfo.ConvertTime(moment, Current);

@@ -1,11 +1,14 @@
+using System.Collections;
 using System.Globalization;
+using System.Resources;
 using System.Text.Json;
+using System.Text.RegularExpressions;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Tests;
 
-public sealed class ReaderZoneTests
+public sealed partial class ReaderZoneTests
 {
     private static readonly DateTimeOffset Evening = new(2026, 12, 29, 21, 46, 42, TimeSpan.Zero);
 
@@ -38,6 +41,22 @@ public sealed class ReaderZoneTests
         Assert.DoesNotContain("21:46:42", shown, StringComparison.Ordinal);
         Assert.Contains("failed since Tue 2026-12-29 21:40:00 UTC", shown, StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void Templates_WithATimeInUtc_HaveAFormatThatIsConverted()
+    {
+        var core = typeof(Message).Assembly;
+        var formats = core.GetManifestResourceNames()
+            .Where(name => name.EndsWith(".resources", StringComparison.Ordinal))
+            .SelectMany(name => new ResourceReader(core.GetManifestResourceStream(name)!).Cast<DictionaryEntry>())
+            .SelectMany(template => TimeInUtc().Matches($"{template.Value}"))
+            .Select(found => found.Groups[1].Value);
+
+        Assert.Equal(ReaderZone.Formats.Order(), formats.Distinct().Order());
+    }
+
+    [GeneratedRegex(@"\{[0-9]+:([^}]+)\} UTC")]
+    private static partial Regex TimeInUtc();
 
     private static void Read(int minutes, string language)
     {

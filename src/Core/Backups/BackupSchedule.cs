@@ -36,10 +36,6 @@ public sealed record BackupSchedule(Guid ClusterId)
     /// <summary>Why the last scheduled backup did not start, or why that of the panel failed. Otherwise null.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>A daily backup. A zone that has no IANA name becomes UTC.</summary>
-    public static BackupSchedule Proposed(Guid clusterId, TimeZoneInfo zone) =>
-        new(clusterId) { Cron = Daily, TimeZone = TimeZoneInfo.TryFindSystemTimeZoneById(zone.Id, out _) ? zone.Id : "UTC" };
-
     /// <summary>The first time after a moment, or null.</summary>
     public DateTimeOffset? Next(DateTimeOffset after) =>
         Cron is null

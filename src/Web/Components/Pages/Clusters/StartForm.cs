@@ -4,8 +4,7 @@ using ClusterPanel.Core.Engine;
 namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 /// <summary>The values of <see cref="StartFields"/>.</summary>
-/// <param name="timeZone">The time zone that the fields contain initially.</param>
-public sealed class StartForm(TimeZoneInfo timeZone)
+public sealed class StartForm
 {
     /// <summary>True if the deployment waits for a maintenance window.</summary>
     public bool HasWindow { get; set; }
@@ -19,8 +18,8 @@ public sealed class StartForm(TimeZoneInfo timeZone)
     /// <summary>When it closes.</summary>
     public string? To { get; set; } = "04:00";
 
-    /// <summary>The time zone of both. The server may not know the browser's.</summary>
-    public string? TimeZone { get; set; } = TimeZoneInfo.TryFindSystemTimeZoneById(timeZone.Id, out _) ? timeZone.Id : "UTC";
+    /// <summary>The time zone of both.</summary>
+    public string? TimeZone { get; set; } = ReaderZone.ScheduleName;
 
     /// <summary>True if another user must approve the deployment.</summary>
     public bool NeedsApproval { get; set; }

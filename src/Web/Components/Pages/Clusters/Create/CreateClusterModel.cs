@@ -122,7 +122,7 @@ public sealed class CreateClusterModel
     public BackupSchedule? Schedule => BacksUp && !IsSimulator ? FileSchedule ?? ProposedSchedule : null;
 
     /// <summary>A backup in each of the reader's nights.</summary>
-    public BackupSchedule ProposedSchedule => BackupSchedule.Proposed(Request.ClusterId, ReaderZone.Current);
+    public BackupSchedule ProposedSchedule => new(Request.ClusterId) { Cron = BackupSchedule.Daily, TimeZone = ReaderZone.ScheduleName };
 
     /// <summary>True if the new cluster gets a schedule for backups.</summary>
     public bool BacksUp { get; set; } = true;
