@@ -55,6 +55,21 @@ public sealed class ClusterWatchTests : IDisposable
         Assert.InRange(Now - ReadAt(shown), TimeSpan.Zero, TimeSpan.FromSeconds(40));
     }
 
+    [Theory]
+    [InlineData(1, 7)]
+    [InlineData(21, 0)]
+    public async Task ReadClusters_SomeOfManyAreLookedAt_KeepsTheirWorkersConnectedIfTheyAreFew(int shown, int workers)
+    {
+        await StartAsync(30);
+
+        _bench.Clusters.Clusters[..shown].ForEach(c => _bench.Views.Show(c.Id));
+        await _bench.WatchAsync(50);
+        Assert.Equal(90 + workers, _bench.Sessions.Open);
+
+        await _bench.WatchAsync(20);
+        Assert.Equal(90, _bench.Sessions.Open);
+    }
+
     [Fact]
     public async Task ReadClusters_ReadingsOfManyClustersAreSlow_DoNotPileUp()
     {

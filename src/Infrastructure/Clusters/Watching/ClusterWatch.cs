@@ -20,7 +20,7 @@ public sealed class ClusterWatch(
     /// <summary>How often it checks what to read.</summary>
     internal static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
-    // With more nodes, only connections to masters stay open. Each has a thread and buffers.
+    // With more nodes, only connections to masters and to the nodes that pages show stay open. Each has a thread and buffers.
     private const int MostConnectedNodes = 200;
 
     // On a busy machine, more of them would pile up, and the probes would wait behind their logins.
@@ -76,7 +76,7 @@ public sealed class ClusterWatch(
             _listing.Begin(now, _catalog.RefreshAsync, stop);
         }
 
-        await FollowCatalogAsync();
+        await FollowCatalogAsync(now);
         foreach (var watched in _watched.Values)
         {
             watched.TakeRequests(now);
@@ -120,7 +120,7 @@ public sealed class ClusterWatch(
         : watched.IsUnsettled(now) ? _unsettled
         : _quiet;
 
-    private async Task FollowCatalogAsync()
+    private async Task FollowCatalogAsync(DateTimeOffset now)
     {
         if (_listed == _catalog.Watched)
         {
@@ -138,6 +138,7 @@ public sealed class ClusterWatch(
 
         var atStart = _watched.Count == 0;
         _keepsWorkers = _listed.Sum(c => c.Cluster.Spec.Members.Count) <= MostConnectedNodes;
+        var keepsShown = _watched.Values.Where(w => w.IsShown(now)).Sum(w => w.Cluster.Spec.Members.Count) <= MostConnectedNodes;
         foreach (var (cluster, activity) in _listed)
         {
             if (!_watched.TryGetValue(cluster.Id, out var watched))
@@ -151,7 +152,7 @@ public sealed class ClusterWatch(
                 }
             }
 
-            await watched.FollowAsync(cluster, activity, _keepsWorkers);
+            await watched.FollowAsync(cluster, activity, _keepsWorkers || (keepsShown && watched.IsShown(now)));
         }
     }
 
