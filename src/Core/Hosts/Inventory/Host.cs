@@ -69,6 +69,14 @@ public sealed class Host
         : Address.Contains(':') ? $"[{Address}]:{Port}"
         : $"{Address}:{Port}";
 
+    /// <summary>A copy with another last contact.</summary>
+    public Host CopyWith(DateTimeOffset? answeredAt, string? lastError)
+    {
+        var copy = (Host)MemberwiseClone();
+        (copy.AnsweredAt, copy.LastError) = (answeredAt, lastError);
+        return copy;
+    }
+
     /// <summary>Replaces a generated name, which clients can still use (<see cref="HostNaming"/>). The host must have facts.</summary>
     public void Rename(string name)
     {

@@ -8,10 +8,12 @@ namespace ClusterPanel.Infrastructure.Persistence;
 
 internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimeProvider time) : IHostStore
 {
+    private readonly ListedHosts _listed = new();
+
     public async Task<IReadOnlyList<Host>> ListAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        var hosts = await db.Hosts.AsNoTracking().ToListAsync(cancellationToken);
+        var hosts = await _listed.ReadAsync(db, cancellationToken);
         return [.. hosts.OrderBy(h => h.Name, Names.Order)];
     }
 

@@ -69,6 +69,35 @@ public abstract class HostStoreTests(IDatabases databases) : DatabaseTests(datab
     }
 
     [Fact]
+    public async Task List_AfterEachKindOfChange_HasWhatIsStored()
+    {
+        var host = Sample.Host((await Panel.AddCredentialAsync()).Id);
+        host.Facts = Sample.Facts();
+        Func<Task>[] changes =
+        [
+            () => Panel.Hosts.AddAsync([host], TestPanel.Seeded, Stop),
+            () => Panel.Hosts.NoteFailureAsync(host.Id, "off", Sample.Noon, Stop),
+            () => Panel.Hosts.NoteAnswersAsync([host.Id], Sample.Noon, Stop),
+            async () => (await Panel.Hosts.ListAsync(Stop))[0].Name = "not saved",
+            () =>
+            {
+                host.Port = 2222;
+                return Panel.Hosts.UpdateAsync(host, null, Stop);
+            },
+            () => Panel.Hosts.TryRenameAsync(host.Id, "renamed", TestPanel.Seeded, Stop),
+        ];
+
+        foreach (var change in changes)
+        {
+            await change();
+            Assert.Equivalent(await Panel.Hosts.FindAsync(host.Id, Stop), Assert.Single(await Panel.Hosts.ListAsync(Stop)), strict: true);
+        }
+
+        await Panel.Hosts.DeleteAsync(host.Id, TestPanel.Seeded, Stop);
+        Assert.Empty(await Panel.Hosts.ListAsync(Stop));
+    }
+
+    [Fact]
     public async Task List_Several_IsOrderedByNameIgnoringCase()
     {
         var credential = await Panel.AddCredentialAsync();
