@@ -43,7 +43,7 @@ public sealed partial class ReaderZoneTests
     }
 
     [Fact]
-    public void Templates_WithATimeInUtc_HaveAFormatThatIsConverted()
+    public void Templates_WithATimeOfDayInUtc_HaveAFormatThatIsConverted()
     {
         var core = typeof(Message).Assembly;
         var formats = core.GetManifestResourceNames()
@@ -55,7 +55,7 @@ public sealed partial class ReaderZoneTests
         Assert.Equal(ReaderZone.Formats.Order(), formats.Distinct().Order());
     }
 
-    [GeneratedRegex(@"\{[0-9]+:([^}]+)\} UTC")]
+    [GeneratedRegex(@"\{[0-9]+:([^}]*HH[^}]*)\} UTC")]
     private static partial Regex TimeInUtc();
 
     private static void Read(int minutes, string language)

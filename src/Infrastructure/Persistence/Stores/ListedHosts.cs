@@ -3,7 +3,7 @@ using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
 
-/// <summary>Reads all hosts. It loads them whole only after one has changed, because open pages list a thousand every few seconds.</summary>
+/// <summary>Reads all hosts. It loads them whole only after a change, because open pages list a thousand every few seconds.</summary>
 internal sealed class ListedHosts
 {
     private volatile Dictionary<Guid, Host> _loaded = [];
