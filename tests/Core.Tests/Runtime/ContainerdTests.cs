@@ -389,46 +389,6 @@ public sealed class ContainerdTests : IDisposable
         Assert.Equal("right\n", (await _box.RunPlannedAsync("container-runtime", "h1", "runtime")).Output);
     }
 
-    // As after "sealos clean", or with a distribution's containerd.
-    [Fact]
-    public async Task KubernetesBinaries_HostLacksCniPlugins_GetsThoseOfThePackageAndKeepsItsOwn()
-    {
-        _box.Folder.Write("bundle/opt/cni/bin/portmap", "plugin");
-        await MakeBundleAsync();
-        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
-        _box.Folder.Write("opt/cni/bin/portmap", "own");
-
-        var result = await _box.RunPlannedAsync("kubernetes-binaries", "h1", "install-binaries");
-
-        Assert.Equal((0, ""), (result.ExitCode, result.Error));
-        Assert.Equal(("plugin", "own"), (_box.Folder.Read("opt/cni/bin/bridge"), _box.Folder.Read("opt/cni/bin/portmap")));
-        Assert.Contains($"{_box.Folder.Path}/opt/cni/bin/bridge\n", _box.Folder.Read("var/lib/clusterpanel/before/kept"));
-        Assert.Equal("right\n", (await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output);
-        File.Delete(_box.Folder["opt/cni/bin/bridge"]);
-        Assert.Equal(
-            "CNI plugins of the package are missing in /opt/cni/bin\n",
-            _box.Globalize((await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output)
-        );
-    }
-
-    [Fact]
-    public async Task KubernetesBinaries_HostHasTheCniPlugins_DoesNotOpenTheArchive()
-    {
-        _box.Folder.Program("tar", $"echo \"$*\" >> {_box.Folder.Path}/calls\n");
-        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
-        _box.Folder.Write("usr/bin/kubelet", "kubelet");
-        foreach (var plugin in (string[])["bridge", "flannel", "host-local", "loopback", "portmap"])
-        {
-            _box.Folder.Write("opt/cni/bin/" + plugin, "plugin");
-        }
-
-        Assert.Equal(
-            "kubelet's unit is missing or differs\n",
-            (await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output
-        );
-        Assert.False(File.Exists(_box.Folder["calls"]));
-    }
-
     private System.Net.Sockets.Socket Listen()
     {
         Directory.CreateDirectory(_box.Folder["run/containerd"]);

@@ -9,6 +9,8 @@ namespace ClusterPanel.Core.Tests.Steps;
 /// <summary>Runs the script that installs the programs of Kubernetes, in a folder of the test.</summary>
 public sealed class KubernetesBinariesShellTests : IDisposable
 {
+    private const string Kube = "var/lib/clusterpanel/package/0123456789abcdef/kube/";
+
     private readonly Sandbox _box = new();
 
     public void Dispose() => _box.Dispose();
@@ -19,7 +21,7 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     public async Task KubernetesBinaries_OwnersDropInHasTheNameOfSealos_Stays(string content, string otherFile)
     {
         _box.Folder.Program("systemctl", "exit 0\n");
-        _box.Folder.Write("var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubelet", "new kubelet");
+        _box.Folder.Write(Kube + "bin/kubelet", "new kubelet");
         _box.Folder.Write("usr/bin/kubelet", "old kubelet");
         _box.Folder.Write(otherFile, "");
         var dropIn = _box.Folder.Write("etc/systemd/system/kubelet.service.d/containerd.conf", content);
@@ -32,7 +34,6 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     [Fact]
     public async Task KubernetesBinaries_ChangeAndCheck_IsUpToDate()
     {
-        const string Kube = "var/lib/clusterpanel/package/0123456789abcdef/kube/";
         Directory.CreateDirectory(_box.Folder["usr/bin"]);
         _box.Folder.Program("systemctl", "exit 0\n");
         _box.Folder.Write(Kube + "bin/kubeadm", "new kubeadm");
@@ -63,7 +64,7 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     {
         string[] others = ["etc/cni/net.d/10-calico.conflist", "etc/cni/net.d/87-podman-bridge.conflist"];
         _box.Folder.Program("systemctl", "exit 0\n");
-        _box.Folder.Write("var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubelet", "kubelet");
+        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
         Directory.CreateDirectory(_box.Folder["etc/systemd/system"]);
         Array.ForEach(others, o => _box.Folder.Write(o, "own"));
         Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
@@ -83,7 +84,7 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     {
         const string Unit = "etc/systemd/system/kubelet.service";
         _box.Folder.Program("systemctl", "exit 0\n");
-        _box.Folder.Write("var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubelet", "kubelet");
+        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
         Directory.CreateDirectory(_box.Folder["etc/systemd/system"]);
         File.CreateSymbolicLink(_box.Folder[Unit], "/dev/null");
 
@@ -100,7 +101,7 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     public async Task KubernetesBinaries_EachVendor_KubeletAsksForCredentialsOnlyInEc2(string vendor, bool isDisabled)
     {
         _box.Folder.Program("systemctl", "exit 0\n");
-        _box.Folder.Write("var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubelet", "kubelet");
+        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
         _box.Folder.Write("sys/class/dmi/id/sys_vendor", vendor + "\n");
         Directory.CreateDirectory(_box.Folder["etc/systemd/system"]);
 
@@ -115,7 +116,6 @@ public sealed class KubernetesBinariesShellTests : IDisposable
     [Fact]
     public async Task KubernetesBinaries_CrictlIsOnlyInContainerdsArchive_IsInstalledFromIt()
     {
-        const string Kube = "var/lib/clusterpanel/package/0123456789abcdef/kube/";
         var package = Samples.OtherPackage(Samples.OldVersion, m => m with { Binaries = ["kubeadm", "kubectl", "kubelet"] });
         var install = new InstallKubernetes()
             .Commands(new PlanInput(Samples.ClusterId, Samples.Spec(), package), Samples.Member(1, NodeRole.ControlPlane))
@@ -152,7 +152,7 @@ public sealed class KubernetesBinariesShellTests : IDisposable
         Directory.CreateDirectory(_box.Folder["usr/bin"]);
         _box.Folder.Program("systemctl", "exit 0\n");
         _box.Folder.Program(tool, "exit 127\n");
-        _box.Folder.Write($"var/lib/clusterpanel/package/0123456789abcdef/kube/bin/{tool}", $"#!/bin/sh\necho '{Why}' >&2\nexit 127\n");
+        _box.Folder.Write($"{Kube}bin/{tool}", $"#!/bin/sh\necho '{Why}' >&2\nexit 127\n");
 
         var result = await _box.RunAsync(Samples.Fence.Guard(install.Script));
 
@@ -162,6 +162,49 @@ public sealed class KubernetesBinariesShellTests : IDisposable
             result.Error.StartsWith($"the package's {tool} does not run on this host ({Why}): ", StringComparison.Ordinal)
         );
         Assert.Equal(exitCode == 0, File.Exists(_box.Folder[$"usr/bin/{tool}"]));
+    }
+
+    // As after "sealos clean", or with a distribution's containerd.
+    [Fact]
+    public async Task KubernetesBinaries_HostLacksCniPlugins_GetsThoseOfThePackageAndKeepsItsOwn()
+    {
+        _box.Folder.Write("bundle/opt/cni/bin/portmap", "plugin");
+        _box.Folder.Write("bundle/opt/cni/bin/bridge", "plugin");
+        _box.Folder.Program("systemctl", "exit 0\n");
+        var archive = _box.Folder.Write(Kube + "containerd/cri-containerd-cni-linux.tar.gz", "");
+        Assert.Equal(0, (await Tool.RunAsync("tar", "-czf", archive, "-C", _box.Folder["bundle"], "opt")).ExitCode);
+        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
+        _box.Folder.Write("opt/cni/bin/portmap", "own");
+
+        var result = await _box.RunPlannedAsync("kubernetes-binaries", "h1", "install-binaries");
+
+        Assert.Equal((0, ""), (result.ExitCode, result.Error));
+        Assert.Equal(("plugin", "own"), (_box.Folder.Read("opt/cni/bin/bridge"), _box.Folder.Read("opt/cni/bin/portmap")));
+        Assert.Contains($"{_box.Folder.Path}/opt/cni/bin/bridge\n", _box.Folder.Read("var/lib/clusterpanel/before/kept"));
+        Assert.Equal("right\n", (await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output);
+        File.Delete(_box.Folder["opt/cni/bin/bridge"]);
+        Assert.Equal(
+            "CNI plugins of the package are missing in /opt/cni/bin\n",
+            _box.Globalize((await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output)
+        );
+    }
+
+    [Fact]
+    public async Task KubernetesBinaries_HostHasTheCniPlugins_DoesNotOpenTheArchive()
+    {
+        _box.Folder.Program("tar", $"echo \"$*\" >> {_box.Folder.Path}/calls\n");
+        _box.Folder.Write(Kube + "bin/kubelet", "kubelet");
+        _box.Folder.Write("usr/bin/kubelet", "kubelet");
+        foreach (var plugin in (string[])["bridge", "flannel", "host-local", "loopback", "portmap"])
+        {
+            _box.Folder.Write("opt/cni/bin/" + plugin, "plugin");
+        }
+
+        Assert.Equal(
+            "kubelet's unit is missing or differs\n",
+            (await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output
+        );
+        Assert.False(File.Exists(_box.Folder["calls"]));
     }
 
     [Fact]
