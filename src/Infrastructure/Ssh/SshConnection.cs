@@ -147,7 +147,7 @@ internal sealed class SshConnection : IDisposable
     {
         if (!_closed)
         {
-            _client.KeepAliveInterval = _leases > 0 ? _settings.KeepAlive : _settings.IdleKeepAlive;
+            _client.KeepAliveInterval = _commands > 0 ? _settings.KeepAlive : _settings.IdleKeepAlive;
         }
     }
 

@@ -6,12 +6,16 @@ namespace ClusterPanel.Infrastructure.Ssh;
 /// <inheritdoc cref="IHostSessions"/>
 internal sealed class SshHostSessions : IHostSessions, IDisposable
 {
+    // For pages and the database, while all logins are running.
+    private const int SpareThreads = 12;
+
     private readonly ICredentialStore _credentials;
     private readonly IHostStore _hosts;
     private readonly SshSettings _settings;
     private readonly TimeProvider _time;
     private readonly ILogger _logger;
     private readonly SshDialer _dialer;
+    private readonly PoolThreads _loginThreads;
     private readonly Lock _lock = new();
     private readonly Dictionary<SshLinkKey, SharedLink> _links = [];
     private bool _disposed;
@@ -26,6 +30,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
     {
         (_credentials, _hosts, _settings, _time, _logger) = (credentials, hosts, settings, time, logger);
         _dialer = new(settings, time, logger);
+        _loginThreads = new(settings.Dials + SpareThreads);
     }
 
     public Task<IHostSession> OpenAsync(Host host, CancellationToken cancellationToken) => OpenAsync(host, true, cancellationToken);
@@ -96,7 +101,7 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
             }
             else
             {
-                (await shared.Link.LendAsync(cancellationToken)).Dispose();
+                await shared.Link.ConnectAsync(cancellationToken);
             }
 
             return SessionOf(host, key, shared);
@@ -120,6 +125,8 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
 
             _links.Clear();
         }
+
+        _loginThreads.Dispose();
     }
 
     private static HostKey TrustedKey(Host host) =>

@@ -23,18 +23,24 @@ internal sealed class SshLink(SshLogin login, SshDialer dialer) : IDisposable
     /// <inheritdoc cref="IHostSession.OldAlgorithms"/>
     public IReadOnlyList<string> OldAlgorithms => Open() is [var first, ..] ? first.OldAlgorithms : [];
 
-    /// <summary>Returns a lease of a connection that responds. The caller disposes of it.</summary>
-    public Task<SshLease> LendAsync(CancellationToken cancellationToken) => LendAsync(c => c.TryLend(), cancellationToken);
+    /// <summary>Opens a connection unless there is one. Its next use finds out whether it still responds.</summary>
+    public async Task ConnectAsync(CancellationToken cancellationToken) =>
+        (await LendAsync(c => c.TryLend(), checks: false, cancellationToken)).Dispose();
 
-    /// <summary>The same for one command, on a connection with a free session. Waits while too many commands run on the host.</summary>
+    /// <summary>Returns a lease of a connection that responds. The caller disposes of it.</summary>
+    public Task<SshLease> LendAsync(CancellationToken cancellationToken) => LendAsync(c => c.TryLend(), checks: true, cancellationToken);
+
+    /// <summary>Returns a lease for one command, on a connection with a free session. Waits while too many run on the host.</summary>
+    /// <param name="timeout">The command's time limit.</param>
     /// <param name="patience">Ends that wait.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
-    public async Task<SshLease> LendForCommandAsync(CancellationToken patience, CancellationToken cancellationToken)
+    public async Task<SshLease> LendForCommandAsync(TimeSpan timeout, CancellationToken patience, CancellationToken cancellationToken)
     {
         await _turns.WaitAsync(patience);
         try
         {
-            var lease = await LendAsync(c => c.TryLendForCommand(_sessions), cancellationToken);
+            // The command's own channel reveals a lost connection as well, unless its time is over before.
+            var lease = await LendAsync(c => c.TryLendForCommand(_sessions), checks: timeout <= Settings.AnswerTimeout, cancellationToken);
             return new SshLease(lease.Connection, () =>
             {
                 lease.Dispose();
@@ -76,7 +82,7 @@ internal sealed class SshLink(SshLogin login, SshDialer dialer) : IDisposable
         }
     }
 
-    private async Task<SshLease> LendAsync(Func<SshConnection, SshLease?> take, CancellationToken cancellationToken)
+    private async Task<SshLease> LendAsync(Func<SshConnection, SshLease?> take, bool checks, CancellationToken cancellationToken)
     {
         await _dialing.WaitAsync(cancellationToken);
         try
@@ -85,7 +91,7 @@ internal sealed class SshLink(SshLogin login, SshDialer dialer) : IDisposable
             {
                 if (take(connection) is { } lease)
                 {
-                    if (await RespondsAsync(lease, cancellationToken))
+                    if (!checks || await RespondsAsync(lease, cancellationToken))
                     {
                         return lease;
                     }

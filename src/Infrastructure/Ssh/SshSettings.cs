@@ -30,13 +30,10 @@ public sealed record SshSettings
     /// </summary>
     public TimeSpan PenaltyPause { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>
-    /// Interval of the messages on a connection in use. They reveal a host that has restarted, and keep sshd from closing the connection:
-    /// SSH.NET does not respond to sshd's own messages (ClientAliveInterval) if only forwarded ports are open.
-    /// </summary>
+    /// <summary>Interval of the messages on a connection while commands run. They reveal a host that has restarted.</summary>
     public TimeSpan KeepAlive { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The same between uses, where only firewalls need them. Hundreds of connections wait for their next reading.</summary>
+    /// <summary>The same between commands, where only firewalls need them. Hundreds of connections wait for their next reading.</summary>
     public TimeSpan IdleKeepAlive { get; init; } = TimeSpan.FromSeconds(45);
 
     /// <summary>The panel checks a connection that was silent for this time.</summary>

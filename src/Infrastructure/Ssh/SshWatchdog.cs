@@ -23,34 +23,64 @@ internal sealed class SshWatchdog : IDisposable
     {
         (_client, _settings, _time, _giveUp) = (client, settings, time, giveUp);
         _lastHeard = time.GetTimestamp();
-        _timer = time.CreateTimer(_ => Watch(), null, settings.ProbeAfter, settings.ProbeAfter);
+        _timer = time.CreateTimer(_ => Watch(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
     /// <summary>Records progress: the host sent something, or accepted something.</summary>
     public void Heard() => Volatile.Write(ref _lastHeard, _time.GetTimestamp());
 
-    public void CommandStarted() => Interlocked.Increment(ref _running);
+    public void CommandStarted()
+    {
+        lock (_lock)
+        {
+            if (++_running == 1)
+            {
+                _timer.Change(_settings.ProbeAfter, Timeout.InfiniteTimeSpan);
+            }
+        }
+    }
 
-    public void CommandEnded() => Interlocked.Decrement(ref _running);
+    public void CommandEnded()
+    {
+        lock (_lock)
+        {
+            if (--_running == 0)
+            {
+                _timer.Change(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+            }
+        }
+    }
 
     /// <summary>
     /// True if there was progress recently, or if the host responds now. The check continues after a caller has stopped waiting, so a lost
     /// connection is closed in any case.
     /// </summary>
     public async Task<bool> IsAliveAsync(CancellationToken cancellationToken) =>
-        HeardLately() || await CheckAsync().WaitAsync(cancellationToken);
+        UntilCheck() > TimeSpan.Zero || await CheckAsync().WaitAsync(cancellationToken);
 
     public void Dispose() => _timer.Dispose();
 
     private void Watch()
     {
-        if (Volatile.Read(ref _running) > 0 && !HeardLately())
+        lock (_lock)
         {
-            CheckAsync().Forget();
+            if (_running == 0)
+            {
+                return;
+            }
+
+            var left = UntilCheck();
+            if (left <= TimeSpan.Zero)
+            {
+                CheckAsync().Forget();
+                left = _settings.ProbeAfter;
+            }
+
+            _timer.Change(left, Timeout.InfiniteTimeSpan);
         }
     }
 
-    private bool HeardLately() => _time.GetElapsedTime(Volatile.Read(ref _lastHeard)) < _settings.ProbeAfter;
+    private TimeSpan UntilCheck() => _settings.ProbeAfter - _time.GetElapsedTime(Volatile.Read(ref _lastHeard));
 
     /// <summary>Joins a running check, or starts one.</summary>
     private Task<bool> CheckAsync()

@@ -37,6 +37,39 @@ public sealed class SshForwardTests(SshLab lab)
         Assert.True((await session.RunAsync(SshLab.Script("true"), Token)).Succeeded);
     }
 
+    // As for the hosts behind a bastion. By itself, the pool would add two threads a second.
+    [Fact]
+    public async Task Forward_MoreConnectionsThanThePoolHasThreads_AllArrive()
+    {
+        lab.Require();
+        using var target = new TcpListener(IPAddress.Loopback, 0);
+        target.Start();
+        using var sessions = lab.Sessions();
+        await using var session = await sessions.OpenAsync(lab.Root(), Token);
+        using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(40));
+        List<(IPortForward Forward, TcpClient Near, TcpClient Far)> open = [];
+        try
+        {
+            while (open.Count < 300)
+            {
+                var forward = await session.ForwardAsync("127.0.0.1", ((IPEndPoint)target.LocalEndpoint).Port, limit.Token);
+                open.Add((forward, new TcpClient("127.0.0.1", forward.LocalPort), await target.AcceptTcpClientAsync(limit.Token)));
+            }
+
+            await open[0].Near.GetStream().WriteAsync("a"u8.ToArray(), limit.Token);
+            Assert.Equal(1, await open[0].Far.GetStream().ReadAsync(new byte[2], limit.Token));
+        }
+        finally
+        {
+            foreach (var (forward, near, far) in open)
+            {
+                near.Dispose();
+                far.Dispose();
+                await forward.DisposeAsync();
+            }
+        }
+    }
+
     [Fact]
     public async Task Forward_NobodyListensThere_ClosesTheConnection()
     {

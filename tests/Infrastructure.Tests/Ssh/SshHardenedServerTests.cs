@@ -1,7 +1,5 @@
-using System.Net.Sockets;
 using System.Security.Cryptography;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Infrastructure.Ssh;
 
 namespace ClusterPanel.Infrastructure.Tests.Ssh;
 
@@ -50,24 +48,18 @@ public sealed class SshHardenedServerTests(SshLab lab) : IDisposable
     }
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Session_ServerAsksWhetherTheClientIsAlive_StaysConnectedWithoutCommands(bool forwards)
+    [InlineData("", "aes256-gcm@openssh.com")]
+    [InlineData("Ciphers aes128-ctr,aes128-gcm@openssh.com", "aes128-gcm@openssh.com")]
+    [InlineData("Ciphers aes256-ctr", "aes256-ctr")]
+    public async Task Open_CiphersOfTheServer_PrefersGcm(string setting, string cipher)
     {
         lab.Require();
-        using var server = await lab.StartServerAsync("ClientAliveInterval 1", "ClientAliveCountMax 2");
-        await using var proxy = new CuttableProxy(server.Port);
-        using var sessions = lab.Sessions(new SshSettings { KeepAlive = TimeSpan.FromSeconds(0.3) });
-        var host = server.Host(lab.RootByKey(), lab.HostKey());
-        host.Port = proxy.Port;
-        await using var session = await sessions.OpenAsync(host, Token);
-        await using var forward = forwards ? await session.ForwardAsync("127.0.0.1", server.Port, Token) : null;
-        using var client = forward is null ? null : new TcpClient("127.0.0.1", forward.LocalPort);
+        using var server = await lab.StartServerAsync(setting, "LogLevel DEBUG1");
+        using var sessions = lab.Sessions();
 
-        await using var other = await sessions.OpenAsync(lab.Root(), Token);
-        await other.RunAsync(SshLab.Script("sleep 5"), Token);
+        await using var session = await sessions.OpenAsync(server.Host(lab.RootByKey(), lab.HostKey()), Token);
 
-        Assert.Equal(("1\n", 1), ((await session.RunAsync(SshLab.Script("echo 1"), Token)).Output, proxy.Connections));
+        await server.AssertLoggedAsync($"cipher: {cipher} ", 2);
     }
 
     [Fact]

@@ -114,8 +114,8 @@ public sealed class SshLab : IAsyncLifetime
 
     internal Host Root() => Server.Host(RootByKey(), HostKey());
 
-    internal SshHostSessions Sessions(SshSettings? settings = null) =>
-        new(_credentials, Hosts, settings ?? new SshSettings(), TimeProvider.System, NullLogger<SshHostSessions>.Instance);
+    internal SshHostSessions Sessions(SshSettings? settings = null, TimeProvider? time = null) =>
+        new(_credentials, Hosts, settings ?? new SshSettings(), time ?? TimeProvider.System, NullLogger<SshHostSessions>.Instance);
 
     internal static HostCommand Script(string script, TimeSpan? timeout = null) =>
         new("Try something", script, timeout ?? TimeSpan.FromSeconds(30));

@@ -75,7 +75,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            return await link.LendForCommandAsync(patience.Token, cancellationToken);
+            return await link.LendForCommandAsync(command.Timeout, patience.Token, cancellationToken);
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
         {

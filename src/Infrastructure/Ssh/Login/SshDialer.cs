@@ -96,6 +96,14 @@ internal sealed class SshDialer(SshSettings settings, TimeProvider time, ILogger
         var connection = new ConnectionInfo(address, port, user, methods) { Timeout = settings.AnswerTimeout };
         HostKeys.Prefer(connection, pinned);
         _sha1.Limit(connection, pinned);
+
+        // They need one pass over the data, and less memory than the library's first choice, AES-CTR with an HMAC.
+        connection.Encryptions.SetPosition("aes256-gcm@openssh.com", 0);
+        connection.Encryptions.SetPosition("aes128-gcm@openssh.com", 1);
+
+        // sshd closes the connection if these get no response (ClientAliveInterval). On the channel of a forwarded port, SSH.NET
+        // responds only to requests that it does not know.
+        connection.ChannelRequests.Remove("keepalive@openssh.com");
         var prepared = new Prepared(new SshClient(connection), connection);
         prepared.Client.HostKeyReceived += (_, e) =>
         {

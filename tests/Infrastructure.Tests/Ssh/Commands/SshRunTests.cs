@@ -163,28 +163,6 @@ public sealed class SshRunTests(SshLab lab)
     }
 
     [Fact]
-    public async Task Run_IdleConnectionDied_ConnectsAgain()
-    {
-        lab.Require();
-        await using var proxy = new CuttableProxy(lab.Server.Port);
-        using var sessions = lab.Sessions(
-            new SshSettings
-            {
-                ProbeAfter = TimeSpan.FromMilliseconds(1),
-                AnswerTimeout = TimeSpan.FromSeconds(2),
-                KeepAlive = TimeSpan.FromMinutes(1),
-            }
-        );
-        var host = lab.Root();
-        host.Port = proxy.Port;
-        await using var session = await sessions.OpenAsync(host, Token);
-        proxy.Drop();
-
-        Assert.Equal("again\n", (await session.RunAsync(SshLab.Script("echo again"), Token)).Output);
-        Assert.Equal(2, proxy.Connections);
-    }
-
-    [Fact]
     public async Task Run_ConnectionKilled_ThrowsAndTheNextCallConnectsAgain()
     {
         lab.Require();
