@@ -21,6 +21,12 @@ internal sealed class ClusterStore(
     private const string AnyServer = "kubernetes";
     private const int AnyPort = 6443;
 
+    // Compiled, because it runs before every request to a cluster's API.
+    private readonly Func<AppDbContext, Guid, CancellationToken, Task<byte[]?>> _findKubeconfig = EF.CompileAsyncQuery(
+        (AppDbContext db, Guid id, CancellationToken _) =>
+            db.ClusterSecrets.Where(r => r.ClusterId == id).Select(r => r.Kubeconfig).SingleOrDefault()
+    );
+
     public async Task<IReadOnlyList<Cluster>> ListAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
@@ -58,10 +64,7 @@ internal sealed class ClusterStore(
     public async Task<string?> FindKubeconfigVersionAsync(Guid id, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        var encrypted = await db
-            .ClusterSecrets.Where(r => r.ClusterId == id)
-            .Select(r => r.Kubeconfig)
-            .SingleOrDefaultAsync(cancellationToken);
+        var encrypted = await _findKubeconfig(db, id, cancellationToken);
         return encrypted is null ? null : Convert.ToHexStringLower(SHA256.HashData(encrypted));
     }
 

@@ -11,6 +11,16 @@ namespace ClusterPanel.Infrastructure.Persistence;
 internal sealed class CredentialStore(IDbContextFactory<AppDbContext> factory, SecretProtector protector, TimeProvider time)
     : ICredentialStore
 {
+    // Compiled, because it runs before every reading of a host.
+    private readonly Func<AppDbContext, Guid, CancellationToken, Task<Stored?>> _find = EF.CompileAsyncQuery(
+        (AppDbContext db, Guid id, CancellationToken _) =>
+            db
+                .Credentials.AsNoTracking()
+                .Where(c => c.Id == id)
+                .Join(db.CredentialSecrets, c => c.Id, s => s.CredentialId, (c, s) => new Stored(c, s.Protected))
+                .SingleOrDefault()
+    );
+
     public async Task<IReadOnlyList<Credential>> ListAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
@@ -70,12 +80,7 @@ internal sealed class CredentialStore(IDbContextFactory<AppDbContext> factory, S
     public async Task<(Credential Credential, CredentialSecrets Secrets)> OpenAsync(Guid id, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        var found = await db
-            .Credentials.AsNoTracking()
-            .Where(c => c.Id == id)
-            .Join(db.CredentialSecrets, c => c.Id, s => s.CredentialId, (c, s) => new { Credential = c, s.Protected })
-            .SingleOrDefaultAsync(cancellationToken)
-            ?? throw new NotFoundException(StoreMessages.CredentialRemoved);
+        var found = await _find(db, id, cancellationToken) ?? throw new NotFoundException(StoreMessages.CredentialRemoved);
         var json = protector.Unprotect(SecretKind.Credential, id, found.Protected);
         return (
             found.Credential,
@@ -101,4 +106,6 @@ internal sealed class CredentialStore(IDbContextFactory<AppDbContext> factory, S
             throw new ConflictException(StoreMessages.CredentialNameTaken(credential.Name), e);
         }
     }
+
+    private sealed record Stored(Credential Credential, byte[] Protected);
 }

@@ -10,6 +10,11 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
 {
     private readonly ListedHosts _listed = new();
 
+    // Compiled, because it runs before every reading of a host.
+    private readonly Func<AppDbContext, Guid, CancellationToken, Task<Host?>> _find = EF.CompileAsyncQuery(
+        (AppDbContext db, Guid id, CancellationToken _) => db.Hosts.AsNoTracking().SingleOrDefault(h => h.Id == id)
+    );
+
     public async Task<IReadOnlyList<Host>> ListAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
@@ -20,7 +25,7 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
     public async Task<Host?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        return await db.Hosts.AsNoTracking().SingleOrDefaultAsync(h => h.Id == id, cancellationToken);
+        return await _find(db, id, cancellationToken);
     }
 
     public async Task AddAsync(IReadOnlyCollection<Host> hosts, AuditEntry entry, CancellationToken cancellationToken)
