@@ -63,6 +63,7 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     public IReadOnlyList<NodeDrift> Drift(ClusterSpec spec)
     {
         var drift = new List<NodeDrift>();
+        var withoutEtcd = Health?.MastersWithoutEtcd(spec).ToList() ?? [];
         foreach (var member in spec.Members)
         {
             var hostDrift = Health?.Drift.FirstOrDefault(d => d.Node.HostId == member.HostId);
@@ -79,7 +80,7 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
                 what.Insert(0, MonitoringMessages.NodeMissing);
             }
 
-            if (Health?.MastersWithoutEtcd(spec).Contains(member) == true)
+            if (withoutEtcd.Contains(member))
             {
                 what.Add(MonitoringMessages.EtcdMemberMissing);
             }

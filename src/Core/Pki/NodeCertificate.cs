@@ -50,7 +50,7 @@ public sealed record NodeCertificate(
     /// The end of the CA's validity, or null if it is unknown. No certificate is valid for longer than its CA.
     /// </param>
     public bool IsShort(int years, DateTimeOffset? authority) =>
-        RenewedAs is not null && !InMemory && Validity.IsShort(Begins, Ends, years, authority);
+        !InMemory && Validity.IsShort(Begins, Ends, years, authority) && RenewedAs is not null;
 
     /// <summary>True if the panel warns about the certificate.</summary>
     /// <param name="now">The current time.</param>
