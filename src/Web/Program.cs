@@ -32,6 +32,7 @@ try
         );
     }
 
+    UnusedMemory.LimitNativeHeaps();
     var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = ContentRoot.Of(args) });
     builder.WebHost.UseStaticWebAssets();
     builder.Configuration.AddCommandLine(args, new Dictionary<string, string> { ["--listen"] = "Panel:Listen" });

@@ -18,8 +18,21 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
     private const long Worthwhile = 16 * MiB;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
+    private static readonly bool HasGlibc = NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out _);
     private long _allocated;
     private long _kept;
+
+    /// <summary>
+    /// Lets all threads share two native heaps. glibc would create eight for each core, whose gaps it cannot return. Call it at the start.
+    /// </summary>
+    public static void LimitNativeHeaps()
+    {
+        const int ArenaMax = -8;
+        if (HasGlibc)
+        {
+            _ = SetNativeHeapOption(ArenaMax, 2);
+        }
+    }
 
     /// <summary>True if a collection is worth its pause of some 100 ms. Call it once a minute.</summary>
     /// <param name="allocated">Bytes that the panel has allocated since its start.</param>
@@ -37,7 +50,6 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var canTrim = NativeLibrary.TryGetExport(NativeLibrary.GetMainProgramHandle(), "malloc_trim", out _);
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
@@ -47,7 +59,7 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
                 Collected(GC.GetTotalMemory(forceFullCollection: false));
             }
 
-            if (canTrim)
+            if (HasGlibc)
             {
                 _ = TrimNativeHeap(0);
             }
@@ -58,4 +70,8 @@ internal sealed class UnusedMemory(TimeProvider time) : BackgroundService
     [DllImport("libc", EntryPoint = "malloc_trim")]
     [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
     private static extern int TrimNativeHeap(nuint keep);
+
+    [DllImport("libc", EntryPoint = "mallopt")]
+    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
+    private static extern int SetNativeHeapOption(int option, int value);
 }
