@@ -107,6 +107,7 @@ async Task<PanelProcess> StartAsync(string name, int clusters, bool hasDefaults)
     // The panel inherits them. They take precedence over the panel's own choice.
     Environment.SetEnvironmentVariable("DOTNET_gcServer", hasDefaults ? "1" : null);
     Environment.SetEnvironmentVariable("DOTNET_GCGen0MaxBudget", hasDefaults ? "0" : null);
+    Environment.SetEnvironmentVariable("DOTNET_GCConserveMemory", hasDefaults ? "0" : null);
     var panel = new PanelProcess(data, null);
     await panel.StartAsync();
     return panel;
