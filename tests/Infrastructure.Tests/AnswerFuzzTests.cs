@@ -1,10 +1,9 @@
 using System.IO.Compression;
+using System.Text.Json;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Infrastructure.Clusters;
 using ClusterPanel.Infrastructure.Packages;
-using k8s;
-using k8s.Models;
 
 namespace ClusterPanel.Infrastructure.Tests;
 
@@ -56,16 +55,10 @@ public sealed class AnswerFuzzTests : IDisposable
         Mutations.Check([ClusterConfiguration], text => KubeadmConfig.Parse("m1", text));
 
     [Fact]
-    public void Nodes_AnyAnswer_AreReadOrRefused() =>
-        Mutations.Check([Nodes], json =>
-            NodeStates.Of("m1", HostAnswer.Read("m1", "The answer", () => KubernetesJson.Deserialize<V1NodeList>(json)))
-        );
+    public void Nodes_AnyAnswer_AreReadOrRefused() => Mutations.Check([Nodes], json => NodeStates.Of("m1", NodeList(json)));
 
     [Fact]
-    public void Labels_AnyAnswer_AreReadOrRefused() =>
-        Mutations.Check([Nodes], json =>
-            NodeStates.Labels("m1", HostAnswer.Read("m1", "The answer", () => KubernetesJson.Deserialize<V1NodeList>(json)))
-        );
+    public void Labels_AnyAnswer_AreReadOrRefused() => Mutations.Check([Nodes], json => NodeStates.Labels("m1", NodeList(json)));
 
     [Fact]
     public void Package_AnyContent_IsReadOrRefused()
@@ -121,4 +114,9 @@ public sealed class AnswerFuzzTests : IDisposable
             }
         });
     }
+
+    private static ApiList<ApiNode> NodeList(string json) =>
+        HostAnswer.Read("m1", "The answer", () =>
+            JsonSerializer.Deserialize<ApiList<ApiNode>>(json, JsonSerializerOptions.Web) ?? throw new JsonException()
+        );
 }

@@ -9,9 +9,6 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
-using k8s;
-using k8s.Autorest;
-using k8s.Models;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Clusters;
@@ -32,6 +29,8 @@ internal sealed class ClusterApi(
     /// minutes, and a login for each request would cost more than the request.
     /// </summary>
     public static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(5);
+
+    private const string Nodes = "/api/v1/nodes";
 
     private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(5);
@@ -82,18 +81,13 @@ internal sealed class ClusterApi(
             {
                 try
                 {
-                    // As text: the library omits null, and null is the value that removes the field. Without the mark of a stopped
-                    // maintenance, the next one does not uncordon a node that a user has cordoned.
+                    // Without the mark of a stopped maintenance, the next one does not uncordon a node that a user has cordoned.
                     var patch = schedulable
                         ? """{"spec":{"unschedulable":null}}"""
                         : $$$"""{"metadata":{"annotations":{"{{{MaintenanceLimits.CordonMark}}}":null}},"spec":{"unschedulable":true}}""";
-                    await connection.Client.CoreV1.PatchNodeAsync(
-                        new V1Patch(patch, V1Patch.PatchType.MergePatch),
-                        node,
-                        cancellationToken: stop
-                    );
+                    await connection.Client.PatchAsync($"{Nodes}/{Uri.EscapeDataString(node)}", patch, stop);
                 }
-                catch (HttpOperationException e) when (e.Response.StatusCode == HttpStatusCode.NotFound)
+                catch (HttpRequestException e) when (e.StatusCode == HttpStatusCode.NotFound)
                 {
                     return false;
                 }
@@ -231,7 +225,7 @@ internal sealed class ClusterApi(
                     kubeconfig,
                     session,
                     forward,
-                    ApiClient.Create(kubeconfig, spec.ApiServerName, spec.ApiServerPort, forward.LocalPort)
+                    new(spec.ApiServerName, spec.ApiServerPort, ApiClient.ThroughPort(kubeconfig, forward.LocalPort))
                 );
             }
             catch
@@ -243,13 +237,7 @@ internal sealed class ClusterApi(
         catch (ForwardingForbiddenException)
         {
             var requests = new RequestsFromHost(session, master.Address, kubeconfig);
-            return new ClusterConnection(
-                master.HostName,
-                kubeconfig,
-                session,
-                null,
-                ApiClient.Create(spec.ApiServerName, spec.ApiServerPort, requests)
-            );
+            return new ClusterConnection(master.HostName, kubeconfig, session, null, new(spec.ApiServerName, spec.ApiServerPort, requests));
         }
         catch
         {
@@ -271,7 +259,7 @@ internal sealed class ClusterApi(
 
     private async Task<ClusterState> ListAsync(ClusterSpec spec, ClusterConnection connection, CancellationToken cancellationToken)
     {
-        var list = await connection.Client.CoreV1.ListNodeAsync(cancellationToken: cancellationToken);
+        var list = await connection.Client.GetAsync<ApiList<ApiNode>>(Nodes, cancellationToken);
         var nodes = NodeStates.Of(connection.Master, list);
         if (!NodeStates.AreKnown(spec, nodes))
         {
@@ -287,7 +275,7 @@ internal sealed class ClusterApi(
         CancellationToken cancellationToken
     )
     {
-        var list = await connection.Client.CoreV1.ListNodeAsync(cancellationToken: cancellationToken);
+        var list = await connection.Client.GetAsync<ApiList<ApiNode>>(Nodes, cancellationToken);
         var labels = NodeStates.Labels(connection.Master, list);
         return NodeStates.CleanLabels(spec, labels, await ReadRedactorAsync(spec, cancellationToken));
     }
@@ -328,14 +316,11 @@ internal sealed class ClusterApi(
         {
             HostException or FormatException => e.Reason,
             OperationCanceledException => ClusterApiMessages.TimedOut(ResponseTimeout.TotalSeconds),
-            HttpOperationException { Response.StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } =>
+            HttpRequestException { StatusCode: HttpStatusCode.Unauthorized or HttpStatusCode.Forbidden } =>
                 ClusterApiMessages.KubeconfigRejected,
-            HttpOperationException refused => ClusterApiMessages.RequestRefused(
-                (int)refused.Response.StatusCode,
-                refused.Response.StatusCode
-            ),
+            HttpRequestException { StatusCode: { } status } => ClusterApiMessages.RequestRefused((int)status, status),
             HttpRequestException { InnerException: AuthenticationException } => ClusterApiMessages.CertificateForeign,
-            HttpRequestException => ClusterApiMessages.ConnectionRefused,
+            HttpRequestException or IOException => ClusterApiMessages.ConnectionRefused,
             JsonException => ClusterApiMessages.ResponseNotJson,
             _ => e.Reason,
         };

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Pki;
-using k8s;
 
 namespace ClusterPanel.Infrastructure.Clusters;
 
@@ -12,14 +11,14 @@ internal sealed class ClusterConnection(
     AdminKubeconfig kubeconfig,
     IHostSession session,
     IPortForward? forward,
-    Kubernetes client
+    ApiClient client
 ) : IAsyncDisposable
 {
     public string Master => master;
 
     public AdminKubeconfig Kubeconfig => kubeconfig;
 
-    public Kubernetes Client => client;
+    public ApiClient Client => client;
 
     public async ValueTask DisposeAsync()
     {

@@ -2,7 +2,6 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
-using k8s;
 using YamlDotNet.Serialization;
 
 namespace ClusterPanel.Infrastructure.Clusters;
@@ -17,10 +16,10 @@ internal static class KubeadmConfig
     private static readonly IDeserializer Deserializer = new DeserializerBuilder().Build();
 
     /// <exception cref="HostAnswerException">The ConfigMap has another format than kubeadm's.</exception>
-    public static async Task<RunningConfiguration> ReadAsync(string master, IKubernetes client, CancellationToken cancellationToken)
+    public static async Task<RunningConfiguration> ReadAsync(string master, ApiClient client, CancellationToken cancellationToken)
     {
-        var map = await client.CoreV1.ReadNamespacedConfigMapAsync("kubeadm-config", "kube-system", cancellationToken: cancellationToken);
-        return Parse(master, map.Data?.TryGetValue("ClusterConfiguration", out var text) == true ? text : "");
+        var map = await client.GetAsync<ApiConfigMap>("/api/v1/namespaces/kube-system/configmaps/kubeadm-config", cancellationToken);
+        return Parse(master, map.Data?.GetValueOrDefault("ClusterConfiguration") ?? "");
     }
 
     /// <exception cref="HostAnswerException">The text has another format than kubeadm's.</exception>

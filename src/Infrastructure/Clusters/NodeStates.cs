@@ -3,7 +3,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
-using k8s.Models;
 
 namespace ClusterPanel.Infrastructure.Clusters;
 
@@ -26,9 +25,11 @@ internal static class NodeStates
     // Kubernetes supports up to 5,000 nodes: https://kubernetes.io/docs/setup/best-practices/cluster-large/
     private const int MaxNodes = 5000;
 
+    private static readonly Dictionary<string, string?> NoLabels = [];
+
     /// <summary>Converts the list that <paramref name="master"/> returned, and sorts it by name.</summary>
     /// <exception cref="HostAnswerException">The list is invalid.</exception>
-    public static IReadOnlyList<NodeState> Of(string master, V1NodeList list) =>
+    public static IReadOnlyList<NodeState> Of(string master, ApiList<ApiNode> list) =>
         HostAnswer.Read(master, ClusterApiMessages.NodeList, () =>
             HostAnswer
                 .List(ClusterApiMessages.ListItems, (list.Items ?? []).Select(Of), MaxNodes)
@@ -70,7 +71,7 @@ internal static class NodeStates
 
     /// <summary>The labels and taints of the nodes in the list that <paramref name="master"/> returned, by the nodes' names.</summary>
     /// <exception cref="HostAnswerException">The list is invalid.</exception>
-    public static IReadOnlyDictionary<string, IReadOnlyList<string>> Labels(string master, V1NodeList list) =>
+    public static IReadOnlyDictionary<string, IReadOnlyList<string>> Labels(string master, ApiList<ApiNode> list) =>
         HostAnswer.Read(master, ClusterApiMessages.NodeList, () =>
             HostAnswer
                 .List(ClusterApiMessages.ListItems, list.Items ?? [], MaxNodes)
@@ -104,9 +105,9 @@ internal static class NodeStates
     private static bool IsKnown(string text, HashSet<string> known) =>
         known.Contains(text) || (KubernetesVersion.TryParse(text, out var version) && version.ToString() == text);
 
-    private static NodeState Of(V1Node node)
+    private static NodeState Of(ApiNode node)
     {
-        var labels = node.Metadata?.Labels ?? new Dictionary<string, string>();
+        var labels = node.Metadata?.Labels ?? NoLabels;
         var ready = node.Status?.Conditions?.FirstOrDefault(c => c.Type == "Ready");
 
         // The label was "master" before 1.20, both until 1.23, and is only "control-plane" since 1.24.
@@ -125,7 +126,7 @@ internal static class NodeStates
             },
             Text(ClusterApiMessages.KubeletVersion, node.Status?.NodeInfo?.KubeletVersion),
             Text(ClusterApiMessages.NodeAddress, node.Status?.Addresses?.FirstOrDefault(a => a.Type == "InternalIP")?.Address),
-            ready?.LastTransitionTime is { } since ? new DateTimeOffset(DateTime.SpecifyKind(since, DateTimeKind.Utc)) : null,
+            ready?.LastTransitionTime?.ToUniversalTime(),
             node.Spec?.Unschedulable != true
         )
         {
@@ -134,7 +135,7 @@ internal static class NodeStates
         };
     }
 
-    private static NodeTroubles Of(V1NodeCondition condition) =>
+    private static NodeTroubles Of(ApiCondition condition) =>
         condition.Type switch
         {
             "MemoryPressure" => NodeTroubles.MemoryPressure,
@@ -145,7 +146,7 @@ internal static class NodeStates
         };
 
     // As kubectl's list of nodes shows them.
-    private static string Roles(IDictionary<string, string> labels)
+    private static string Roles(IReadOnlyDictionary<string, string?> labels)
     {
         var roles = labels
             .Select(l => NodeLabel.RoleOf(l.Key, l.Value ?? ""))
@@ -155,14 +156,9 @@ internal static class NodeStates
         return HostAnswer.Text(ClusterApiMessages.NodeRoles, string.Join(',', roles.DefaultIfEmpty(NoRole)), MaxRolesLength);
     }
 
-    private static IReadOnlyList<string> Labels(V1Node node)
+    private static IReadOnlyList<string> Labels(ApiNode node)
     {
-        var labels = (node.Metadata?.Labels ?? new Dictionary<string, string>()).Select(l => new NodeLabel(
-            l.Key,
-            l.Value ?? "",
-            null,
-            false
-        ));
+        var labels = (node.Metadata?.Labels ?? NoLabels).Select(l => new NodeLabel(l.Key, l.Value ?? "", null, false));
         var taints = (node.Spec?.Taints ?? []).Select(t => new NodeLabel(t.Key ?? "", t.Value ?? "", t.Effect ?? "", false));
         return HostAnswer.List(
             ClusterApiMessages.NodeLabels,

@@ -1,9 +1,6 @@
 using System.Text.Json;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Monitoring;
-using k8s;
-using k8s.Autorest;
-using k8s.Models;
 
 namespace ClusterPanel.Infrastructure.Clusters;
 
@@ -11,13 +8,13 @@ namespace ClusterPanel.Infrastructure.Clusters;
 internal static class SystemWorkloads
 {
     // The API server then responds from its cache, and does not ask etcd.
-    private const string Cached = "0";
+    private const string Cached = "resourceVersion=0";
 
     private const int MaxWorkloads = 20;
     private const int MaxPods = 100_000;
 
     /// <summary>The workloads, or null if the API server refuses to list them.</summary>
-    public static async Task<IReadOnlyList<SystemWorkload>?> ReadAsync(ClusterSpec spec, Kubernetes client, CancellationToken stop)
+    public static async Task<IReadOnlyList<SystemWorkload>?> ReadAsync(ClusterSpec spec, ApiClient client, CancellationToken stop)
     {
         try
         {
@@ -40,7 +37,7 @@ internal static class SystemWorkloads
 
             return workloads;
         }
-        catch (Exception e) when (e is HttpOperationException or JsonException or InvalidDataException)
+        catch (Exception e) when (e is HttpRequestException { StatusCode: not null } or JsonException or InvalidDataException)
         {
             return null;
         }
@@ -48,49 +45,47 @@ internal static class SystemWorkloads
 
     private static int Count(int? pods) => Math.Clamp(pods ?? 0, 0, MaxPods);
 
-    private static async Task<IEnumerable<Pods>> ListAsync(Kubernetes client, CancellationToken stop)
+    private static async Task<IEnumerable<Pods>> ListAsync(ApiClient client, CancellationToken stop)
     {
-        var dns = await client.AppsV1.ListNamespacedDeploymentAsync(
-            "kube-system",
-            labelSelector: "k8s-app=kube-dns",
-            resourceVersion: Cached,
-            cancellationToken: stop
+        var dns = await client.GetAsync<ApiList<ApiWorkload>>(
+            $"/apis/apps/v1/namespaces/kube-system/deployments?labelSelector=k8s-app%3Dkube-dns&{Cached}",
+            stop
         );
-        var sets = await client.AppsV1.ListDaemonSetForAllNamespacesAsync(resourceVersion: Cached, cancellationToken: stop);
+        var sets = await client.GetAsync<ApiList<ApiWorkload>>($"/apis/apps/v1/daemonsets?{Cached}", stop);
         return Enumerable.Concat(
             from d in dns.Items ?? []
-            select new Pods(SystemWorkloadKind.Dns, d.Namespace(), d.Spec?.Selector, d.Spec?.Replicas, d.Status?.ReadyReplicas),
+            select new Pods(SystemWorkloadKind.Dns, d, d.Spec?.Replicas, d.Status?.ReadyReplicas),
             from s in sets.Items ?? []
             let kind = KindOf(s)
             where kind is not null && s.Status?.DesiredNumberScheduled > 0
-            select new Pods(kind.Value, s.Namespace(), s.Spec?.Selector, s.Status.DesiredNumberScheduled, s.Status.NumberReady)
+            select new Pods(kind.Value, s, s.Status?.DesiredNumberScheduled, s.Status?.NumberReady)
         );
     }
 
     // Whatever its name and its namespace are, a pod network writes its configuration to the host.
-    private static SystemWorkloadKind? KindOf(V1DaemonSet set) =>
-        set.Metadata is { Name: "kube-proxy", NamespaceProperty: "kube-system" } ? SystemWorkloadKind.KubeProxy
+    private static SystemWorkloadKind? KindOf(ApiWorkload set) =>
+        set.Metadata is { Name: "kube-proxy", Namespace: "kube-system" } ? SystemWorkloadKind.KubeProxy
         : set.Spec?.Template?.Spec?.Volumes?.Any(v => v.HostPath?.Path?.Contains("cni/net.d", StringComparison.Ordinal) == true) == true
             ? SystemWorkloadKind.PodNetwork
         : null;
 
-    private static async Task<IEnumerable<string?>> FindFailingNodesAsync(Kubernetes client, Pods pods, CancellationToken stop)
+    private static async Task<IEnumerable<string?>> FindFailingNodesAsync(ApiClient client, Pods pods, CancellationToken stop)
     {
-        if (pods.Selector?.MatchLabels is not { Count: > 0 } labels)
+        if (pods.Owner.Spec?.Selector?.MatchLabels is not { Count: > 0 } labels)
         {
             return [];
         }
 
-        var list = await client.CoreV1.ListPodForAllNamespacesAsync(
-            fieldSelector: $"metadata.namespace={pods.Namespace}",
-            labelSelector: string.Join(',', labels.Select(l => $"{l.Key}={l.Value}")),
-            resourceVersion: Cached,
-            cancellationToken: stop
+        var inNamespace = Uri.EscapeDataString($"metadata.namespace={pods.Owner.Metadata?.Namespace}");
+        var labeled = Uri.EscapeDataString(string.Join(',', labels.Select(l => $"{l.Key}={l.Value}")));
+        var list = await client.GetAsync<ApiList<ApiPod>>(
+            $"/api/v1/pods?fieldSelector={inNamespace}&labelSelector={labeled}&{Cached}",
+            stop
         );
         return (list.Items ?? [])
             .Where(p => p.Status?.Conditions?.Any(c => c is { Type: "Ready", Status: "True" }) != true)
             .Select(p => p.Spec?.NodeName);
     }
 
-    private sealed record Pods(SystemWorkloadKind Kind, string? Namespace, V1LabelSelector? Selector, int? Wanted, int? Ready);
+    private sealed record Pods(SystemWorkloadKind Kind, ApiWorkload Owner, int? Wanted, int? Ready);
 }

@@ -44,7 +44,7 @@ public sealed class ClusterApiConnectionTests : IDisposable
     public async Task Read_ResponseWithoutEnd_UsesTheNextMaster()
     {
         await using var flood = await _bench.StartAsync("m1");
-        flood.Nodes = new string(' ', BoundedAnswers.Longest + 1);
+        flood.Nodes = new string(' ', BoundedAnswer.Longest + 1);
         await using var second = await _bench.StartAsync("m2");
         await using var reader = _bench.Reader();
 

@@ -14,7 +14,7 @@ namespace ClusterPanel.Infrastructure.Clusters;
 /// <param name="session">The session to the master.</param>
 /// <param name="address">The master's address, at which its API server listens.</param>
 /// <param name="kubeconfig">The administrator's credentials. Only root can read them on the host, and only during a request.</param>
-internal sealed class RequestsFromHost(IHostSession session, string address, AdminKubeconfig kubeconfig) : DelegatingHandler
+internal sealed class RequestsFromHost(IHostSession session, string address, AdminKubeconfig kubeconfig) : HttpMessageHandler
 {
     // curl itself ends after 5 s. Writing the input takes little time.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);

@@ -1,0 +1,3 @@
+namespace ClusterPanel.Infrastructure.Clusters;
+
+internal sealed record ApiCondition(string? Type, string? Status, DateTimeOffset? LastTransitionTime);

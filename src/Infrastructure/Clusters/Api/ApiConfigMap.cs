@@ -1,0 +1,3 @@
+namespace ClusterPanel.Infrastructure.Clusters;
+
+internal sealed record ApiConfigMap(IReadOnlyDictionary<string, string?>? Data);
