@@ -41,7 +41,7 @@ public sealed class SshIdleConnectionTests(SshLab lab)
         using var sessions = lab.Sessions(
             new SshSettings
             {
-                ProbeAfter = TimeSpan.FromMilliseconds(1),
+                ProbeAfter = TimeSpan.Zero,
                 AnswerTimeout = TimeSpan.FromSeconds(3),
                 KeepAlive = TimeSpan.FromMinutes(1),
             }
