@@ -32,24 +32,19 @@ public sealed class SshIdleConnectionTests(SshLab lab)
 
     // The first command has less time than it takes to notice the loss.
     [Theory]
-    [InlineData(2)]
+    [InlineData(5)]
     [InlineData(30)]
     public async Task Run_ConnectionDied_ConnectsAgain(int seconds)
     {
         lab.Require();
         await using var proxy = new CuttableProxy(lab.Server.Port);
-        using var sessions = lab.Sessions(
-            new SshSettings
-            {
-                ProbeAfter = TimeSpan.Zero,
-                AnswerTimeout = TimeSpan.FromSeconds(3),
-                KeepAlive = TimeSpan.FromMinutes(1),
-            }
-        );
+        var time = new SkippingTime();
+        using var sessions = lab.Sessions(new SshSettings { AnswerTimeout = TimeSpan.FromSeconds(6) }, time);
         var host = lab.Root();
         host.Port = proxy.Port;
         await using var session = await sessions.OpenAsync(host, Token);
         proxy.Drop();
+        time.SkippedSeconds = 60;
 
         Assert.Equal("again\n", (await session.RunAsync(SshLab.Script("echo again", TimeSpan.FromSeconds(seconds)), Token)).Output);
         Assert.Equal(2, proxy.Connections);
@@ -72,5 +67,13 @@ public sealed class SshIdleConnectionTests(SshLab lab)
 
         Assert.Equal("1\n", (await session.RunAsync(SshLab.Script("echo 1"), Token)).Output);
         await server.AssertLoggedAsync("Accepted publickey");
+    }
+
+    // Its timers are real, like those of SSH.NET.
+    private sealed class SkippingTime : TimeProvider
+    {
+        public int SkippedSeconds { get; set; }
+
+        public override long GetTimestamp() => base.GetTimestamp() + (SkippedSeconds * TimestampFrequency);
     }
 }
