@@ -67,10 +67,10 @@ if [ ! -e "$work/restored" ]; then
     start
     within 180 applied || { echo "etcd does not start: see its log in /var/log/pods" >&2; exit 1; }
   fi
-  # etcd's container has the program of the same version: etcdutl, or etcdctl before 3.5.
+  # etcd's container has the program of the same version: etcdutl, or etcdctl before 3.5. A user's etcd has its own network.
   tool=
   for program in $(
-    pgrep -x etcd | sed 's:.*:/proc/&/root/usr/local/bin/etcdutl /proc/&/root/usr/local/bin/etcdctl:'
+    pgrep --ns $$ --nslist net -x etcd | sed 's:.*:/proc/&/root/usr/local/bin/etcdutl /proc/&/root/usr/local/bin/etcdctl:'
   ) "$(command -v etcdutl)" "$(command -v etcdctl)"; do
     [ -f "$program" ] || continue
     cp "$program" "$work/tool"

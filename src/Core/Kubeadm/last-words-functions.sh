@@ -1,6 +1,7 @@
 ## "pod_words FILE" and "kubelet_words FILE" print a line for each start of a static pod or of kubelet that has logged since FILE was
 ## written: the program, the start and its last words, separated by tabs. "configuration_error COUNT" reads such lines, and prints the
 ## error if COUNT starts of a program have ended with the same one.
+. static-pod-names-functions.sh
 # The last words are the line with which a program gives up, which its usage or a stack trace can follow. Old programs do not mark it:
 # it is then their last line, and not in the format of their log.
 last_words='
@@ -22,10 +23,8 @@ last_words='
   END { for (start in words) print start "\t" words[start] }'
 # Reads the files, because not every host has crictl. With Docker, they are links to JSON.
 pod_words() {
-  for program in etcd kube-apiserver kube-controller-manager kube-scheduler; do
-    set -- "$@" /var/log/pods/kube-system_"$program"-*/"$program"/*.log
-  done
-  (mark=$1; shift; find -L "$@" -newer "$mark" 2>/dev/null) | awk "$last_words"'
+  for program in etcd kube-apiserver kube-controller-manager kube-scheduler; do static_logs "$program"; done |
+    xargs -I LOG find -L LOG -newer "$1" 2>/dev/null | awk "$last_words"'
     {
       parts = split($0, path, "/")
       # A program that logs more has accepted its configuration.

@@ -1,9 +1,18 @@
-## "running NAME" prints the IDs of running containers with that name. "inside NAME COMMAND..." runs a command in the newest one.
+## "running NAME" prints the IDs of the running containers of that static pod, and takes further options of "ps".
+## "inside NAME COMMAND..." runs a command in the newest one.
+. static-pod-names-functions.sh
 # Not every package contains crictl, and it reaches Docker only through kubelet, which may be stopped.
 with_docker() { grep -qs -e '--network-plugin=cni' /var/lib/kubelet/kubeadm-flags.env; }
 running() {
-  if with_docker; then docker ps -q --filter "label=io.kubernetes.container.name=$1" 2>/dev/null
-  else crictl ps --name "^$1\$" -q 2>/dev/null; fi
+  static_pods "$1" | (
+    name=$1 runtime=crictl by=--label=
+    shift
+    if with_docker; then runtime=docker by=--filter=label=; fi
+    while read -r pod; do
+      ${ps_limit:+timeout "$ps_limit"} "$runtime" ps -q "$@" "${by}io.kubernetes.pod.namespace=kube-system" \
+        "${by}io.kubernetes.pod.name=$pod" "${by}io.kubernetes.container.name=$name" 2>/dev/null </dev/null
+    done
+  )
 }
 inside() {
   in=$(running "$1" | head -n 1)

@@ -23,7 +23,7 @@ public sealed partial class OldProgramsTests
         swapoff a
         modprobe anqr
         sysctl enpqw
-        pgrep Paflnox
+        pgrep Paflnox ns nslist
         grep ABCEFHLacefhilmnoqrsvwx
         sed Eeinru
         tar COTcfhprtvxz exclude no-same-owner strip-components wildcards

@@ -6,7 +6,7 @@ limit=3s
 echo "own $(etcd endpoint status -w json 2>/dev/null)"
 # Up to 3.5, an etcd that restarted without a quorum serves no client (etcd-io/etcd#13524), but it has logged its commit index.
 echo "logged $(
-  find /var/log/pods/kube-system_etcd-*/etcd -name '*.log' -printf '%T@ %p\n' 2>/dev/null | sort -n | cut -d ' ' -f 2- | xargs -r cat |
+  static_logs etcd | xargs -I LOG find LOG -printf '%T@ %p\n' 2>/dev/null | sort -n | cut -d ' ' -f 2- | xargs -r cat |
     sed -n '
       s/.*restarting member .* at commit index \([0-9]*\).*/\1/p
       s/.*restarting local member.*commit-index[^0-9]*\([0-9]*\).*/\1/p' | tail -n 1

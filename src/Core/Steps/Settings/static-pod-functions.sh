@@ -24,14 +24,16 @@ last_words_of() {
 # While a pod has an ended container, kubelet delays the next one for up to five minutes. crictl removes them with their sandbox.
 remove_ended() {
   if with_docker; then
-    docker ps -aq --filter status=exited --filter "label=io.kubernetes.container.name=$1" | xargs -r docker rm
+    running "$1" -a --filter status=exited | xargs -r docker rm
   else
-    cut -d _ -f 2 earlier-logs | sort -u | while read -r name; do crictl pods -q --name "^$name\$"; done | xargs -r crictl rmp -f
+    static_pods "$1" | while read -r name; do
+      crictl pods -q --label io.kubernetes.pod.namespace=kube-system --label "io.kubernetes.pod.name=$name"
+    done | xargs -r crictl rmp -f
   fi > /dev/null 2>&1
 }
 switch() {
   old=$(running "$1" | head -n 1) began=$(date +%s) patience=45 healthy=0 silent=0 reason="the manifest of $1 cannot be written"
-  printf '%s\n' /var/log/pods/kube-system_"$1"-*/"$1"/*.log > earlier-logs
+  static_logs "$1" > earlier-logs
   : > watching
   : > starts
   same_pod=

@@ -19,6 +19,7 @@ public sealed class RejectedConfigurationShellTests : IDisposable
     {
         File.SetLastWriteTimeUtc(_box.Folder.Write("mark", ""), DateTime.UtcNow.AddMinutes(-1));
         Directory.CreateDirectory(_box.Folder[Logs]);
+        _box.Folder.Program("uname", "echo h1\n");
     }
 
     public void Dispose() => _box.Dispose();

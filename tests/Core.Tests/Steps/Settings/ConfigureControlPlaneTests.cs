@@ -145,6 +145,7 @@ public sealed class ConfigureControlPlaneTests : IDisposable
     private void Master(string flag)
     {
         const string Logs = "var/log/pods/kube-system_kube-apiserver-h1_1/kube-apiserver";
+        _box.Folder.Program("uname", "echo h1\n");
         _box.Folder.Write(Manifest, Old);
         _box.Folder.Write("etc/kubernetes/manifests/etcd.yaml", "kind: Pod\n");
         _box.Folder.Program("unshare", $"cp etc/kubernetes/manifests/* new; echo '{flag}' >> new/kube-apiserver.yaml\n");

@@ -159,6 +159,7 @@ public sealed class UpgradeShellTests : IDisposable
     public async Task Upgrade_StaticPodRejectsItsConfiguration_StopsKubeadmAndGoesBack(string program, string etcd)
     {
         Master();
+        _box.Folder.Program("uname", "echo h1\n");
         var logs = Directory.CreateDirectory(_box.Folder[$"var/log/pods/kube-system_{program}-h1_1/{program}"]).FullName;
         Kubeadm(
             $"""
