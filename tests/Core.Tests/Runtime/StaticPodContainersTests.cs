@@ -11,7 +11,13 @@ public sealed class StaticPodContainersTests : IDisposable
     private const string Flags = "var/lib/kubelet/kubeadm-flags.env";
 
     // The ID, the namespace and the pod.
-    private static readonly string[] Containers = ["a shop etcd-h1", "b kube-system etcd-0", "c kube-system etcd-h1-x", "own kube-system etcd-h1"];
+    private static readonly string[] Containers =
+    [
+        "a shop etcd-h1",
+        "b kube-system etcd-0",
+        "c kube-system etcd-h1-x",
+        "own kube-system etcd-h1",
+    ];
 
     private readonly Sandbox _box = new();
 
@@ -68,7 +74,10 @@ public sealed class StaticPodContainersTests : IDisposable
             DateTimeOffset.UnixEpoch.AddYears(1),
             [1]
         );
-        _box.Folder.Write("var/lib/kubelet/pki/kubelet-client-current.pem", $"{certificate.ExportCertificatePem()}\n{key.ExportECPrivateKeyPem()}\n");
+        _box.Folder.Write(
+            "var/lib/kubelet/pki/kubelet-client-current.pem",
+            $"{certificate.ExportCertificatePem()}\n{key.ExportECPrivateKeyPem()}\n"
+        );
         _box.Folder.Program("uname", "echo other\n");
 
         Assert.Equal($"etcd-other\netcd-{node}\n", await RunAsync("static_pods etcd"));
@@ -87,5 +96,9 @@ public sealed class StaticPodContainersTests : IDisposable
     }
 
     private async Task<string> RunAsync(string commands) =>
-        (await _box.RunAsync($"set -eu\n{ShellScript.Text("container-functions")}\n{ShellScript.Text("container-log-functions")}\n{commands}")).Output;
+        (
+            await _box.RunAsync(
+                $"set -eu\n{ShellScript.Text("container-functions")}\n{ShellScript.Text("container-log-functions")}\n{commands}"
+            )
+        ).Output;
 }

@@ -7,6 +7,9 @@ namespace ClusterPanel.Core.Tests.Upgrades;
 /// <summary>Runs the scripts that read a cluster for the checks, with the output of a kubectl of the test.</summary>
 public sealed class CheckShellTests : IDisposable
 {
+    private const string From = "Error from server ";
+    private const string Quota = From + "(Forbidden): pods web-a is forbidden: exceeded quota: q, requested: cpu=1, ";
+
     private readonly Sandbox _box = new();
 
     public void Dispose() => _box.Dispose();
@@ -76,6 +79,35 @@ public sealed class CheckShellTests : IDisposable
     }
 
     [Fact]
+    public async Task ImmovablePods_OldApiServerAndGeneratedName_FindsNothing()
+    {
+        // This is how 1.17 answers.
+        const string Create = $"""
+            if grep -q '"generateName": "web'; then echo '{From}(ServerTimeout): please try again.'
+            else echo '{From}(AlreadyExists): web-a'; fi
+            """;
+
+        Assert.Equal("", await AskAsync("/pods?", Create));
+    }
+
+    [Theory]
+    [InlineData("/pods?", From + "(ServerTimeout): No API token found for service account", "unasked")]
+    [InlineData("/pods?", From + "(ServiceUnavailable): the server is currently unable to handle the request", "unasked")]
+    [InlineData("/pods?", From + "(InternalError): Internal error occurred: resource quota evaluation timed out", "unasked")]
+    [InlineData("/pods?", From + "(Forbidden): pods web-a is forbidden: status unknown for quota: q", "unasked")]
+    [InlineData("/pods?", "error: unexpected EOF", "unasked")]
+    [InlineData("/eviction", From + "(TooManyRequests): Too many requests, please try again later.", "unasked")]
+    [InlineData("/eviction", From + "(Conflict): the UID in the precondition does not match", "")]
+    [InlineData("/eviction", From + "(TooManyRequests): Cannot evict pod as it would violate the pod's disruption budget.", "evict")]
+    [InlineData("/pods?", From + "(InternalError): failed calling webhook w: context deadline exceeded", "create_again")]
+    [InlineData("/pods?", From + "(Forbidden): pods web-a is forbidden: failed quota: q: must specify limits.cpu", "create_again")]
+    [InlineData("/pods?", "The Pod web-a is invalid: spec.containers: Required value", "create_again")]
+    [InlineData("/pods?", Quota + "used: cpu=900m,memory=1024Mi,pods=2, limited: cpu=1,memory=1Gi,pods=2", "")]
+    [InlineData("/pods?", Quota + "used: cpu=1,memory=1Gi, limited: cpu=1,memory=1000Mi", "create_again")]
+    public async Task ImmovablePods_Answer_IsARefusalOnlyIfItLasts(string request, string answer, string kind) =>
+        Assert.Equal(kind, (await AskAsync(request, $"cat {_box.Folder.Write("answer", answer)}")).Split(' ')[0]);
+
+    [Fact]
     public async Task Corefile_OwnPlugins_AreNamedWithoutTheirOptions()
     {
         const string Corefile = """
@@ -94,6 +126,23 @@ public sealed class CheckShellTests : IDisposable
         var found = PodChecks.OfCorefile(await RunAsync("corefile", "coredns", Corefile));
 
         Assert.Equal((false, "template, file"), (found.Blocks, found.Measured.English));
+    }
+
+    // A worker has a pod of a Deployment. The dry run with these words fails with the output of the command.
+    private async Task<string> AskAsync(string request, string command)
+    {
+        _box.Folder.Program(
+            "kubectl",
+            $"""
+            case "$*" in
+              *"get pods"*) echo 'default/web-a|3|Running|||h4|web|||ReplicaSet||' ;;
+              *"get pod "*) printf '        "%s": "%s",\n' generateName web- name web-a ;;
+              *"{request}"*) {command} >&2; exit 1 ;;
+              *--raw*) cat > /dev/null ;;
+            esac
+            """
+        );
+        return (await _box.RunAsync(DrainCheck.Plan(Samples.Spec().Members, 17, isUpgrade: false).Script)).Output;
     }
 
     // Runs a command of the checks. Requests with these words get the answer, and others an empty one.

@@ -2,21 +2,47 @@
 . pods-function.sh
 . evict-function.sh
 # A copy of a pod passes admission like its replacement. Only then does the API server find that it exists.
+# With a generateName, old API servers report that as a timeout.
 create_again() {
   copy=$(@KUBECTL@ -n "${1%/*}" get pod "${1#*/}" -o json) || return 1
   printf '%s\n' "$copy" | awk '
     /^ *"kubernetes.io\/config.mirror": / { mirror = 1 }
-    /^        "resourceVersion": / || !mirror && /^        "nodeName": / { sub(/: "[^"]*"/, ": \"\"") }
+    /^        "(resourceVersion|generateName)": / || !mirror && /^        "nodeName": / { sub(/: "[^"]*"/, ": \"\"") }
     /^        "ephemeralContainers": /, /^        \]/ { next }
     { print }' | @KUBECTL@ create --raw "/api/v1/namespaces/${1%/*}/pods?dryRun=All" -f -
 }
-ask() {
-  said=$("$1" "$2" "$3" dry 2>&1) || case $said in
+# The copy counts for a quota twice. The replacement exceeds it only if the pods that exist do so already.
+is_overdrawn() {
+  printf '%s\n' "$1" | sed -n 's/.*exceeded quota.*, used: \([^ ]*\), limited: \([^ ]*\).*/\1,\2/p' | tr , '\n' | awk -F = '
+    function amount(text, unit) {
+      unit = text
+      sub(/^[0-9.]+/, "", unit)
+      return text * (unit == "m" ? 0.001 : unit == "" ? 1 : (unit ~ /i/ ? 1024 : 1000) ^ index("KMGTPE", toupper(substr(unit, 1, 1))))
+    }
+    ($1 in used) && used[$1] > amount($2) { found = 1 }
+    { used[$1] = amount($2) }
+    END { exit !found }'
+}
+# Prints "refused" for an answer that lasts, "unasked" for one that only means "ask again", and nothing if the pod can move.
+verdict() {
+  case $1 in
+    # Only the copy is refused: it already has what webhooks and the API server add.
+    *'Duplicate value'* | *'exists in both '*) ;;
+    *'denied the request'* | *'denied request'* | *'failed calling '*webhook* | *'disruption budget'*) echo refused ;;
     *'(NotFound)'* | *'(Conflict)'* | *'(AlreadyExists)'* | *'being terminated'*) ;;
-    # Only the copy is refused: it counts for quotas twice, and already has what webhooks and the API server add.
-    *'exceeded quota'* | *'Duplicate value'* | *'exists in both '*) ;;
-    *'does not support dry run'* | *'The connection to '* | *'Unable to connect '* | *etcdserver:* | *'(Timeout)'*) echo "unasked $2" ;;
-    *) printf '%s %s|%s|%s|%s\n' "$1" "$2" "$4" "$5" "$(one_line "$said")" ;;
+    *'exceeded quota'*) if is_overdrawn "$1"; then echo refused; fi ;;
+    *'Timeout)'* | *'(TooManyRequests)'* | *'(ServiceUnavailable)'* | *'an error on the server'* | *etcdserver:* | *'rpc error'* | \
+      *'timed out'* | *'deadline exceeded'* | *'context canceled'* | *'not yet ready'* | *'status unknown for quota'* | \
+      *'has been modified'* | *'does not support dry run'*) echo unasked ;;
+    *'Error from server'* | *' is invalid'*) echo refused ;;
+    # kubectl got no answer.
+    *) echo unasked ;;
+  esac
+}
+ask() {
+  said=$("$1" "$2" "$3" dry 2>&1) || case $(verdict "$said") in
+    unasked) echo "unasked $2" ;;
+    refused) printf '%s %s|%s|%s|%s\n' "$1" "$2" "$4" "$5" "$(one_line "$said")" ;;
   esac
 }
 all=$(pods) || exit 1
