@@ -80,7 +80,7 @@ internal static class RemovedNames
         32 MinDomainsInPodTopologySpread NodeOutOfServiceVolumeDetach ServerSideApply ValidatingAdmissionPolicy
         33 AppArmor CPUManager EtcdLearnerMode
         34 PodDisruptionConditions
-        35 RootlessControlPlane SizeMemoryBackedVolumes WaitForAllControlPlaneComponents
+        35 SizeMemoryBackedVolumes WaitForAllControlPlaneComponents
         36 ControlPlaneKubeletLocalMode MemoryManager
         37 NodeLocalCRISocket PublicKeysECDSA
         38 DynamicResourceAllocation KubeletTracing MatchLabelKeysInPodAffinity PodSchedulingReadiness SeparateTaintEvictionController

@@ -126,7 +126,6 @@ public sealed class OwnConfigurationMistakesTests
     [InlineData(Cluster + "apiServer: {extraArgs: {feature-gates: ValidatingAdmissionPolicy=true}}", "1.32.0", "ValidatingAdmissionPolicy")]
     [InlineData(Kubelet + "featureGates: {CPUManager: true}", "1.33.0", "has the feature gate CPUManager")]
     [InlineData(Cluster + "featureGates: {EtcdLearnerMode: true}", "1.33.0", "has the feature gate EtcdLearnerMode")]
-    [InlineData(Cluster + "featureGates: {RootlessControlPlane: true}", "1.35.0", "has the feature gate RootlessControlPlane")]
     [InlineData(Cluster + "featureGates: {PublicKeysECDSA: true}", "1.37.0", "has the feature gate PublicKeysECDSA")]
     [InlineData(
         Join + "nodeRegistration: {kubeletExtraArgs: {logtostderr: true}}",
@@ -148,6 +147,13 @@ public sealed class OwnConfigurationMistakesTests
         Assert.Contains(message, Assert.Single(errors).Message.English, StringComparison.Ordinal);
         Assert.NotNull(OwnConfiguration.Read(text, removed with { Minor = removed.Minor - 1 }, []));
     }
+
+    // Its removal was merged for 1.35, but the releases still have it.
+    [Theory]
+    [InlineData("1.35.6")]
+    [InlineData("1.36.3")]
+    public void Read_RootlessControlPlane_IsAccepted(string version) =>
+        Assert.NotNull(OwnConfiguration.Read(Cluster + "featureGates: {RootlessControlPlane: true}", KubernetesVersion.Parse(version), []));
 
     [Theory]
     [InlineData("node-role.kubernetes.io/worker", true)]
