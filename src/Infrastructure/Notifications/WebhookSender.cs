@@ -39,7 +39,7 @@ internal static class WebhookSender
 
         var retry = response.Headers.RetryAfter;
         return new(
-            status is 408 or 429 or > 501 || retry is not null || IsBusy(kind, code) ? DeliveryStatus.Pending : DeliveryStatus.Failed,
+            status is 408 or 429 or > 501 || retry is not null || IsBusy(kind, code, body) ? DeliveryStatus.Pending : DeliveryStatus.Failed,
             DeliveryMessages.Refused(server, message.Quote($"HTTP {status} {body}")),
             retry?.Delta ?? retry?.Date - now ?? TimeSpan.Zero
         )
@@ -49,14 +49,15 @@ internal static class WebhookSender
     }
 
     // -1 is "system busy". The others are limits of rate, concurrency and quota.
-    private static bool IsBusy(ChannelKind kind, long? code) =>
-        (kind, code)
-            is
-                (ChannelKind.DingTalk, -1 or 90030 or 130101 or 410100)
-                or
-                (ChannelKind.WeCom, -1 or 45009 or 45033)
-                or
-                (ChannelKind.Feishu, 11232);
+    private static bool IsBusy(ChannelKind kind, long? code, string body) =>
+        kind switch
+        {
+            ChannelKind.DingTalk => code is -1 or 90030 or 130101 or 410100 or 660026,
+            ChannelKind.WeCom => code is -1 or 45009 or 45033,
+            // 9499 also stands for an invalid request.
+            ChannelKind.Feishu => code == 11232 || (code == 9499 && body.Contains("too many request", StringComparison.OrdinalIgnoreCase)),
+            _ => false,
+        };
 
     private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken stop)
     {

@@ -105,6 +105,9 @@ public sealed class WebhookSenderTests : SenderTests, IAsyncLifetime
     [InlineData(ChannelKind.Feishu, 200, """{"code":0,"msg":"success"}""", DeliveryStatus.Delivered)]
     [InlineData(ChannelKind.Feishu, 200, """{"code":19021}""", DeliveryStatus.Failed)]
     [InlineData(ChannelKind.Feishu, 400, """{"code":11232}""", DeliveryStatus.Pending)]
+    [InlineData(ChannelKind.Feishu, 400, """{"code":9499,"msg":"too many request"}""", DeliveryStatus.Pending)]
+    [InlineData(ChannelKind.Feishu, 400, """{"code":9499,"msg":"Bad Request"}""", DeliveryStatus.Failed)]
+    [InlineData(ChannelKind.DingTalk, 200, """{"errcode":660026}""", DeliveryStatus.Pending)]
     public async Task Send_Response_IsJudgedByTheRulesOfItsKind(ChannelKind kind, int status, string body, DeliveryStatus expected)
     {
         _receiver.Answer = WebhookReceiver.Says(status, body);
