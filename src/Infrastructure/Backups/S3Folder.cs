@@ -1,4 +1,6 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Authentication;
+using System.Security.Cryptography;
 using Amazon.Runtime;
 using Amazon.S3;
 using Amazon.S3.Model;
@@ -8,7 +10,9 @@ using ClusterPanel.Core.Backups;
 
 namespace ClusterPanel.Infrastructure.Backups;
 
-/// <summary>A folder in a bucket. It uses only what compatible servers have too: no checksums, signed chunks or bulk deletion.</summary>
+/// <summary>
+/// A folder in a bucket. It uses only what compatible servers have too: no checksums but MD5, no signed chunks and no bulk deletion.
+/// </summary>
 internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, SourceClient source) : IBackupFolder
 {
     // The least that S3 allows.
@@ -31,7 +35,7 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
     public async Task WriteAsync(string name, Stream content, CancellationToken cancellationToken)
     {
         var (bucket, key, buffer) = (settings.Bucket, KeyOf(name), new byte[PartSize]);
-        var upload = (await _client.InitiateMultipartUploadAsync(bucket, key, cancellationToken)).UploadId;
+        var upload = (await ExplainAsync(_client.InitiateMultipartUploadAsync(bucket, key, cancellationToken))).UploadId;
         try
         {
             var complete = new CompleteMultipartUploadRequest
@@ -50,6 +54,7 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
                     UploadId = upload,
                     PartNumber = complete.PartETags.Count + 1,
                     InputStream = new MemoryStream(buffer, 0, count),
+                    MD5Digest = Digest(buffer.AsSpan(0, count)),
                     UseChunkEncoding = false,
                 };
                 complete.PartETags.Add(new(complete.PartETags.Count + 1, (await _client.UploadPartAsync(part, cancellationToken)).ETag));
@@ -65,12 +70,12 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
     }
 
     public async Task<Stream> OpenAsync(string name, CancellationToken cancellationToken) =>
-        (await _client.GetObjectAsync(settings.Bucket, KeyOf(name), cancellationToken)).ResponseStream;
+        (await ExplainAsync(_client.GetObjectAsync(settings.Bucket, KeyOf(name), cancellationToken))).ResponseStream;
 
     public async Task DeleteAsync(string name, CancellationToken cancellationToken)
     {
         var key = KeyOf(name);
-        await _client.DeleteObjectAsync(settings.Bucket, key, cancellationToken);
+        await ExplainAsync(_client.DeleteObjectAsync(settings.Bucket, key, cancellationToken));
 
         // This needs a right that the key may lack.
         await Remains.RemoveAsync(async stop =>
@@ -87,6 +92,22 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
     {
         _client.Dispose();
         source.Dispose();
+    }
+
+    [SuppressMessage("Security", "CA5351", Justification = "Buckets with Object Lock demand it. The signature protects the content.")]
+    private static string Digest(ReadOnlySpan<byte> part) => Convert.ToBase64String(MD5.HashData(part));
+
+    // These are the codes of Aliyun OSS and Tencent COS.
+    private static async Task<T> ExplainAsync<T>(Task<T> request)
+    {
+        try
+        {
+            return await request;
+        }
+        catch (AmazonS3Exception e) when (e.ErrorCode is "SecondLevelDomainForbidden" or "PathStyleDomainForbidden")
+        {
+            throw new ConflictException(TargetMessages.PathStyleRefused, e);
+        }
     }
 
     private string KeyOf(string name) => settings.Prefix == "" ? name : $"{settings.Prefix}/{name}";

@@ -17,6 +17,8 @@ internal static class TargetMessages
 
     public static Message Unreachable(string server, string cause) => Texts.Get([server, cause]);
 
+    public static Message PathStyleRefused => Texts.Get();
+
     public static Message WriteRefused => Texts.Get();
 
     public static Message HostKeyDiffers(string seen, string pinned) => Texts.Get([seen, pinned]);

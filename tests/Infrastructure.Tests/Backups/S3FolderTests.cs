@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using System.Runtime.CompilerServices;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Infrastructure.Tests.Ssh;
 
@@ -29,6 +30,49 @@ public sealed class S3FolderTests : FolderTests
         _server!.Kill();
         await _server.WaitForExitAsync(Stop);
         Assert.Contains("refused", await FailureAsync(Open(s3)), StringComparison.Ordinal);
+    }
+
+    // Amazon demands this for buckets with Object Lock. MinIO does not, but it verifies the digest in the other tests.
+    [Fact]
+    public async Task Write_ServerDemandsADigestOfEachPart_Succeeds()
+    {
+        await using var server = await WebhookReceiver.StartAsync(Stop);
+        server.Answer = context =>
+        {
+            context.Response.Headers.ETag = "\"1\"";
+            var answer =
+                context.Request.Method != "PUT" ? WebhookReceiver.Says(200, "<Result><UploadId>1</UploadId></Result>")
+                : context.Request.Headers.ContentMD5 == "kAFQmDzST7DWlj99KOF/cg==" ? WebhookReceiver.Says(200)
+                : WebhookReceiver.Says(400, "<Error><Code>InvalidRequest</Code><Message>Content-MD5 is required</Message></Error>");
+            return answer(context);
+        };
+        using var folder = Open(new($"http://{server.Name}", "backups", "panel"));
+
+        await folder.WriteAsync("a.gpg", new MemoryStream("abc"u8.ToArray()), Stop);
+
+        var part = Assert.Single(server.Posts, p => p.Body == "abc");
+        Assert.DoesNotContain(part.Headers.Keys, h => h.Contains("checksum", StringComparison.OrdinalIgnoreCase));
+    }
+
+    [Theory]
+    [InlineData("SecondLevelDomainForbidden")]
+    [InlineData("PathStyleDomainForbidden")]
+    public async Task AnyRequest_ServerRefusesPathStyle_NamesTheSetting(string code)
+    {
+        await using var server = await WebhookReceiver.StartAsync(Stop);
+        server.Answer = WebhookReceiver.Says(403, $"<Error><Code>{code}</Code><Message>Forbidden</Message></Error>");
+        using var folder = Open(new($"http://{server.Name}", "backups", "panel"));
+        Func<Task>[] requests =
+        [
+            () => folder.WriteAsync("a.gpg", Stream.Null, Stop),
+            () => folder.OpenAsync("a.gpg", Stop),
+            () => folder.DeleteAsync("a.gpg", Stop),
+        ];
+
+        foreach (var request in requests)
+        {
+            Assert.Matches("Path style.*pathStyle", (await Assert.ThrowsAsync<ConflictException>(request)).Message);
+        }
     }
 
     public override void Dispose()
