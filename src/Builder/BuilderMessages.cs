@@ -10,8 +10,6 @@ internal static class BuilderMessages
 
     public static Message PackageFileExists(string path) => Texts.Get([path]);
 
-    public static Message ArgumentsMissing => Texts.Get();
-
     public static Message ChecksumMissing(Uri address, string file) => Texts.Get([address, file]);
 
     public static Message ImageLacksArchitecture(string server, string image, string architecture) =>
@@ -20,6 +18,12 @@ internal static class BuilderMessages
     public static Message ImageManifestInvalid(string server, string image) => Texts.Get([server, image]);
 
     public static Message VersionNotDescribed(Uri address, string name) => Texts.Get([address, name]);
+
+    public static Message TagsUnreadable(Uri address, Message advice) => Texts.Get([address, advice]);
+
+    public static Message TagsNotFound(Uri address, Message advice) => Texts.Get([address, advice]);
+
+    public static Message GiveTags(string version, string choices) => Texts.Get([version, choices]);
 
     public static Message ManifestInvalid(string source, Message reason) => Texts.Get([source, reason]);
 
@@ -91,6 +95,9 @@ internal static class BuilderMessages
     public static Message FileNotFound(string name, Uri address) => Texts.Get([name, address]);
 
     public static Message DownloadRefused(string server, string name, int code) => Texts.Get([server, name, code]);
+
+    public static Message DownloadRefusedBecause(string server, string name, int code, string reason) =>
+        Texts.Get([server, name, code, reason]);
 
     public static Message LoginsInvalid => Texts.Get();
     public static Message MirrorInvalid => Texts.Get();

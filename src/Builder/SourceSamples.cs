@@ -56,27 +56,38 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
         return await Task.WhenAll(
             File("kubeadm, kubelet, kubectl", files.First(f => f.Kind == PartKind.Program).ChecksumUrl!),
             File("containerd, runc, CNI plugins, crictl", files.First(f => f.Kind == PartKind.Crictl).ChecksumUrl!),
-            File(BuilderMessages.TagsAndManifests, Upstream.Constants(version)),
+            File(BuilderMessages.TagsAndManifests, Upstream.Constants(version), UnreadableTags),
             Image(BuilderMessages.KubernetesImages, $"registry.k8s.io/kube-apiserver:{version}"),
             Image(BuilderMessages.CalicoImages, $"quay.io/calico/node:v{versions[BuildRequest.Calico]}"),
             Image(BuilderMessages.FlannelImages, $"ghcr.io/flannel-io/flannel:v{versions[BuildRequest.Flannel]}"),
             Image(BuilderMessages.DockerHubImages, PackedManifest.Busybox)
         );
 
-        Task<SourceTest> File(Message purpose, string url) =>
-            TestAsync(purpose, url["https://".Length..], mirrors.AddressOf(url), cancellationToken);
+        Task<SourceTest> File(Message purpose, string url, Func<Uri, byte[], Message?>? problemOf = null) =>
+            TestAsync(purpose, url["https://".Length..], mirrors.AddressOf(url), problemOf, cancellationToken);
 
         Task<SourceTest> Image(Message purpose, string name) =>
-            TestAsync(purpose, name, new Repository(name, mirrors).Manifest(null), cancellationToken);
+            TestAsync(purpose, name, new Repository(name, mirrors).Manifest(null), null, cancellationToken);
+
+        Message? UnreadableTags(Uri address, byte[] constants) =>
+            KubeadmImages.AskForTags(KubeadmImages.ReadTags(Encoding.UTF8.GetString(constants), version), version) is { } advice
+                ? BuilderMessages.TagsUnreadable(address, advice)
+                : null;
     }
 
-    private async Task<SourceTest> TestAsync(Message purpose, string name, Uri address, CancellationToken cancellationToken)
+    private async Task<SourceTest> TestAsync(
+        Message purpose,
+        string name,
+        Uri address,
+        Func<Uri, byte[], Message?>? problemOf,
+        CancellationToken cancellationToken
+    )
     {
         var test = new SourceTest(purpose, name.Split('/')[0], Mirrors.NameOf(address), true, null);
         try
         {
-            await _downloader.ReadAsync(Path.GetFileName(name), address, cancellationToken);
-            return test;
+            var sample = await _downloader.ReadAsync(Path.GetFileName(name), address, cancellationToken);
+            return test with { Problem = problemOf?.Invoke(address, sample) };
         }
         catch (SourceException e)
         {

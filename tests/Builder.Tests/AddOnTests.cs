@@ -13,17 +13,13 @@ public sealed class AddOnTests : BuildBench
     public AddOnTests() => Server.AddImage("quay.io/a/b:1", "arm64");
 
     [Fact]
-    public async Task Build_MetricsServer_AcceptsKubeletsOwnCertificate()
+    public async Task Build_MetricsServer_KeepsItsVerificationOfKubelets()
     {
         Server.Add(Metrics, Pod);
 
         var path = await BuildAsync(Request with { AddOns = ["metrics-server", "metrics-server"] });
 
-        Assert.EndsWith(
-            "args:\n    - --kubelet-insecure-tls\n    - --cert-dir=/tmp\n",
-            Text(path, "metrics-server"),
-            StringComparison.Ordinal
-        );
+        Assert.Equal(Pod, Text(path, "metrics-server"));
         Assert.Contains("quay.io/a/b:1", PartsOf(path).Needs());
     }
 

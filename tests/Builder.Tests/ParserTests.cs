@@ -28,7 +28,7 @@ public sealed class ParserTests
     [InlineData(34, "3.6.5-0")]
     [InlineData(35, "3.6.5-0")]
     public void KubeadmImages_MinorVersion_HasTheNearestEtcd(int minor, string tag) =>
-        Assert.Contains($"registry.k8s.io/etcd:{tag}", KubeadmImages.Read(FakeUpstream.Constants, new(1, minor, 0))!);
+        Assert.Equal(tag, KubeadmImages.ReadTags(FakeUpstream.Constants, new(1, minor, 0))["etcd"]);
 
     [Fact]
     public void PodImages_Manifest_NamesOnlyThoseOfContainers() => Assert.Equal(["a:1", "b:2"], PodImages.Read(Manifest));
@@ -89,7 +89,7 @@ public sealed class ParserTests
         Fuzz<SourceException>("realm=\"https://a.example:1/t?a=1\",service=b", text =>
             SignedInClient.Realm(new("https://a.example"), text).Port
         );
-        Mutations.Check([FakeUpstream.Constants], text => KubeadmImages.Read(text, new(1, 34, 0)));
+        Mutations.Check([FakeUpstream.Constants, FakeUpstream.Constants135], text => KubeadmImages.ReadTags(text, new(1, 34, 0)));
         Mutations.Check([$$"""{"config": {"digest": "{{digest}}", "size": 1}, "layers": []}"""], text => ImageManifest.Parse(text)?.Blobs);
         Mutations.Check([$"a.example:5000/b/c:1.2@{digest}"], text =>
             ImageReference.Parse(text) is { } image ? new Repository(image.Name, new([])).Manifest(image.Sha256).Port : null

@@ -8,6 +8,7 @@ namespace ClusterPanel.Builder.Tests;
 public sealed class SourceFaultTests : BuildBench
 {
     private const string Page = "<!DOCTYPE html><title>Blocked</title>";
+    private const string Denied = """{"errors": [{"code": "DENIED", "message": "不在白名单. not in the allowlist"}]}""";
     private static readonly string Password = Convert.ToBase64String("user:secret"u8);
 
     [Theory]
@@ -77,11 +78,25 @@ public sealed class SourceFaultTests : BuildBench
     [InlineData("etcd/manifests", 429, "", "too many requests.* Build again later")]
     [InlineData("stable", 404, Page, "^Kubernetes 1.34 is not at http.* Check the version")]
     [InlineData("stable", 200, "v1.33.0", "does not describe Kubernetes 1.34")]
-    [InlineData("constants", 200, "package constants", "does not describe Kubernetes v1.34.3")]
+    [InlineData("constants", 200, "package constants", "constants.go .* as coredns=TAG, pause=TAG, etcd=TAG")]
+    [InlineData("etcd/manifests", 403, Denied, "refuses .*etcd.* .403. and says: \"不在白名单. not in the allowlist\"\\. Check")]
+    [InlineData("etcd/blobs", 403, Denied, "not in the allowlist")]
+    [InlineData("etcd/manifests", 403, """{"errors": [{"message": "a\u001b[2J\nb"}]}""", "says: \"a .2J b\"")]
+    [InlineData("etcd/manifests", 403, """{"errors": [null, {"message": " "}]}""", ".403.\\. Check")]
+    [InlineData("etcd/manifests", 403, """{"errors": "none"}""", ".403.\\. Check")]
     public Task Build_WrongAnswer_NamesTheSourceAndLeavesNothing(string path, int code, string body, string message)
     {
         On(path, (c, _) => Results.Text(body, statusCode: code).ExecuteAsync(c));
         return FailsAsync(message);
+    }
+
+    [Fact]
+    public Task Build_RefusalIsLong_QuotesItsBeginning()
+    {
+        On("etcd/", (c, _) =>
+            Results.Text($$"""{"errors": [{"message": "{{new string('x', 2000)}}"}]}""", statusCode: 403).ExecuteAsync(c)
+        );
+        return FailsAsync("says: \"x{300}\"");
     }
 
     [Theory]

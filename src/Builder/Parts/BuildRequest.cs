@@ -20,7 +20,7 @@ public sealed record BuildRequest(string Version, string Architecture)
     /// <summary><see cref="MetricsServer"/>, <see cref="LocalPath"/>, or the path of a manifest, whose file names the add-on.</summary>
     public IReadOnlyList<string> AddOns { get; init; } = [];
 
-    /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>.</summary>
+    /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>, and tags such as <c>etcd=3.6.6-0</c>.</summary>
     public IReadOnlyList<string> Versions { get; init; } = [];
 
     /// <summary>Names of more images.</summary>

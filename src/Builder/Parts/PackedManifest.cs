@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using ClusterPanel.Core;
 
 namespace ClusterPanel.Builder.Parts;
 
@@ -13,20 +12,12 @@ internal sealed partial record PackedManifest(string Text, IReadOnlyList<string>
     {
         var text = original.Replace("\r\n", "\n", StringComparison.Ordinal);
         var images = PodImages.Read(text);
-        switch (part)
-        {
-            // With kubeadm, each kubelet signs its own serving certificate.
-            case { IsDownload: true, Name: BuildRequest.MetricsServer }:
-                text = FirstArgumentPattern().IsMatch(text)
-                    ? FirstArgumentPattern().Replace(text, "$1--kubelet-insecure-tls\n$0")
-                    : throw new MalformedException(BuilderMessages.ArgumentsMissing);
-                break;
 
-            // The pod that makes a volume's folder is a text in a ConfigMap, and its image has no tag.
-            case { IsDownload: true, Name: BuildRequest.LocalPath }:
-                text = ImagePattern().Replace(text, m => m.Value.Split('/')[^1] == "busybox" ? Busybox : m.Value);
-                images = [.. images.Union(ImagePattern().Matches(text).Select(m => m.Value))];
-                break;
+        // The pod that makes a volume's folder is a text in a ConfigMap, and its image has no tag.
+        if (part is { IsDownload: true, Name: BuildRequest.LocalPath })
+        {
+            text = ImagePattern().Replace(text, m => m.Value.Split('/')[^1] == "busybox" ? Busybox : m.Value);
+            images = [.. images.Union(ImagePattern().Matches(text).Select(m => m.Value))];
         }
 
         // A pod that names a digest would pull its image, because hosts know only the tag.
@@ -35,9 +26,6 @@ internal sealed partial record PackedManifest(string Text, IReadOnlyList<string>
             images
         );
     }
-
-    [GeneratedRegex("^( +- )--cert-dir=", RegexOptions.Multiline)]
-    private static partial Regex FirstArgumentPattern();
 
     [GeneratedRegex("""(?<=^[ -]+image: ["']?)[^\s"']+""", RegexOptions.Multiline)]
     private static partial Regex ImagePattern();

@@ -32,19 +32,8 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
     public async Task<PartList> FindAsync(BuildRequest request, CancellationToken cancellationToken)
     {
         var (architecture, minor, patch, versions, own, more) = Check(request);
-        var version = patch
-            ?? await ReadAsync(
-                $"Kubernetes 1.{minor}",
-                Upstream.NewestPatch(minor),
-                text => KubernetesVersion.TryParse(text.Trim(), out var newest) && newest.Minor == minor ? newest : null,
-                cancellationToken
-            );
-        var wanted = await ReadAsync(
-            $"Kubernetes {version}",
-            Upstream.Constants(version),
-            text => KubeadmImages.Read(text, version),
-            cancellationToken
-        );
+        var version = patch ?? await NewestPatchAsync(minor, cancellationToken);
+        var wanted = KubeadmImages.Of(version, await TagsAsync(version, versions, cancellationToken));
         List<Part> parts =
         [
             .. Upstream.Files(version, architecture, request, versions),
@@ -60,12 +49,40 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         return new(version, architecture, [.. parts.Concat(more).GroupBy(p => (p.Name, FieldOf(p))).Select(One)]);
     }
 
-    private async Task<T> ReadAsync<T>(string name, string url, Func<string, T?> parse, CancellationToken cancellationToken)
-        where T : class
+    private async Task<KubernetesVersion> NewestPatchAsync(int minor, CancellationToken cancellationToken)
     {
-        var address = mirrors.AddressOf(url);
-        return parse(Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken)))
-            ?? throw new SourceException(BuilderMessages.VersionNotDescribed(address, name), passes: false);
+        var (name, address) = ($"Kubernetes 1.{minor}", mirrors.AddressOf(Upstream.NewestPatch(minor)));
+        var text = Encoding.UTF8.GetString(await downloader.ReadAsync(name, address, cancellationToken));
+        return KubernetesVersion.TryParse(text.Trim(), out var newest) && newest.Minor == minor
+            ? newest
+            : throw new SourceException(BuilderMessages.VersionNotDescribed(address, name), passes: false);
+    }
+
+    // With all tags from the owner, the file is not needed. A later Kubernetes may not have it.
+    private async Task<Dictionary<string, string>> TagsAsync(
+        KubernetesVersion version,
+        Dictionary<string, string> chosen,
+        CancellationToken cancellationToken
+    )
+    {
+        if (KubeadmImages.AskForTags(chosen, version) is not { } withoutFile)
+        {
+            return chosen;
+        }
+
+        var address = mirrors.AddressOf(Upstream.Constants(version));
+        try
+        {
+            var text = Encoding.UTF8.GetString(await downloader.ReadAsync($"Kubernetes {version}", address, cancellationToken));
+            var tags = chosen.UnionBy(KubeadmImages.ReadTags(text, version), t => t.Key).ToDictionary(StringComparer.Ordinal);
+            return KubeadmImages.AskForTags(tags, version) is { } advice
+                ? throw new SourceException(BuilderMessages.TagsUnreadable(address, advice), passes: false)
+                : tags;
+        }
+        catch (SourceException e) when (e.IsMissing)
+        {
+            throw new SourceException(BuilderMessages.TagsNotFound(address, withoutFile), passes: false, e);
+        }
     }
 
     private static List<Part> ImagesOf(Part manifest, string path)

@@ -99,6 +99,7 @@ internal static partial class Upstream
     }
 
     /// <summary>The versions for a minor version of Kubernetes, unless the owner has chosen others.</summary>
+    /// <returns>Also the tags of <see cref="KubeadmImages.Names"/> that the owner has chosen.</returns>
     /// <exception cref="InvalidInputException">A choice is invalid.</exception>
     public static Dictionary<string, string> Versions(int minor, IEnumerable<string> choices)
     {
@@ -127,17 +128,24 @@ internal static partial class Upstream
                 _ => "0.7.2",
             },
         };
+        string[] names = [.. versions.Keys, .. KubeadmImages.Names];
         foreach (var choice in choices)
         {
-            var match = ChoicePattern().Match(choice);
-            versions[match.Groups[1].Value] = versions.ContainsKey(match.Groups[1].Value)
-                ? match.Groups[2].Value
-                : throw new InvalidInputException("with", BuilderMessages.PartVersionInvalid(InputText.Shown(choice), runc, versions.Keys));
+            var name = choice.Split('=')[0];
+            var match = (KubeadmImages.Names.Contains(name) ? TagPattern() : VersionPattern()).Match(choice);
+            versions[name] =
+                match.Success && names.Contains(name)
+                    ? match.Groups[1].Value
+                    : throw new InvalidInputException("with", BuilderMessages.PartVersionInvalid(InputText.Shown(choice), runc, names));
         }
 
         return versions;
     }
 
-    [GeneratedRegex(@"^([a-z-]+)=v?(\d+\.\d+\.\d+(?:-[a-z0-9.]+)?)\z", RegexOptions.ECMAScript)]
-    private static partial Regex ChoicePattern();
+    [GeneratedRegex(@"^[a-z-]+=v?(\d+\.\d+\.\d+(?:-[a-z0-9.]+)?)\z", RegexOptions.ECMAScript)]
+    private static partial Regex VersionPattern();
+
+    // A tag stays as it was typed, because only some begin with a v.
+    [GeneratedRegex(@"^[a-z]+=(v?\d[\w.-]{0,62})\z", RegexOptions.ECMAScript)]
+    private static partial Regex TagPattern();
 }

@@ -86,7 +86,10 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
         using var response = address.IsFile
             ? Open(address)
             : await FromServerAsync(() => client.GetAsync(address, content.Length, silence.Token));
-        var from = content.Position = Accept(name, address, response, content);
+        var refusal = (int)response.StatusCode is 400 or 401 or 403
+            ? await FromServerAsync(() => RegistryError.ReadAsync(response.Content, silence.Token))
+            : null;
+        var from = content.Position = Accept(name, address, response, content, refusal);
         var size = from + response.Content.Headers.ContentLength;
         await using var body = await response.Content.ReadAsStreamAsync(cancellationToken);
         var buffer = new byte[64 << 10];
@@ -128,7 +131,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
     }
 
     // Returns where the response's content belongs.
-    private long Accept(string name, Uri address, HttpResponseMessage response, Stream content)
+    private long Accept(string name, Uri address, HttpResponseMessage response, Stream content, string? refusal)
     {
         var (server, code) = (Mirrors.NameOf(address), (int)response.StatusCode);
         switch (code)
@@ -151,6 +154,8 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                 throw new SourceException(BuilderMessages.ServerFailed(server, name, code), passes: true);
             case 404:
                 throw new SourceException(BuilderMessages.FileNotFound(name, address), passes: false) { IsMissing = true };
+            case var _ when refusal is not null:
+                throw new SourceException(BuilderMessages.DownloadRefusedBecause(server, name, code, refusal), passes: false);
             default:
                 throw new SourceException(BuilderMessages.DownloadRefused(server, name, code), passes: false);
         }

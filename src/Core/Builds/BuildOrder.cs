@@ -28,7 +28,7 @@ public sealed record BuildOrder(string Version)
     /// <summary>Names of more images.</summary>
     public IReadOnlyList<string> Images { get; init; } = [];
 
-    /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>.</summary>
+    /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>, and tags such as <c>etcd=3.6.6-0</c>.</summary>
     public IReadOnlyList<string> Versions { get; init; } = [];
 
     /// <summary>ID of a package whose pod network, add-ons, additional images and programs the new one gets too, or null.</summary>

@@ -22,5 +22,5 @@ public interface ISourceProbe
 /// <param name="Upstream">Upstream's server.</param>
 /// <param name="Source">The server or folder that was asked for it.</param>
 /// <param name="Responds">True also if it only lacks the sample, as a mirror of other versions does.</param>
-/// <param name="Problem">Why the sample did not arrive, or null.</param>
+/// <param name="Problem">Why the sample did not arrive or cannot be read, or null.</param>
 public sealed record SourceTest(Message Purpose, string Upstream, string Source, bool Responds, Message? Problem);

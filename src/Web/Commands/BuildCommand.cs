@@ -26,7 +26,11 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         BuildRequest.Calico
     );
     private readonly Option<string[]> _addOns = New<string[]>("--add-on", "NAME", "metrics-server, local-path, or a manifest's file");
-    private readonly Option<string[]> _with = New<string[]>("--with", "NAME=VERSION", "Another version of a part, such as runc=1.4.3");
+    private readonly Option<string[]> _with = New<string[]>(
+        "--with",
+        "NAME=VERSION",
+        "Another version of a part, such as runc=1.4.3, or the tag of etcd, coredns or pause"
+    );
     private readonly Option<string[]> _images = New<string[]>("--image", "NAME:TAG", "One more image");
     private readonly Option<string[]> _programs = New<string[]>("--include", "FILE", "One more program for hosts, such as conntrack");
     private readonly Option<FileInfo> _from = Existing("--from", "Take exactly the parts in this manifest.json");

@@ -219,6 +219,7 @@ public sealed partial class MasterFilesTests : IDisposable
         Assert.EndsWith("IP Address:10.9.9.9, DNS:old.example.org", (await ShowAsync("pki/apiserver.crt")).Names, StringComparison.Ordinal);
         Assert.Contains("server: https://10.0.0.12:6443", files["scheduler.conf"], StringComparison.Ordinal);
         Assert.Equal("DNS:h2, IP Address:10.0.0.12", (await ShowAsync("kubelet.crt")).Names);
+        await AssertSignedAsync("kubelet.crt", "pki/ca.crt", Now);
         var client = await ShowAsync("kubelet-client.crt");
         Assert.Equal(("O = system:nodes, CN = system:node:h2", "TLS Web Client Authentication"), (client.Subject, client.Usage));
         await AssertSignedAsync("kubelet-client.crt", "pki/ca.crt", Now);

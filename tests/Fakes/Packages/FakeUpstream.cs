@@ -28,6 +28,23 @@ public sealed class FakeUpstream : IAsyncDisposable
         }
         """;
 
+    /// <summary>The form of 1.35, whose keys are computed.</summary>
+    public const string Constants135 = """
+        const (
+            MinExternalEtcdVersion = "3.5.24-0"
+            DefaultEtcdVersion = "3.6.6-0"
+            CoreDNSVersion = "v1.13.1"
+            PauseVersion = "3.10.1"
+        )
+        var (
+            SupportedEtcdVersion = map[uint8]string{
+                uint8(getSkewedKubernetesVersion(-2).Minor()): "3.5.24-0",
+                uint8(getSkewedKubernetesVersion(-1).Minor()): "3.6.6-0",
+                uint8(getSkewedKubernetesVersion(0).Minor()):  "3.6.6-0",
+            }
+        )
+        """;
+
     public static readonly string[] Images =
     [
         "registry.k8s.io/kube-apiserver:v1.34.3",
@@ -48,20 +65,8 @@ public sealed class FakeUpstream : IAsyncDisposable
 
     public FakeUpstream()
     {
-        Add("/dl.k8s.io/release/stable-1.34.txt", "v1.34.3");
-        Add("/raw.githubusercontent.com/kubernetes/kubernetes/v1.34.3/cmd/kubeadm/app/constants/constants.go", Constants);
+        AddRelease(34, 3, Constants);
         Add("/raw.githubusercontent.com/projectcalico/calico/v3.32.3/manifests/calico.yaml", Network);
-        foreach (var name in new[] { "kubeadm", "kubelet", "kubectl" })
-        {
-            var path = $"/dl.k8s.io/release/v1.34.3/bin/linux/arm64/{name}";
-            Add($"{path}.sha256", Add(path, $"program {name}"));
-        }
-
-        AddArchive(
-            "/github.com/kubernetes-sigs/cri-tools/releases/download/v1.34.0/crictl-v1.34.0-linux-arm64.tar.gz",
-            "sha256",
-            new TarFiles().With("crictl", "c")
-        );
         AddArchive(
             Containerd,
             "sha256sum",
@@ -93,6 +98,9 @@ public sealed class FakeUpstream : IAsyncDisposable
 
     public static string Sum(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));
 
+    public static string ConstantsPath(string version) =>
+        $"/raw.githubusercontent.com/kubernetes/kubernetes/{version}/cmd/kubeadm/app/constants/constants.go";
+
     public Task StartAsync() => _app.StartAsync();
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
@@ -108,6 +116,19 @@ public sealed class FakeUpstream : IAsyncDisposable
 
         AddArchive(Containerd, "sha256sum", new TarFiles().With("bin/containerd", PackageBuilder.Elf("arm64")));
         return this;
+    }
+
+    /// <summary>Also serves Kubernetes 1.35.6.</summary>
+    public void Add135()
+    {
+        AddRelease(35, 6, Constants135);
+        foreach (var image in Images[..4].Select(i => i.Replace("v1.34.3", "v1.35.6", StringComparison.Ordinal)))
+        {
+            AddImage(image, "arm64");
+        }
+
+        AddImage("registry.k8s.io/coredns/coredns:v1.13.1", "arm64");
+        AddImage("registry.k8s.io/etcd:3.6.6-0", "arm64");
     }
 
     /// <summary>The next download of kubelet gets this many bytes, and then nothing until its client gives up.</summary>
@@ -156,6 +177,24 @@ public sealed class FakeUpstream : IAsyncDisposable
             Files[$"{repository}/{kind}/sha256:{Sum(content)}"] = content;
             return new($"sha256:{Sum(content)}", content.Length, null);
         }
+    }
+
+    private void AddRelease(int minor, int patch, string constants)
+    {
+        var version = $"v1.{minor}.{patch}";
+        Add($"/dl.k8s.io/release/stable-1.{minor}.txt", version);
+        Add(ConstantsPath(version), constants);
+        foreach (var name in new[] { "kubeadm", "kubelet", "kubectl" })
+        {
+            var path = $"/dl.k8s.io/release/{version}/bin/linux/arm64/{name}";
+            Add($"{path}.sha256", Add(path, $"program {name}"));
+        }
+
+        AddArchive(
+            $"/github.com/kubernetes-sigs/cri-tools/releases/download/v1.{minor}.0/crictl-v1.{minor}.0-linux-arm64.tar.gz",
+            "sha256",
+            new TarFiles().With("crictl", "c")
+        );
     }
 
     private Task AnswerAsync(HttpContext context)

@@ -54,6 +54,27 @@ public sealed class BuildsApiTests : MirroredPanel
     }
 
     [Fact]
+    public async Task Build_TagsCannotBeRead_SaysHowToGiveThemAndTakesThem()
+    {
+        Server.Add(FakeUpstream.ConstantsPath("v1.34.3"), "package constants");
+        string[] versions = ["etcd=3.6.5-0", "coredns=v1.12.1", "pause=3.10.1"];
+
+        var problem = (await EndsAsync(await StartAsync(), "Failed")).GetProperty("problem").GetString();
+
+        Assert.Matches("etcd=TAG.*field versions", problem);
+        await SucceedsAsync(
+            await StartAsync(
+                new
+                {
+                    version = "1.34",
+                    architecture = "arm64",
+                    versions,
+                }
+            )
+        );
+    }
+
+    [Fact]
     public async Task Build_OrderedTwiceAndCanceled_IsOneWhoseDownloadTheNextResumes()
     {
         Server.StallKubelet(after: 10);

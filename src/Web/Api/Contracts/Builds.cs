@@ -9,7 +9,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="AddOns">metrics-server, local-path.</param>
 /// <param name="AddOnManifests">The texts of your own add-ons, by name.</param>
 /// <param name="Images">More images, each with a tag.</param>
-/// <param name="Versions">Other versions of parts, such as runc=1.4.3.</param>
+/// <param name="Versions">Other versions of parts, such as runc=1.4.3, and tags of the images etcd, coredns and pause.</param>
 internal sealed record BuildBody(
     string? Version,
     string? Architecture,

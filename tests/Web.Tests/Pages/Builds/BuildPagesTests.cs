@@ -40,6 +40,25 @@ public sealed class BuildPagesTests : WebTestContext
         Assert.Equal(("1.20.2", basis.Id, null, "metrics-server"), (order.Version, order.BasedOn, order.PodNetwork, order.AddOns.Single()));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Build_FromAVersionThatAnUpgradeLacks_OrdersItWithTheGivenTags(bool hasBasis)
+    {
+        Guid? basis = hasBasis ? (await Packages.AddAsync(Samples.Package(), Samples.Seeded, Token)).Id : null;
+        var list = Render<UpgradeBuilds>(p => p.Add(c => c.Missing, [new("1.35", [new("1.34"), new("1.35") { BasedOn = basis }])]));
+        Assert.Equal("1.34, 1.35", list.FindAll("tbody td")[1].TextContent.Trim());
+        Services.GetRequiredService<NavigationManager>().NavigateTo(list.FindAll("td a")[1].GetAttribute("href")!);
+        var page = Render<BuildPackagePage>();
+
+        await ClickAsync(page, "More images, other versions of parts");
+        await page.InvokeAsync(() => page.FindAll("textarea")[1].Change("etcd=3.6.6-0"));
+        await ClickAsync(page, "Build package");
+
+        var order = Assert.Single(Builds.Orders);
+        Assert.Equal(("1.35", basis, "etcd=3.6.6-0"), (order.Version, order.BasedOn, order.Versions.Single()));
+    }
+
     [Fact]
     public async Task LookUp_FailsAndThenAnswers_SaysWhyAndKeepsTheChosenMinor()
     {

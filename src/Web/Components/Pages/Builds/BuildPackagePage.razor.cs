@@ -41,6 +41,10 @@ public sealed partial class BuildPackagePage
     [SupplyParameterFromQuery]
     public string? BasedOn { get; set; }
 
+    /// <summary>The version to offer instead of that of <see cref="BasedOn"/>, or null.</summary>
+    [SupplyParameterFromQuery]
+    public string? Version { get; set; }
+
     private bool CanBuild => _addOnFiles is not null && (_network != Own || _networkFiles is { Count: 1 });
 
     private bool HasFoldedError => (_errors["images"] ?? _errors["versions"]) is not null;
@@ -66,6 +70,7 @@ public sealed partial class BuildPackagePage
             );
         }
 
+        _version = Version ?? _version;
         _sources = await Sources.ReadAsync(Leaving);
     }
 
