@@ -25,8 +25,7 @@ for tool in $tools; do
     fi
   done
 done
-our_chains | while read -r family name chain; do nft delete chain "$family" "$name" "$chain" || :; done
-our_tables | while read -r family name; do nft delete table "$family" "$name" || :; done
+. remove-nft-rules.sh
 our_services | while read -r protocol service; do ipvsadm -D "$protocol" "$service" || :; done
 our_sets | while read -r s; do ipset destroy "$s" || :; done
 our_ufw_rules | while read -r rule; do

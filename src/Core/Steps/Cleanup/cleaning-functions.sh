@@ -82,6 +82,32 @@ our_rules() {
       for (i = 1; i <= n; i++) print "-X " chains[i]
     }'
 }
+# Prints input for "nft -f" that does the same on a host without iptables-nft. kube-proxy and pod networks have their own.
+our_nft_rules() {
+  case $tools in *-nft*) return 0 ;; esac
+  nft list tables 2>/dev/null | while read -r _ family name; do
+    case $name in filter | nat | mangle | raw) ;; *) continue ;; esac
+    {
+      sed -n "s/^nft $family $name: /was /p" "$before/state" 2>/dev/null
+      nft -a -s list table "$family" "$name" 2>/dev/null
+    } | awk -v table="$family $name" '
+      function is_new(chain) { return chain ~ /@CHAINS@/ && !(("chain " chain) in was) }
+      /^was / { was[substr($0, 5)] = 1; next }
+      $1 == "chain" { chain = $2; if (is_new(chain)) chains[++n] = chain; next }
+      $1 == "}" { chain = "" }
+      chain && !is_new(chain) && $(NF - 1) == "handle" {
+        rule = $0
+        gsub(/^[ \t]+| *# handle [0-9]+$/, "", rule)
+        ours = chain ~ /@CHAINS@/ || rule ~ /comment "(cali:|clusterpanel)/
+        for (i = 1; i < NF; i++) if (($i == "jump" || $i == "goto") && $(i + 1) ~ /@CHAINS@/) ours = 1
+        if (ours && !(rule in was)) print "delete rule", table, chain, "handle", $NF
+      }
+      END {
+        for (i = 1; i <= n; i++) print "flush chain", table, chains[i]
+        for (i = 1; i <= n; i++) print "delete chain", table, chains[i]
+      }'
+  done
+}
 # Chains that iptables-nft created and that have no rules left. The next function lists tables without chains, and the cluster's own.
 our_chains() {
   nft list tables 2>/dev/null | while read -r _ family name; do
@@ -100,6 +126,8 @@ our_tables() {
   nft list tables 2>/dev/null | while read -r _ family name; do
     case $name in
       kube-proxy | clusterpanel_apilb) echo "$family $name" ;;
+      calico | calico-arp | flannel-ipv[46] | cni_hostport | cni_plugins_masquerade)
+        was "nft $family $name: table $family $name" || echo "$family $name" ;;
       filter | nat | mangle | raw)
         was "nft $family $name: table $family $name" ||
           nft -s list table "$family" "$name" | grep -q 'chain ' ||

@@ -22,6 +22,7 @@ left() {
       if [ "$n" -gt 0 ]; then echo "$tool: $n rules and chains of the cluster in table $table"; fi
     done
   done
+  our_nft_rules | grep -c '^delete' | sed '/^0$/d; s/.*/nftables: & rules and chains of the cluster/'
   our_chains | sed 's/^/nftables: chain /'
   our_tables | sed 's/^/nftables: table /'
   our_sets | sed 's/^/ipset /'
