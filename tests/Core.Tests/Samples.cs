@@ -218,6 +218,7 @@ internal static class Samples
                     new BuildMaster(),
                     new StartRestored(),
                     new RestartKubelet(),
+                    new RenewPodAddresses(),
                 }.Select(step => new PlanBuilder(Input(version, masters)).Run(step).On(spec.Members[0]).Build()!)
             )
             .Append(

@@ -84,6 +84,7 @@ public static class AllSteps
             new BuildMaster(),
             new StartRestored(),
             new RestartKubelet(),
+            new RenewPodAddresses(),
             new ReconcileRestored(),
         ]);
 }

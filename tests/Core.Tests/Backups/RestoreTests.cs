@@ -34,7 +34,7 @@ public sealed class RestoreTests
 
         Assert.Equal(
             "save-backup verify-backup prepare-restored-data stop-for-restore start-restored lists-of-restored restart-kubelet "
-                + "reconcile-restored store-settings verify-restored",
+                + "renew-pod-addresses reconcile-restored store-settings verify-restored",
             string.Join(' ', plan.Stages.Select(s => s.Key))
         );
         Assert.Equal(("h1 h2 h3", 3), (On(plan, "start-restored"), plan.Stages.Single(s => s.Key == "start-restored").Width));
@@ -57,6 +57,8 @@ public sealed class RestoreTests
         var plan = await _bench.PlanAsync(restore);
 
         Assert.Equal(("h2 h3", "h1 h5"), (On(plan, "start-restored"), On(plan, "clean-host")));
+        Assert.Equal("h2 h3 h4", On(plan, "renew-pod-addresses"));
+        Assert.Contains("'@1767236585'", Script(plan, "renew-pod-addresses", "renew"), StringComparison.Ordinal);
         Assert.Equal(("h1", "h5"), (On(plan, "join-control-plane"), On(plan, "join-worker")));
         Assert.Contains("nodes='h1 h6'", Script(plan, "reconcile-restored", "forget-nodes"), StringComparison.Ordinal);
         Assert.Contains(

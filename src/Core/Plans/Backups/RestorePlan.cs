@@ -49,6 +49,7 @@ public static class RestorePlan
         var started = plan.For(new PlanInput(input.ClusterId, spec with { Members = [.. starting, .. spec.Workers] }, null));
         started.Then().UpdateLoadBalancers(BackupPlanMessages.ListRestoredMasters).On(nodes.Kept.Workers()).Named("lists-of-restored");
         plan.Run(new RestartKubelet()).On(nodes.Kept.Workers()).Optional();
+        plan.Then().Run(new RenewPodAddresses(), new RenewPodAddresses.Since(backup.TakenAt)).On(nodes.Kept).Optional();
 
         // A built master takes over the Node with its name.
         var staying = spec.Members.Except(joining).Select(m => m.NodeName);

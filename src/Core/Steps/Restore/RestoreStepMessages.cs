@@ -37,6 +37,10 @@ internal static class RestoreStepMessages
 
     public static Message RestartKubelet => Texts.Get();
 
+    public static Message RenewPodAddressesTitle => Texts.Get();
+
+    public static Message RenewPodAddresses => Texts.Get();
+
     public static Message ReconcileRestoredTitle => Texts.Get();
 
     public static Message ForgetNodes => Texts.Get();

@@ -91,6 +91,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("stop-for-restore", "h1", "stays_stopped", 1),
         ("start-restored", "h1", Change, 0.2),
         ("restart-kubelet", "h2", Change, 0.2),
+        ("renew-pod-addresses", "h2", Change, 0),
         ("reconcile-restored", "h1", Change, 0.2),
         ("build-master", "h3", "init phase", 1),
         ("start-restored", "h3", Change, 0.2),
