@@ -9,6 +9,12 @@ namespace ClusterPanel.Core.PodNetworks;
 /// <remarks>Source: https://docs.tigera.io/calico/latest/reference/configure-calico-node, and the manifests of 3.8 to 3.29.</remarks>
 internal sealed partial class Calico : IKnownNetwork
 {
+    /// <summary>The port of BGP.</summary>
+    public const int BgpPort = 179;
+
+    /// <summary>The port on which kubelet asks for the health of calico-node.</summary>
+    public const int HealthPort = 9099;
+
     private const string Pool = "CALICO_IPV4POOL_CIDR";
     private const string Method = "IP_AUTODETECTION_METHOD";
     private const string ManageCni = "CALICO_MANAGE_CNI";
@@ -44,9 +50,13 @@ internal sealed partial class Calico : IKnownNetwork
     /// <summary>True if this version is too old to renew the token of its CNI plugin.</summary>
     public bool KeepsFirstToken => _lines.Find(0, l => ImageBefore311().IsMatch(l)) >= 0;
 
-    private bool HasTypha =>
-        _lines.Find(0, l => l.AsSpan().TrimStart().StartsWith("typha_service_name: ", StringComparison.Ordinal)) is >= 0 and var line
-        && ManifestValue.Of(_lines[line]) != "none";
+    /// <summary>True from 3.31 on, which needs x86-64-v2 (projectcalico/calico#11352) and asks for Linux 5.10.</summary>
+    public bool NeedsRecentHost => _lines.Find(0, l => ImageFrom331().IsMatch(l)) >= 0;
+
+    /// <summary>The TCP ports on which it listens on every node.</summary>
+    public IReadOnlyList<int> Listens => Setting("calico_backend") is "vxlan" or "none" ? [HealthPort] : [BgpPort, HealthPort];
+
+    private bool HasTypha => Setting("typha_service_name") is not (null or "none");
 
     private int Mtu => _lines.Find(0, l => l.AsSpan().TrimStart().StartsWith("veth_mtu: ", StringComparison.Ordinal));
 
@@ -89,6 +99,11 @@ internal sealed partial class Calico : IKnownNetwork
         }
     }
 
+    private string? Setting(string name) =>
+        _lines.Find(0, l => l.AsSpan().TrimStart().StartsWith($"{name}: ", StringComparison.Ordinal)) is >= 0 and var line
+            ? ManifestValue.Of(_lines[line])
+            : null;
+
     private bool IsOn(string mode) =>
         _node.Value(mode) is { } value
         && !value.Equals("Never", StringComparison.OrdinalIgnoreCase)
@@ -96,4 +111,7 @@ internal sealed partial class Calico : IKnownNetwork
 
     [GeneratedRegex(@"^[ -]*image: \S*node:v3\.(\d|10)\.", RegexOptions.CultureInvariant)]
     private static partial Regex ImageBefore311();
+
+    [GeneratedRegex(@"^[ -]*image: \S*node:v3\.(3[1-9]|[4-9]\d)\.", RegexOptions.CultureInvariant)]
+    private static partial Regex ImageFrom331();
 }

@@ -29,6 +29,8 @@ public sealed partial class PodNetworkManifest
         FindsMtu = known?.FindsMtu ?? true;
         BringsPlugins = known?.BringsPlugins ?? true;
         KeepsFirstToken = known is Calico { KeepsFirstToken: true };
+        NeedsRecentHost = known is Calico { NeedsRecentHost: true };
+        Listens = (known as Calico)?.Listens ?? [];
         Ranges =
             known is null ? [.. RangesIn(lines)]
             : Ipv4Networks.TryParse(known.Range, out var range) ? [range]
@@ -58,6 +60,12 @@ public sealed partial class PodNetworkManifest
 
     /// <summary>True for a Calico that is too old to renew the token of its CNI plugin.</summary>
     internal bool KeepsFirstToken { get; }
+
+    /// <summary>True for a Calico that needs x86-64-v2 and asks for Linux 5.10.</summary>
+    internal bool NeedsRecentHost { get; }
+
+    /// <summary>The TCP ports that must be free on every node.</summary>
+    internal IReadOnlyList<int> Listens { get; }
 
     /// <summary>A manifest of a package, or null if the panel has not stored its text.</summary>
     public static PodNetworkManifest? Of(PackageManifest package, string path) =>

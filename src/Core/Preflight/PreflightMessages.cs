@@ -70,6 +70,12 @@ internal static class PreflightMessages
 
     public static Message Cpus(int count) => count == 1 ? Texts.Variant("One") : Texts.Get([count]);
 
+    public static Message RulesWouldStay => Texts.Get();
+
+    public static Message CalicoNeedsKernel => Texts.Get();
+
+    public static Message CalicoNeedsCpu(IReadOnlyList<string> flags) => Texts.Get([flags]);
+
     public static Message CpusTooFew(int least) => Texts.Get([least]);
 
     public static Message Memory(long mebibytes) => Texts.Get([mebibytes / 1024.0]);

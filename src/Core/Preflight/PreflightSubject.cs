@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
@@ -42,4 +43,10 @@ public sealed record PreflightSubject(
 
     /// <summary>Host IDs of the members that respond neither to this host nor to the panel.</summary>
     public IReadOnlyList<Guid> DownMembers { get; init; } = [];
+
+    /// <summary>Parses the package's manifest of the cluster's pod network. Null if there is none.</summary>
+    internal PodNetworkManifest? PodNetwork() =>
+        PodNetworkRules.Choose(Package.Manifest, Request.CniManifest ?? Request.Existing?.CniManifest) is { } path
+            ? PodNetworkManifest.Of(Package.Manifest, path)
+            : null;
 }

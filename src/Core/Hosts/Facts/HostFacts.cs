@@ -21,6 +21,9 @@ public sealed record HostFacts
     /// <summary>Number of processors that the host may use.</summary>
     public int Cpus { get; init; }
 
+    /// <summary>Those of <see cref="HostFactsScript.CpuFlags"/> that an x86 processor lacks. Empty in facts from earlier panels.</summary>
+    public IReadOnlyList<string> MissingCpuFlags { get; init; } = [];
+
     /// <summary>Memory in MiB (MemTotal).</summary>
     public long MemoryMiB { get; init; }
 
@@ -127,6 +130,7 @@ public sealed record HostFacts
             OperatingSystem = redactor.Clean(OperatingSystem),
             Kernel = redactor.Clean(Kernel),
             Architecture = redactor.Clean(Architecture),
+            MissingCpuFlags = [.. MissingCpuFlags.Intersect(HostFactsScript.CpuFlags)],
             FreeMiB = OfMeasuredPaths(FreeMiB),
             SizeMiB = OfMeasuredPaths(SizeMiB),
             FreeInodes = OfMeasuredPaths(FreeInodes),

@@ -53,13 +53,17 @@ public static class HostFactsScript
         "zypper",
     ];
 
+    /// <summary>The processor's features that make up x86-64-v2, as Linux names them.</summary>
+    public static readonly IReadOnlyList<string> CpuFlags = ["cx16", "lahf_lm", "pni", "popcnt", "sse4_1", "sse4_2", "ssse3"];
+
     /// <summary>Kernel modules that every node needs. The panel loads them, now and at every boot.</summary>
     public static readonly IReadOnlyList<string> KernelModules = ["overlay", "br_netfilter", "nf_conntrack"];
 
     /// <summary>
     /// TCP ports that kubeadm's preflight needs (kubeadm 1.20: 6443, 2379, 2380, 10250, 10257, 10259), and the health endpoints' ports.
+    /// Calico listens on 179 and 9099.
     /// </summary>
-    public static readonly IReadOnlyList<int> Ports = [2379, 2380, 2381, 6443, 10248, 10249, 10250, 10256, 10257, 10259];
+    public static readonly IReadOnlyList<int> Ports = [179, 2379, 2380, 2381, 6443, 9099, 10248, 10249, 10250, 10256, 10257, 10259];
 
     /// <summary>The settings of a panel that was installed from a package on the host itself.</summary>
     public const string InstalledPanel = "/etc/clusterpanel/settings.json";
@@ -134,6 +138,7 @@ public static class HostFactsScript
             ShellScript.Text(
                 "host-facts",
                 ("COMMANDS", string.Join(' ', SearchedCommands)),
+                ("CPU_FLAGS", string.Join(' ', CpuFlags)),
                 ("PORTS", string.Join(' ', Ports)),
                 ("LEFTOVERS", string.Join(' ', LeftoverPaths.Append(InstalledPanel))),
                 ("MEASURED", string.Join(' ', MeasuredPaths)),
@@ -186,6 +191,7 @@ public static class HostFactsScript
                 var other => other,
             },
             Cpus = (int)Number("cpus", MaximumCpus),
+            MissingCpuFlags = All("missing-cpu-flag"),
             MemoryMiB = Number("memory", MaximumKiB) / 1024,
             FreeMiB = ByPath("free", MaximumKiB, 1024),
             SizeMiB = ByPath("size", MaximumKiB, 1024),

@@ -55,7 +55,7 @@ done
 printf '%s %s %s\n' $sizes
 if [ "${7:-}" = 63677270 ]; then echo "cgroup cgroup2fs"; fi
 set -- /etc/cloud/cloud.cfg /etc/cloud/cloud.cfg.d/*.cfg
-ip addr 2>/dev/null | awk -v ports='@PORTS@' -v cloud="$*" '
+ip addr 2>/dev/null | awk -v ports='@PORTS@' -v cloud="$*" -v flags='@CPU_FLAGS@' '
   ## Not every host has "ss". The kernel lists sockets that listen (0A), with those that are being accepted (03), before all others, and a
   ## busy server has a hundred thousand others. Ports are hexadecimal.
   function listening(file,   line, field) {
@@ -82,7 +82,15 @@ ip addr 2>/dev/null | awk -v ports='@PORTS@' -v cloud="$*" '
     close(file)
     return found
   }
+  ## Only x86 has this line.
+  function missing_flags(file,   line, flag, count, i) {
+    while ((getline line < file) > 0 && line !~ /^flags/) continue
+    close(file)
+    count = line ~ /^flags/ ? split(flags, flag, " ") : 0
+    for (i = 1; i <= count; i++) if (!index(line " ", " " flag[i] " ")) print "missing-cpu-flag", flag[i]
+  }
   BEGIN {
+    missing_flags("/proc/cpuinfo")
     count = split(ports, port, " ")
     for (i = 1; i <= count; i++) wanted[sprintf("%04X", port[i])] = port[i]
     listening("/proc/net/tcp")

@@ -54,6 +54,13 @@ internal sealed record ToolsCheck() : PreflightCheck("tools")
             .ToList();
         var fromPackage = absent.Intersect(PossiblyInPackage).Intersect(subject.Package.Manifest.Binaries).ToList();
         var missing = absent.Except(fromPackage).ToList();
+        if (missing.Count == 0 && !subject.Facts.Commands.Intersect(["iptables", "nft"]).Any())
+        {
+            return Found("iptables, nft")
+                .Warns(PreflightMessages.RulesWouldStay)
+                .Offers(DistributionPackages.Install(subject.Facts, ["iptables"]));
+        }
+
         return missing.Count == 0
             ? Found(fromPackage.Count == 0 ? PreflightMessages.AllInstalled : PreflightMessages.ToolsInPackage(fromPackage))
             : Found(string.Join(", ", missing))

@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
@@ -26,13 +25,8 @@ internal sealed record FirewallCheck() : PreflightCheck("firewall")
         WithUnknownPorts(subject, PreflightMessages.PortsToOpen(Ports(subject, NodeRole.ControlPlane), Ports(subject, NodeRole.Worker)));
 
     private static IReadOnlyList<string> Ports(PreflightSubject subject, NodeRole role) =>
-        OpenFirewall.Ports(role, Clusters.ClusterSpec.DefaultApiServerPort, NetworkOf(subject));
+        OpenFirewall.Ports(role, Clusters.ClusterSpec.DefaultApiServerPort, subject.PodNetwork());
 
     private static Message WithUnknownPorts(PreflightSubject subject, Message known) =>
-        NetworkOf(subject)?.Network is null ? known + " " + PreflightMessages.PodNetworkPortsUnknown : known;
-
-    private static PodNetworkManifest? NetworkOf(PreflightSubject subject) =>
-        PodNetworkRules.Choose(subject.Package.Manifest, subject.Request.CniManifest ?? subject.Request.Existing?.CniManifest) is { } path
-            ? PodNetworkManifest.Of(subject.Package.Manifest, path)
-            : null;
+        subject.PodNetwork()?.Network is null ? known + " " + PreflightMessages.PodNetworkPortsUnknown : known;
 }

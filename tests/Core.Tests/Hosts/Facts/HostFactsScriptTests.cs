@@ -266,6 +266,21 @@ public sealed class HostFactsScriptTests
         Assert.Contains("dangling /opt/cni\n", box.Globalize(result.Output), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("processor\t: 0\nflags\t\t: fpu pni cx16 lahf_lm\nflags\t\t: fpu\n", "popcnt sse4_1 sse4_2 ssse3")]
+    [InlineData("flags\t\t: pni ssse3 cx16 sse4_1 sse4_2 popcnt lahf_lm\n", "")]
+    [InlineData("processor\t: 0\nFeatures\t: fp asimd\n", "")]
+    public async Task Text_Processor_LacksFlagsOnlyIfItIsAnOldX86(string info, string missing)
+    {
+        using var box = new Sandbox();
+        box.Folder.Write("proc/cpuinfo", info);
+
+        var result = await box.RunAsync(HostFactsScript.Command.Script);
+
+        var facts = HostFactsScript.Parse("h1", FakeSessions.Ok(result.Output), DateTimeOffset.UnixEpoch);
+        Assert.Equal(missing, string.Join(' ', facts.MissingCpuFlags));
+    }
+
     // Each costs the host more than the rest of the script. A container runtime and a firewall need some more.
     [Fact]
     public async Task Text_OrdinaryHost_StartsFewPrograms()

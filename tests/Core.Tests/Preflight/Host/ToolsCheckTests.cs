@@ -82,6 +82,16 @@ public sealed class ToolsCheckTests
     }
 
     [Fact]
+    public void Tools_NoProgramThatRemovesPacketRules_Warns()
+    {
+        var facts = Samples.Facts(1) with { Commands = [.. Samples.Facts(1).Commands.Except(["iptables", "nft"])] };
+
+        var result = new ToolsCheck().Judge(new(Samples.Host(1), facts, NodeRole.ControlPlane, Samples.Package("v1.33.0"), new(), []));
+
+        Assert.Equal((Verdict.Warning, PreflightMessages.RulesWouldStay), (result.Verdict, result.Fix));
+    }
+
+    [Fact]
     public void Tools_InThePackage_AreNotMissing()
     {
         var facts = Samples.Facts(1) with
