@@ -29,6 +29,7 @@ internal sealed class ClientCommands(Func<string> dataDirectory)
             async (line, stop) =>
             {
                 using var api = new PanelClient(() => PanelLogin.Find(dataDirectory), stop);
+                Terminal.Hosts = await HostNames.ReadAsync(api);
                 await run(new(api, line, Flags));
             },
             examples

@@ -61,6 +61,7 @@ internal static class CommandLine
         }
 
         root.Add(Completion.Create(root));
+        Flags.AcceptYes(root);
         root.SetAction(_ => output.WriteLine(PanelVersion.Current));
 
         // A file's name can begin with @.

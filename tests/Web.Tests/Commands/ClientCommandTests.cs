@@ -1,5 +1,7 @@
 using System.Diagnostics;
 using System.Net;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Web.Accounts;
 using ClusterPanel.Web.Commands;
@@ -79,6 +81,35 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
     }
 
     [Fact]
+    public async Task Join_HostByAddress_GoesByItsHostnameButNotInTheApi()
+    {
+        panel.Hosts.Extra["10.0.0.78"] = "hostname Alder";
+
+        var plan = await RunAsync("join --cluster prod --node 10.0.0.78 --accept-new-host-keys --dry-run", 0);
+
+        var hosts = JsonNode.Parse(await RunAsync("get hosts -o json", 0))!.AsArray();
+        var host = hosts.Single(h => (string?)h!["address"] == "10.0.0.78")!;
+        Assert.Equal("host-10-0-0-78", (string?)host["name"]);
+        Assert.Contains("# alder: ", plan, StringComparison.Ordinal);
+        Assert.DoesNotContain("host-10-0-0-78", plan, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Yes_EveryCommandOfTheHelp_AcceptsIt()
+    {
+        var commands = await CommandsAsync("");
+
+        Assert.Contains("backups create", commands);
+        foreach (var command in commands)
+        {
+            // The surplus words fill the command's arguments, and keep it from running.
+            var (_, refusal) = await ExecuteAsync($"{command} one two surplus --yes -y");
+            Assert.Contains("'surplus'", refusal, StringComparison.Ordinal);
+            Assert.DoesNotMatch("argument '(--yes|-y)'", $"{command}: {refusal}");
+        }
+    }
+
+    [Fact]
     public async Task Login_TokenOnStandardInput_IsSavedPrivatelyUntilLogout()
     {
         await RunAsync($"login {panel.Root}", 2, "cpt_wrong", isLocal: false);
@@ -137,7 +168,31 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
             new ClusterFile(File.ReadAllText(Path.Combine(SourceTree.Root(), "examples/cluster.yaml"))).SecretNames
         );
 
+    private async Task<List<string>> CommandsAsync(string parent)
+    {
+        if ((await RunAsync($"{parent} --help".Trim(), 0)).Split("\nCommands:\n") is not [_, var list])
+        {
+            return [parent];
+        }
+
+        var names = Regex.Matches(list, "^  ([a-z-]+) ", RegexOptions.Multiline).Select(m => $"{parent} {m.Groups[1]}".Trim());
+        List<string> commands = [];
+        foreach (var name in names)
+        {
+            commands.AddRange(await CommandsAsync(name));
+        }
+
+        return commands;
+    }
+
     private async Task<string> RunAsync(string line, int code, string input = "", bool isLocal = true)
+    {
+        var (exitCode, text) = await ExecuteAsync(line, input, isLocal);
+        Assert.True(exitCode == code, $"exit {exitCode}: {text}");
+        return text;
+    }
+
+    private async Task<(int Code, string Text)> ExecuteAsync(string line, string input = "", bool isLocal = true)
     {
         var start = new ProcessStartInfo(
             "sh",
@@ -160,7 +215,6 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
         process.StandardInput.Close();
         var text = await process.StandardOutput.ReadToEndAsync(Stop);
         await process.WaitForExitAsync(Stop);
-        Assert.True(process.ExitCode == code, $"exit {process.ExitCode}: {text}");
-        return text;
+        return (process.ExitCode, text);
     }
 }

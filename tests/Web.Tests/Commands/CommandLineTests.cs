@@ -86,6 +86,16 @@ public sealed class CommandLineTests : IDisposable
         Assert.Matches($"^package build stopped: {reason}.*\n$", text);
     }
 
+    [Theory]
+    [InlineData("backup", "--yes", "a.db")]
+    [InlineData("restore", "a.db", "-y")]
+    public async Task Run_YesBesideTheArgument_IsNotTheArgument(params string[] args)
+    {
+        await RunAsync(args);
+
+        Assert.Equal("a.db", Assert.Single(_commands).Argument);
+    }
+
     private async Task<(int Code, string Text)> RunAsync(params string[] args)
     {
         await using var text = new StringWriter();

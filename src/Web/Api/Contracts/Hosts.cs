@@ -18,6 +18,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="OldSshAlgorithms">SHA-1 algorithms that its SSH server requires; empty for current servers.</param>
 /// <param name="BastionId">ID of the host through which the panel reaches it, or null.</param>
 /// <param name="Labels">Its labels, in alphabetical order.</param>
+/// <param name="DisplayName">Name for people: its hostname if its name was generated from its address, otherwise its name.</param>
 internal sealed record HostAnswer(
     Guid Id,
     string Name,
@@ -35,7 +36,8 @@ internal sealed record HostAnswer(
     DateTimeOffset? AnsweredAt,
     IReadOnlyList<string> OldSshAlgorithms,
     Guid? BastionId,
-    IReadOnlyList<string> Labels
+    IReadOnlyList<string> Labels,
+    string? DisplayName
 )
 {
     public static HostAnswer Of(Core.Hosts.Host host) =>
@@ -56,7 +58,8 @@ internal sealed record HostAnswer(
             host.AnsweredAt,
             host.Facts?.OldSshAlgorithms ?? [],
             host.BastionId,
-            Core.Hosts.HostLabels.Read(host.Labels)
+            Core.Hosts.HostLabels.Read(host.Labels),
+            Core.Hosts.HostNaming.NewName(host) ?? host.Name
         );
 }
 

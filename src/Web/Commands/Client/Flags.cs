@@ -39,6 +39,16 @@ internal sealed class Flags
     public static Option<bool> Switch(string name, string description, params string[] aliases) =>
         new(name, aliases) { Description = description };
 
+    /// <summary>Scripts give --yes to every command, so those that ask nothing ignore it.</summary>
+    public static void AcceptYes(Command command)
+    {
+        command.Subcommands.ToList().ForEach(AcceptYes);
+        if (command.Subcommands.Count == 0 && command.Options.All(o => o.Name != "--yes"))
+        {
+            command.Add(new Option<bool>("--yes", "-y") { Hidden = true });
+        }
+    }
+
     /// <summary>As in Sealos, a list is a repeated option, values with commas, or both.</summary>
     public static string[] List(ParseResult line, Option<string[]> option) =>
         [

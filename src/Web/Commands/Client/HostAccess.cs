@@ -82,6 +82,7 @@ internal sealed class HostAccess
             failing = await ProbeAsync(api, failing.Select(h => h.Id));
         }
 
+        Terminal.Hosts = await HostNames.ReadAsync(api);
         ThrowIfAny(failing.Select(h => h.LastError));
     }
 

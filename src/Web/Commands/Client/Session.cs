@@ -97,7 +97,8 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
             Terminal.Print($"  {index + 1:00}. {stage.Title} ({hosts})");
             foreach (var (host, command) in stage.Hosts.Where(_ => withCommands).SelectMany(h => h.Commands, (h, c) => (h.Host, c)))
             {
-                Terminal.Print($"      # {host}: {command.Sentence}\n{command.Script}".TrimEnd().ReplaceLineEndings("\n      "));
+                var comment = Terminal.Plain($"      # {host}: {command.Sentence}");
+                Terminal.PrintVerbatim($"{comment}\n{command.Script}".TrimEnd().ReplaceLineEndings("\n      "));
             }
         }
 

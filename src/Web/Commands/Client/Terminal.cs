@@ -12,6 +12,9 @@ internal static partial class Terminal
     /// <summary>True if the output can be redrawn.</summary>
     public static bool IsLive => !Console.IsOutputRedirected && Variable("TERM") is not (null or "dumb");
 
+    /// <summary>What texts call the hosts.</summary>
+    public static HostNames Hosts { get; set; } = new([]);
+
     public static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
     public static void Print(string text = "", string? style = null)
@@ -25,6 +28,9 @@ internal static partial class Terminal
             Console.Out.WriteLine(Plain(text));
         }
     }
+
+    /// <summary>For scripts, which must be those that run, and for tables, which programs read.</summary>
+    public static void PrintVerbatim(string text) => Console.Out.WriteLine(WithoutControls(text));
 
     public static void PrintDifference(string difference)
     {
@@ -44,7 +50,7 @@ internal static partial class Terminal
     {
         List<string[]> lines = [heading.Split(' '), .. rows.Select(row => row.Select(Cell).ToArray())];
         var widths = lines[0].Select((_, column) => lines.Max(line => line[column].Length) + 3).ToList();
-        lines.ForEach(line => Print(string.Concat(line.Zip(widths, (cell, width) => cell.PadRight(width))).TrimEnd()));
+        lines.ForEach(line => PrintVerbatim(string.Concat(line.Zip(widths, (cell, width) => cell.PadRight(width))).TrimEnd()));
 
         static string Cell(object? value) => value is DateTimeOffset time ? $"{time.ToLocalTime():yyyy-MM-ddTHH:mmzzz}" : $"{value ?? "-"}";
     }
@@ -81,8 +87,10 @@ internal static partial class Terminal
             .Create(new() { Out = new AnsiConsoleOutput(Console.Error), Interactive = InteractionSupport.Yes })
             .Prompt(new TextPrompt<string>(Markup.Escape($"{label}:")).Secret(null).AllowEmpty());
 
-    /// <summary>Texts quote hosts, which must not control the terminal.</summary>
-    public static string Plain(string text) => Controls().Replace(text, "\uFFFD");
+    public static string Plain(string text) => WithoutControls(Hosts.Show(text));
+
+    // Texts quote hosts, which must not control the terminal.
+    private static string WithoutControls(string text) => Controls().Replace(text, "\uFFFD");
 
     [GeneratedRegex(@"[\p{Cc}-[\n\t]]", RegexOptions.CultureInvariant)]
     private static partial Regex Controls();
