@@ -39,6 +39,17 @@ public static class InputText
         : text.Length <= MaximumShownLength ? text
         : text[..MaximumShownLength] + "…";
 
+    /// <summary>The known word that a misspelled one probably stands for, or null.</summary>
+    internal static string? Similar(string word, IEnumerable<string> known)
+    {
+        return known.MaxBy(Likeness) is { } best && Likeness(best) >= 0.4 ? best : null;
+
+        // Pairs of letters survive a missing, an additional and a wrong one.
+        double Likeness(string other) => (double)Pairs(word).Intersect(Pairs(other)).Count() / Pairs(word).Union(Pairs(other)).Count();
+
+        static IEnumerable<(char, char)> Pairs(string text) => $" {text}".ToLowerInvariant().Zip($"{text} ".ToLowerInvariant());
+    }
+
     // Several scripts and emoji need the two joiners.
     private static bool IsHidden(Rune rune) =>
         rune.Value is not (0x200C or 0x200D)

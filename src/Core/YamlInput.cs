@@ -23,7 +23,7 @@ public static class YamlInput
             throw new YamlInputException(1, YamlMessages.TooLong(MaximumLength));
         }
 
-        text = text.TrimStart('\ufeff').Replace("\r\n", "\n", StringComparison.Ordinal).Replace('\r', '\n');
+        text = PastedYaml.Clean(text);
         YamlRules.Check(text);
         var stream = new YamlStream();
         stream.Load(new StringReader(text));

@@ -16,6 +16,10 @@ internal static class YamlMessages
 
     public static Message Tab => Texts.Get();
 
+    public static Message Fence(int line) => Texts.Get([line]);
+
+    public static Message Character(int line, string code) => Texts.Get([line, code]);
+
     public static Message KeyNotText => Texts.Get();
 
     public static Message KeyRepeated(int line) => Texts.Get([line]);

@@ -42,9 +42,11 @@ public static partial class YamlOutput
         return new(default, default, text, style, true, true);
     }
 
-    // What some reader takes for another type, and characters that a literal block would not keep.
+    // What some reader takes for another type, characters that a literal block would not keep, and those that PastedYaml
+    // would replace.
     [GeneratedRegex(
-        @"\A(|~|null|true|false|y|n|yes|no|on|off|[-+]?[0-9_:]*\.?[0-9]*(e[-+]?[0-9]+)?|0[xo]\w+)\z|\A\s|[\p{C}\p{Z}-[\n ]]",
+        @"\A(|~|null|true|false|y|n|yes|no|on|off|[-+]?[0-9_:]*\.?[0-9]*(e[-+]?[0-9]+)?|0[xo]\w+)\z|\A\s|[\p{C}\p{Z}-[\n ]]"
+            + @"|\A(?!.*\n).*[“”„«‘’‚：]",
         RegexOptions.IgnoreCase | RegexOptions.CultureInvariant
     )]
     private static partial Regex NeedsQuotes();

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using YamlDotNet.RepresentationModel;
 
 namespace ClusterPanel.Core.Tests;
@@ -31,6 +32,48 @@ public sealed class YamlInputTests
     [InlineData("a:\n  <<: 1", 2, "MergeNotMap")]
     public void Read_Invalid_NamesLineAndReason(string text, int line, string reason) =>
         Assert.Equal((line, $"Yaml.{reason}"), (Refusal(text).Line, Refusal(text).Reason.Key));
+
+    [Theory]
+    [InlineData("a:\n\u00a0\u00a0b:\u00a0[c,\u202fd]\u00a0")]
+    [InlineData("a:\n\u3000b\u200b: [\u200ec,\u00ad d\u2060]\u200d")]
+    [InlineData("a:\n  “b”: [‘c’, „d“] # it’s")]
+    [InlineData("a：\n  b：\n  – c\n  • d")]
+    [InlineData("```yaml\na:\n  b: [c, d]\n```\n")]
+    [InlineData("Save this file:\n\n~~~ yaml title=\"a.yaml\"\na:\n  b: [c, d]\n~~~\n\nThen apply it.")]
+    [InlineData("  ```\n  a:\n    b: [c, d]")]
+    public void Read_CopiedFromADocument_IsTheCleanText(string text) =>
+        Assert.Equal(YamlInput.Read("a: {b: [c, d]}").Single().ToString(), YamlInput.Read(text).Single().ToString());
+
+    [Theory]
+    [InlineData("a: 'x\u00a0“y”'", "x\u00a0“y”")]
+    [InlineData("a: he said “x”", "he said “x”")]
+    [InlineData("a: “it's # 1”", "it's # 1")]
+    [InlineData("a: 👩\u200d💻", "👩\u200d💻")]
+    [InlineData("a: |\n\u00a0 ```\n\n  b: “x\u00a0y”\n  ```\nc:\u00a0d", "```\n\nb: “x\u00a0y”\n```\n")]
+    public void Read_SuchCharactersInAValue_KeepsThem(string text, string value) =>
+        Assert.Equal(value, (string?)YamlInput.Read(text)[0]["a"]);
+
+    [Fact]
+    public void Read_FieldsAfterTheFence_LosesNoneAndKeepsLines()
+    {
+        var root = YamlInput.Read("```\na: 1\n```\nb:\n  - 2").Single();
+
+        Assert.Equal((2, "2"), (root["a"].Start.Line, (string?)root["b"][0]));
+    }
+
+    [Fact]
+    public void Read_WhatThePanelHasWritten_IsTheSameText()
+    {
+        var random = new Random(1);
+        string[] parts = ["a", " ", "\n", ": ", "- ", ", ", "“", "”", "‘", "’", "：", "–", "```", "\u00a0", "\u200b", "|", "#", "'", "\""];
+        for (var i = 0; i < 5000; i++)
+        {
+            var text = string.Concat(random.GetItems(parts, random.Next(1, 8)));
+            var read = YamlInput.Read(YamlOutput.Write(new JsonObject { ["a"] = text, ["b"] = new JsonArray(text) }))[0];
+
+            Assert.Equal((text, text), ((string?)read["a"], (string?)read["b"][0]));
+        }
+    }
 
     [Fact]
     public void Read_PastALimit_IsRefused()

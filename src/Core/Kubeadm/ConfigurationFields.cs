@@ -199,11 +199,16 @@ internal sealed class ConfigurationFields
     /// <summary>True for a list of maps.</summary>
     public bool IsList(string path) => _parents.Contains(path + "[]");
 
-    /// <summary>The name that differs from an unknown one only in its capital letters, or null.</summary>
-    public string? Similar(string path) =>
-        _fields
+    /// <summary>The field of the same map that a misspelled path probably stands for, or null.</summary>
+    public string? Similar(string path)
+    {
+        var parent = path[..(path.LastIndexOf('.') + 1)];
+        var siblings = _fields
             .Keys.Concat(_parents.Select(p => p.TrimEnd('[', ']')))
-            .FirstOrDefault(k => k.Equals(path, StringComparison.OrdinalIgnoreCase));
+            .Where(k => k.StartsWith(parent, StringComparison.Ordinal) && k.IndexOf('.', parent.Length) < 0)
+            .Select(k => k[parent.Length..]);
+        return InputText.Similar(InputText.Shown(path[parent.Length..]), siblings) is { } name ? parent + name : null;
+    }
 
     // The arguments of a component that the panel or kubeadm determines.
     private static string Arguments(string component, string names) =>

@@ -34,7 +34,12 @@ internal static class KubeadmMessages
         Texts.Get([api is null ? Texts.Variant("Missing", [kind]) : Texts.Variant("Other", [kind, InputText.Shown(api)]), supported]);
 
     public static Message FieldUnknown(string field, string? similar) =>
-        Texts.Get([InputText.Shown(field), similar is null ? "" : Texts.Variant("Similar", [similar])]);
+        Texts.Get([
+            InputText.Shown(field),
+            similar is null ? ""
+            : field.EndsWith($".{similar}", StringComparison.OrdinalIgnoreCase) ? Texts.Variant("Similar", [similar])
+            : Texts.Variant("Guess", [similar]),
+        ]);
 
     public static Message FieldTooNew(string field, int since, KubernetesVersion version) => Texts.Get([field, since, version]);
 

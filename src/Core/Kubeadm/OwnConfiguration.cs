@@ -208,7 +208,7 @@ internal sealed class OwnConfiguration
     {
         try
         {
-            return [.. ConfigurationText.Read(text).SelectMany(Unwrap)];
+            return [.. ConfigurationText.Read(PastedYaml.Clean(text)).SelectMany(Unwrap)];
         }
         catch (FormatException e)
         {

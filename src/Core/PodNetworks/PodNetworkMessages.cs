@@ -11,6 +11,8 @@ internal static class PodNetworkMessages
 
     public static Message InterfaceInvalid => Texts.Get();
 
+    public static Message InterfaceIsMethod => Texts.Get();
+
     public static Message MtuOutOfRange(int least, int most) => Texts.Get([least, most]);
 
     public static Message ManifestMissing => Texts.Get([ClusterSpec.OwnNetwork]);

@@ -30,7 +30,11 @@ public static partial class PodNetworkRules
     /// <summary>The settings of the pod network that are invalid regardless of package and hosts.</summary>
     internal static IEnumerable<FieldError> CheckSettings(ClusterRequest request)
     {
-        if (
+        if (MethodPattern().IsMatch(request.Settings.PodInterface ?? ""))
+        {
+            yield return new("podInterface", PodNetworkMessages.InterfaceIsMethod);
+        }
+        else if (
             request.Settings.PodInterface is { } names
             && (!InterfacePattern().IsMatch(names) || names.Contains("$(", StringComparison.Ordinal) || !IsExpression(names))
         )
@@ -191,4 +195,11 @@ public static partial class PodNetworkRules
 
     [GeneratedRegex(@"^[A-Za-z0-9_.|*+?()\[\]^$-]{1,100}\z", RegexOptions.CultureInvariant)]
     private static partial Regex InterfacePattern();
+
+    // The values of Calico's IP_AUTODETECTION_METHOD. Sealos takes an address for can-reach.
+    [GeneratedRegex(
+        @"^(?:(?:can-reach|cidr|interface|skip-interface)=|(?:first-found|kubernetes-internal-ip|[0-9]+(?:\.[0-9]+){3}(?:/[0-9]+)?)\z)",
+        RegexOptions.CultureInvariant
+    )]
+    private static partial Regex MethodPattern();
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Preflight;
@@ -12,9 +13,17 @@ internal static class SettingsRules
     {
         List<FieldError> errors = [];
         errors.AddRange(PatchRules.Check(spec, stored));
-        errors.AddRange([.. MasterFileRules.Check(spec), .. AuditSettings.Check(spec.AuditLog)]);
+        errors.AddRange([.. MasterFileRules.Check(spec), .. AuditSettings.Check(spec.AuditLog, stored?.AuditLog)]);
         errors.AddRange(RegistryRules.Check(spec));
         // These read files and patches, which must be within their limits.
         return errors.Count > 0 ? errors : [.. EncryptionSettings.Check(spec), .. AuditSettings.CheckNewValues(stored?.AuditLog, spec)];
+    }
+
+    /// <summary>The mistakes in the YAML of a new cluster. This needs neither hosts, nor a package, nor secrets.</summary>
+    public static IReadOnlyList<FieldError> CheckTexts(ClusterSettings settings, KubernetesVersion version)
+    {
+        List<FieldError> errors = [];
+        OwnConfiguration.Read(settings.KubeadmConfiguration, version, errors);
+        return [.. errors, .. PatchRules.CheckTexts(settings, version), .. AuditSettings.Check(settings.AuditLog)];
     }
 }

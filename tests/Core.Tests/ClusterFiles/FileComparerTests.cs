@@ -15,6 +15,9 @@ public sealed class FileComparerTests
 {
     private const string Head = "apiVersion: clusterpanel/v1\nkind: Cluster\nmetadata: {name: blue}\nspec:\n  ";
     private const string Kubeadm = "kubeadmConfiguration: '{apiVersion: kubeadm.k8s.io/v1beta4, kind: ClusterConfiguration, ";
+    private const string Kubelet = "kubeadmConfiguration: '{apiVersion: kubelet.config.k8s.io/v1beta1, kind: KubeletConfiguration, ";
+    private const string NewHead =
+        "apiVersion: clusterpanel/v1\nkind: Cluster\nmetadata: {name: new}\nspec:\n  version: 1.34\n  masters: [192.0.2.1]\n  ";
     private static readonly string[] OddTexts =
     [
         "null",
@@ -339,6 +342,36 @@ public sealed class FileComparerTests
 
         T Any<T>(params T[] values) => values[random.Next(values.Length)];
     }
+
+    [Theory]
+    [InlineData(Kubelet + "maxPod: 150}'", "KubeletConfiguration.maxPod does not exist. The most similar field is maxPods.")]
+    [InlineData(
+        Kubeadm + "apiServer: {extraArg: []}}'",
+        "apiServer.extraArg does not exist. The most similar field is apiServer.extraArgs."
+    )]
+    [InlineData(
+        "kubeadmConfiguration: '{apiVersion: kubeproxy.config.k8s.io/v1alpha1, kind: KubeProxyConfiguration, ipvs: {strictArp: true}}'",
+        "Its name is ipvs.strictARP."
+    )]
+    [InlineData("patches: [{target: kubeletconfiguration, text: 'maxPod: 1'}]", "maxPod does not exist")]
+    [InlineData("patches: [{target: etcd, text: \"spec:\\n\\_\\_priority: 1\"}]", "Line 2 of the text has the character U+00A0")]
+    [InlineData("auditLog: {enabled: true, policy: \"```\\nkind: Policy\\n```\"}", "Line 1 of the text is a code fence")]
+    [InlineData("podInterface: can-reach=10.0.0.1", "Leave it out")]
+    [InlineData("podInterface: first-found", "Leave it out")]
+    [InlineData("podInterface: 10.0.0.1", "Leave it out")]
+    public async Task Compare_NewClusterWithAMistake_IsRefusedWithoutHostsOrPackage(string field, string error)
+    {
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => CompareAsync(new ApplyRequest(NewHead + field)));
+
+        Assert.Contains(error, Assert.Single(e.Errors).Message.English, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(Kubelet + "userNamespaces: {idsPerPod: 65536}}'")]
+    [InlineData("patches: [{target: etcd, text: \"spec: {} #\\_“x”\", nodes: [alder]}]")]
+    [InlineData("kubeadmConfiguration: |\n    ```\n    apiVersion:\u00a0kubeadm.k8s.io/v1beta4\n    kind: “InitConfiguration”\n    ```")]
+    public async Task Compare_NewClusterWithValidTexts_CreatesIt(string field) =>
+        Assert.Single((await CompareAsync(new ApplyRequest(NewHead + field))).Changes);
 
     private Task<FileComparison> CompareAsync(string spec) => CompareAsync(new ApplyRequest(Head + spec));
 

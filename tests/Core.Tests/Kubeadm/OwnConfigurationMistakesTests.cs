@@ -34,7 +34,10 @@ public sealed class OwnConfigurationMistakesTests
         "The kubeadm configuration cannot be read: The alias (*name) in line 4 has no anchor (&name) before it."
     )]
     [InlineData(Cluster + "apiserver: {}", "ClusterConfiguration.apiserver does not exist. Its name is apiServer.")]
-    [InlineData(Cluster + "apiServer: {extraArg: {}}", "ClusterConfiguration.apiServer.extraArg does not exist.")]
+    [InlineData(
+        Cluster + "apiServer: {extraArg: {}}",
+        "ClusterConfiguration.apiServer.extraArg does not exist. The most similar field is apiServer.extraArgs."
+    )]
     [InlineData(Cluster + "apiServer.extraArgs: {v: 4}", "ClusterConfiguration.\"apiServer.extraArgs\" does not exist.")]
     [InlineData(Cluster + "apiServer: yes", "ClusterConfiguration.apiServer must be a map.")]
     [InlineData(Cluster + "apiServer: {certSANs: a.example}", "ClusterConfiguration.apiServer.certSANs must be a list of texts.")]

@@ -112,8 +112,11 @@ public sealed class FileComparer(
     )
     {
         var (request, choice) = await RequestAsync(file, listed, apply.NewClusterId, apply.Secrets, cancellationToken);
-        InvalidInputException.ThrowIfAny(ClusterRequestRules.Check(request));
         var package = request.PackageId is { } id ? await packages.FindAsync(id, cancellationToken) : null;
+        InvalidInputException.ThrowIfAny([
+            .. ClusterRequestRules.Check(request),
+            .. SettingsRules.CheckTexts(request.Settings, package?.Manifest.Version ?? choice.Lowest),
+        ]);
         var shown = file.Spec with
         {
             Version = package?.Manifest.Version.ToString() ?? choice.Version,

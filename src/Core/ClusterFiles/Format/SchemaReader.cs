@@ -121,18 +121,10 @@ internal sealed class SchemaReader
         return json;
     }
 
-    private static Message Unknown(string name, List<string> known)
-    {
-        // Pairs of letters survive a missing, an additional and a wrong one.
-        var similar = known.MaxBy(Likeness)!;
-        return SecretFields.Contains(name, StringComparer.OrdinalIgnoreCase) ? ClusterFileMessages.SecretInFile
-            : Likeness(similar) >= 0.4 ? ClusterFileMessages.FieldMisspelled(similar)
-            : ClusterFileMessages.FieldUnknown(known);
-
-        double Likeness(string other) => (double)Pairs(name).Intersect(Pairs(other)).Count() / Pairs(name).Union(Pairs(other)).Count();
-
-        static IEnumerable<(char, char)> Pairs(string word) => $" {word}".ToLowerInvariant().Zip($"{word} ".ToLowerInvariant());
-    }
+    private static Message Unknown(string name, List<string> known) =>
+        SecretFields.Contains(name, StringComparer.OrdinalIgnoreCase) ? ClusterFileMessages.SecretInFile
+        : InputText.Similar(name, known) is { } similar ? ClusterFileMessages.FieldMisspelled(similar)
+        : ClusterFileMessages.FieldUnknown(known);
 
     private JsonNode? Wrong(string path, Message problem)
     {

@@ -11,11 +11,11 @@ internal static partial class DocumentText
     public static string[] Unfenced(string[] lines, Func<string, bool> keep)
     {
         // If a fence is missing, nothing says which side is the code.
-        var arePairs = lines.Count(l => FencePattern().IsMatch(l)) is > 0 and var count && count % 2 == 0;
+        var arePairs = lines.Count(PastedYaml.IsFence) is > 0 and var count && count % 2 == 0;
         var (result, isInside) = (new string[lines.Length], false);
         foreach (var (i, line) in lines.Index())
         {
-            var isFence = FencePattern().IsMatch(line);
+            var isFence = PastedYaml.IsFence(line);
             isInside ^= isFence;
             result[i] = !isFence && (isInside || !arePairs || keep(line)) ? line : "";
         }
@@ -29,9 +29,6 @@ internal static partial class DocumentText
         line.Replace("`", "", StringComparison.Ordinal).Replace("**", "", StringComparison.Ordinal);
 
     public static bool HasIPv4(string line) => IPv4Pattern().IsMatch(line);
-
-    [GeneratedRegex(@"^[\s\ufeff]*(?:`{3,}|~~~)(?> *)\w*\s*$", RegexOptions.CultureInvariant)]
-    private static partial Regex FencePattern();
 
     // Word's bullets are private characters. "1.example.org" is a name, so a blank must follow the dot.
     [GeneratedRegex(

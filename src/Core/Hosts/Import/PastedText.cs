@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 
 namespace ClusterPanel.Core.Hosts;
@@ -67,12 +68,15 @@ public static class PastedText
         c switch
         {
             '\t' or '\n' => c,
-            // Byte order mark, zero-width space, word joiner.
-            '\ufeff' or '\u200b' or '\u2060' => null,
+            // After these two, the text is not what it looks like.
+            '\u202d' or '\u202e' => c,
+            // Byte order mark, zero-width space, soft hyphen, marks of direction.
+            _ when char.GetUnicodeCategory(c) == UnicodeCategory.Format => null,
             // Chinese commas and full stops.
             '\u3001' => ',',
             '\u3002' => '.',
-            '\u201c' or '\u201d' => '"',
+            (>= '\u201c' and <= '\u201e') or '\u00ab' or '\u00bb' => '"',
+            >= '\u2018' and <= '\u201a' => '\'',
             // Dashes and tildes mark ranges.
             (>= '\u2010' and <= '\u2015') or '\u2212' or '\u301c' or '\uff5e' or '~' => '-',
             >= '\uff01' and <= '\uff5d' => (char)(c - 0xfee0),

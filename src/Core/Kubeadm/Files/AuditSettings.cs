@@ -54,7 +54,7 @@ internal static class AuditSettings
                 ("audit-log-maxsize", audit.MaxSizeMiB.ToString(CultureInfo.InvariantCulture)),
             ];
 
-    public static IEnumerable<FieldError> Check(AuditLog? audit)
+    public static IEnumerable<FieldError> Check(AuditLog? audit, AuditLog? stored = null)
     {
         if (audit is null)
         {
@@ -72,7 +72,11 @@ internal static class AuditSettings
             yield return new(Field, FileMessages.AuditLimitInvalid(name, Most));
         }
 
-        if (Policy(audit).Length > MaximumLength || !IsPolicy(FileDocument.Read(Policy(audit))))
+        if (audit.Policy is { Length: <= MaximumLength } text && text != stored?.Policy && PastedYaml.FirstFlaw(text) is { } flaw)
+        {
+            yield return new(Field, flaw);
+        }
+        else if (Policy(audit).Length > MaximumLength || !IsPolicy(FileDocument.Read(Policy(audit))))
         {
             yield return new(Field, FileMessages.AuditPolicyInvalid(MaximumLength));
         }

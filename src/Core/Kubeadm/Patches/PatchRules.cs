@@ -19,23 +19,18 @@ internal static class PatchRules
     /// <summary>The invalid fields.</summary>
     /// <param name="spec">The cluster.</param>
     /// <param name="stored">The cluster before a change. Its patches can name nodes that have left.</param>
-    public static IEnumerable<FieldError> Check(ClusterSpec spec, ClusterSpec? stored)
-    {
-        var patches = spec.Patches ?? [];
-        var errors =
-            patches.Count > MostPatches || patches.Sum(p => (long)p.Text.Length) > MaximumTotalLength
-                ? [PatchMessages.TooMany(MostPatches, MaximumTotalLength)]
-                : patches.SelectMany(
-                    (p, i) => Check(p, spec.Version).Concat(CheckNodes(p, spec, stored)).Select(e => PatchMessages.InPatch(i + 1, e))
-                );
-        return KubeadmAddOn
+    public static IEnumerable<FieldError> Check(ClusterSpec spec, ClusterSpec? stored) =>
+        KubeadmAddOn
             .All.Where(a => !a.IsIn(spec) && !spec.Version.IsAtLeast(1, 19))
             .Select(a => new FieldError(
                 a == KubeadmAddOn.KubeProxy ? "withoutKubeProxy" : "withoutCoreDns",
                 PatchMessages.AddOnNeeded(a.Name)
             ))
-            .Concat(errors.Take(MostErrors).Select(e => new FieldError(Field, e)));
-    }
+            .Concat(CheckEach(spec, p => CheckText(p, spec.Version, stored).Concat(CheckNodes(p, spec, stored))));
+
+    /// <summary>The same for a new cluster whose nodes have no names yet.</summary>
+    public static IEnumerable<FieldError> CheckTexts(ClusterSettings settings, KubernetesVersion version) =>
+        CheckEach(settings, p => CheckText(p, version, null));
 
     /// <summary>Why a version of Kubernetes cannot have a patch. Empty if it can.</summary>
     public static IReadOnlyList<Message> Check(KubeadmPatch patch, KubernetesVersion version)
@@ -91,6 +86,22 @@ internal static class PatchRules
 
         return values;
     }
+
+    private static IEnumerable<FieldError> CheckEach(ClusterSettings settings, Func<KubeadmPatch, IEnumerable<Message>> check)
+    {
+        var patches = settings.Patches ?? [];
+        var errors =
+            patches.Count > MostPatches || patches.Sum(p => (long)p.Text.Length) > MaximumTotalLength
+                ? [PatchMessages.TooMany(MostPatches, MaximumTotalLength)]
+                : patches.SelectMany((p, i) => check(p).Select(e => PatchMessages.InPatch(i + 1, e)));
+        return errors.Take(MostErrors).Select(e => new FieldError(Field, e));
+    }
+
+    // A text that the cluster already has must not prevent other changes.
+    private static IReadOnlyList<Message> CheckText(KubeadmPatch patch, KubernetesVersion version, ClusterSpec? stored) =>
+        stored?.Patches?.Any(p => p.Text == patch.Text) != true && PastedYaml.FirstFlaw(patch.Text) is { } flaw
+            ? [flaw]
+            : Check(patch, version);
 
     private static bool IsOperation(ConfigurationNode item) =>
         item.Find("path")?.Value is ['/', ..] and { Length: <= 512 }

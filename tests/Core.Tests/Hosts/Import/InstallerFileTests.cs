@@ -15,6 +15,7 @@ public sealed class InstallerFileTests
         t => $"# password: SECRET\n\n{t.ReplaceLineEndings("  \n# note\n").Replace("|  \n# note", "|", StringComparison.Ordinal)}\n",
         t => $"Save this as hosts.yaml:\n\n  ```yaml\n  {t.ReplaceLineEndings("\n  ")}\n  ```\nthen run it",
         t => t.Replace(' ', '\u00a0'),
+        t => t.Replace(' ', '\u2007').ReplaceLineEndings("\u200e\n\u200b"),
     ];
 
     public static TheoryData<string> Names => [.. Files.Keys];
@@ -44,6 +45,50 @@ public sealed class InstallerFileTests
     }
 
     [Theory]
+    [InlineData("CLUSTER_CIDR", "SERVICE_CIDR")]
+    [InlineData("kube_pod_subnet", "kube_service_subnet")]
+    [InlineData("pod_network_cidr", "service_network_cidr")]
+    [InlineData("k8s_pod_network", "service_cluster_ip_range")]
+    [InlineData("podSubnet", "svc_cidr")]
+    public void ParseCluster_OtherNamesOfCidrs_ReadsThem(string pods, string services)
+    {
+        string[] files =
+        [
+            $"[masters]\nn1\n[all:vars]\n{pods}=\"10.8.0.0/16\"\n{services}=“10.9.0.0/16”\npod_network=flannel\ncluster_network=10.1.0.0/24",
+            $"all:\n  hosts: {{n1: }}\n  vars: {{{pods}: 10.8.0.0/16, {services}: 10.9.0.0/16, pod_network: flannel}}",
+        ];
+
+        Assert.All(files.Select(HostList.ParseCluster), c => Assert.Equal(("10.8.0.0/16", "10.9.0.0/16"), (c.PodSubnet, c.ServiceSubnet)));
+    }
+
+    [Theory]
+    [InlineData("[kube_master]\n10.0.0.1 k8s_nodename='alder'\n[all:vars]\nk8s_nodename=''", "alder")]
+    [InlineData("[masters]\n10.0.0.1 node_name=alder\n[workers]\n10.0.0.1", "alder")]
+    [InlineData("masters:\n  hosts:\n    10.0.0.1: {hostname: alder}", "alder")]
+    [InlineData("[masters]\nn1 ansible_host=10.0.0.1 hostname=alder", "n1")]
+    public void Parse_NameInAVariable_NamesAHostThatHasNone(string file, string name) =>
+        Assert.Equal(new NewHost(name, "10.0.0.1"), Assert.Single(HostList.Parse(file)));
+
+    [Theory]
+    [InlineData("all:\n  hosts:\n    laptop: {ansible_host: localhost, ansible_connection: local}\n    n1: {ansible_host: 10.0.0.1}")]
+    [InlineData("laptop ansible_connection=local\nn1 ansible_host=10.0.0.1")]
+    [InlineData("[local]\nlocalhost\n127.0.0.1\n[masters]\nn1")]
+    [InlineData("[deploy]\n10.0.0.9\n[deploy:vars]\nansible_connection=ansible.builtin.local\n[masters]\nn1")]
+    [InlineData("[masters]\nn1 ansible_host=10.0.0.1 ansible_connection=local")]
+    [InlineData("n1 ansible_host=10.0.0.1 ansible_connection=local")]
+    [InlineData("n1 ansible_host=127.0.0.1 ansible_port=2222")]
+    [InlineData("apiVersion: kubekey.kubesphere.io/v1\nspec:\n  hosts:\n    laptop: {connector: {type: local}}\n    n1: {}")]
+    public void Parse_ControlMachine_IsSkippedUnlessItIsANode(string file) => Assert.Equal("n1", Assert.Single(HostList.Parse(file)).Name);
+
+    [Theory]
+    [InlineData("\u200en1\u00ad \u202a10.0.0.1\u202c\u200d")]
+    [InlineData("„n1“, «10.0.0.1»")]
+    [InlineData("```text title=hosts\nn1 10.0.0.1\n```")]
+    public void Parse_CopiedFromADocument_IsTheCleanList(string list) =>
+        Assert.Equal(new NewHost("n1", "10.0.0.1"), Assert.Single(HostList.Parse(list)));
+
+    [Theory]
+    [InlineData("ansible-ini", "n[1:2]", "localhost ansible_connection=local", "Line 5: the host has no SSH address.")]
     [InlineData("sealos3", "- 10.0.0.2", "\t- 10.0.0.2", "Line 4: the line is indented with a tab")]
     [InlineData("sealos3", "nodes:", "masters:", "Line 3: the same key is already in line 1.")]
     [InlineData("sealos3", "10.0.0.2", "10.0.0.256", "Line 4: the address")]

@@ -25,9 +25,10 @@ internal static partial class AnsibleIni
             }
             else if (kind == "vars")
             {
-                var variable = Variables(number, VariablePattern().Match(line));
+                var match = VariablePattern().Match(line);
+                var (name, variable) = (match.Groups["key"].Value, Variables(number, match));
                 groups.AddVariables(group, HostVariables.OfAnsible(variable));
-                table.AddNetworks(number, variable("kube_pods_subnet"), variable("kube_service_addresses"));
+                table.AddIfNetwork(number, name, variable(name));
             }
             else
             {
@@ -46,7 +47,7 @@ internal static partial class AnsibleIni
                     .Groups["key"]
                     .Captures.Zip(match.Groups["value"].Captures)
                     .Where(v => v.First.Value.Equals(name, StringComparison.OrdinalIgnoreCase))
-                    .Select(v => v.Second.Value.Trim(' ', '\t', '"', '\''))
+                    .Select(v => v.Second.Value.Trim(' ', '\t', '"', '\'', '“', '”', '„', '‘', '’'))
                     .LastOrDefault(v => v.Length > 0)
             : throw HostListTable.Refusal(line, ImportMessages.VariableExpected);
 

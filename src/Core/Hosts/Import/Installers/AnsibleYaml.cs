@@ -23,7 +23,11 @@ internal static class AnsibleYaml
             }
 
             groups.AddVariables(name, HostVariables.OfAnsible(variables.Text));
-            table.AddNetworks(variables, "kube_pods_subnet", "kube_service_addresses");
+            foreach (var (variable, value) in variables.Fields())
+            {
+                table.AddIfNetwork(value.Line(), $"{variable}", value.Text());
+            }
+
             foreach (var (host, own) in Map(group.At("hosts")).Fields())
             {
                 groups.AddHosts(host.Line(), name, $"{host}", HostVariables.OfAnsible(Map(own).Text));

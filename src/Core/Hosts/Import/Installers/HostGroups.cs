@@ -41,6 +41,8 @@ internal sealed class HostGroups
     public void Write(HostListTable table)
     {
         var (parents, depths) = (_children.ToLookup(c => c.Child, c => c.Parent), Depths());
+        var hasRoles =
+            RoleWords.Read(_hosts.Values.SelectMany(h => h.Groups).Concat(_children.Select(c => c.Parent)).Distinct()) is not null;
         foreach (var (name, (line, groups, own)) in _hosts)
         {
             var open = new Queue<string>(groups);
@@ -54,12 +56,21 @@ internal sealed class HostGroups
             }
 
             // Ansible's precedence: the host, then children before their parents, then the last name in the alphabet.
-            var (address, port, user) = groups
+            var variables = groups
                 .OrderByDescending(g => depths.GetValueOrDefault(g))
                 .ThenByDescending(g => g, StringComparer.Ordinal)
                 .Aggregate(own, (v, g) => v.Over(_variables.GetValueOrDefault(g)));
-            var isAddress = HostList.NameOf(name) != name;
-            table.Add(line, new(isAddress ? null : name, address ?? name, port, user, RoleWords.Read(groups)));
+            var (address, role, isAddress) = (variables.Address ?? name, RoleWords.Read(groups), HostList.NameOf(name) != name);
+            var isLocal = variables.Connection?.Split('.')[^1] == "local";
+            var isLoopback = address is "localhost" or "127.0.0.1" or "::1" && (isLocal || variables.Port is null or "22");
+
+            // The computer that runs the installer is a host only if it is a node, or if nothing says which hosts are.
+            if (role is null && (isLoopback || (isLocal && (hasRoles || (variables.Address is null && !isAddress)))))
+            {
+                continue;
+            }
+
+            table.Add(line, new(isAddress ? own.Name : name, isLocal && isLoopback ? "" : address, variables.Port, variables.User, role));
         }
     }
 

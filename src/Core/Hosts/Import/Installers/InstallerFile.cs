@@ -10,11 +10,10 @@ internal static partial class InstallerFile
     /// <exception cref="InvalidInputException">Field "list": the file is invalid.</exception>
     public static HostListTable? Read(string[] document)
     {
-        // Web pages indent with non-breaking spaces, and documents indent the whole file.
-        string[] lines =
-        [
-            .. DocumentText.Unfenced(document, _ => false).Select(l => l.TrimStart('\ufeff').Replace('\u00a0', ' ').TrimEnd()),
-        ];
+        var text = PastedYaml.Clean(string.Join('\n', DocumentText.Unfenced(document, _ => false)));
+        string[] lines = [.. text.Split('\n').Select(l => l.TrimEnd())];
+
+        // Documents indent the whole file.
         var content = lines.Where(l => l.TrimStart() is [not '#', ..]).ToList();
         var indent = content.Select(Indent).DefaultIfEmpty().Min();
         var outline = string.Join('\n', content.Select(l => l[indent..]));

@@ -57,5 +57,8 @@ internal static class KubeKeyFile
     }
 
     private static HostVariables Connector(YamlNode? node) =>
-        new(node.Text("connector.host") ?? node.Text("internal_ipv4"), node.Text("connector.port"), node.Text("connector.user"));
+        new(node.Text("connector.host") ?? node.Text("internal_ipv4"), node.Text("connector.port"), node.Text("connector.user"))
+        {
+            Connection = node.Text("connector.type"),
+        };
 }
