@@ -51,7 +51,16 @@ internal sealed class ClusterCommands(ClientCommands commands)
             commands.New(
                 "upgrade",
                 "Upgrade Kubernetes",
-                [_flags.Version, _flags.Package, _flags.WorkersAtOnce, _flags.DrainMinutes, _flags.Cluster, .. _flags.OfChanges],
+                [
+                    _flags.Version,
+                    _flags.Package,
+                    _flags.WorkersAtOnce,
+                    _flags.DrainMinutes,
+                    _flags.Cluster,
+                    _flags.Force,
+                    .. _flags.OfChanges,
+                    .. Flags.OfSealos(),
+                ],
                 UpgradeAsync,
                 "upgrade --version 1.34",
                 "upgrade --pkg-url kube1.34.3.tar.gz"

@@ -37,6 +37,13 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
         0,
         @"virtualIp: 10.255.97.2(.|\n)*- b.example"
     )]
+    [InlineData(Init + " --bgp", 2, "--bgp: .* Use --without-cni")]
+    [InlineData(Init + " --bgp --without-cni --dry-run", 0, "Plan: ")]
+    [InlineData(Init + " --interface can-reach=10.0.0.1", 2, "--interface: .* Leave it out")]
+    [InlineData(Init + " --bgp=false --interface kubernetes-internal-ip --dry-run", 0, "Plan: ")]
+    [InlineData(Init + " --interface interface=wl.*,ib0 --dry-run", 2, @"has no interface wl\.\*\|ib0 ")]
+    [InlineData("upgrade --cluster prod -f --info", 2, "Name another with --version")]
+    [InlineData("etcd save --name a", 2, "clusterpanel backups create")]
     [InlineData("init --help", 0, "Examples:\n  clusterpanel init ")]
     public async Task Command_InAPipe_HasItsExitCodeAndText(string line, int code, string text) =>
         Assert.Matches(text, await RunAsync(line, code));

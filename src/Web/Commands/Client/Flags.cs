@@ -12,6 +12,8 @@ internal sealed class Flags
 
     public Option<bool> Yes { get; } = Switch("--yes", "Confirm the plan and its warnings without asking", "-y");
 
+    public Option<bool> Force { get; } = Switch("--force", "The same as --yes", "-f");
+
     public Option<bool> DryRun { get; } = Switch("--dry-run", "Show the plan with every command, and start nothing");
 
     public Option<bool> Detach { get; } = Switch("--detach", "Return once the work has started");
@@ -32,6 +34,16 @@ internal sealed class Flags
 
     /// <summary>Those of every command that changes a cluster.</summary>
     public Option[] OfChanges => [Yes, DryRun, Detach, Accept, Verbosity];
+
+    /// <summary>Those that every command of Sealos has.</summary>
+    public static Option[] OfSealos()
+    {
+        var config = new Option<string>("--config") { Hidden = true };
+        config.Validators.Add(r =>
+            r.AddError("--config: The panel knows its clusters, so use --cluster NAME. Its Hosts page reads a config.yaml.")
+        );
+        return [config, new Option<bool>("--info") { Hidden = true }];
+    }
 
     public static Option<T> New<T>(string name, string word, string description, params string[] aliases) =>
         new(name, aliases) { HelpName = word, Description = description };

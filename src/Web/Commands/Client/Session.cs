@@ -7,7 +7,7 @@ namespace ClusterPanel.Web.Commands;
 /// <summary>One run of a command, and what all changes have in common: they show a plan, take the user's consent, and follow it.</summary>
 internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
 {
-    public bool Yes { get; init; } = Line.GetValue(Flags.Yes);
+    public bool Yes { get; init; } = Line.GetValue(Flags.Yes) || Line.GetValue(Flags.Force);
 
     public List<string> Accepted { get; } = [.. Line.GetValue(Flags.Accept) ?? []];
 

@@ -29,6 +29,7 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
     private readonly Option<int?> _mtu = Flags.New<int?>("--mtu", "N", "The MTU of pods [default: what the network allows]");
     private readonly Option<bool?> _ipip = new("--ipip") { Hidden = true };
+    private readonly Option<bool> _bgp = new("--bgp") { Hidden = true };
     private readonly (Option<string> Option, string Why)[] _needless =
     [
         (new("--repo") { Hidden = true }, "nodes get the images of the package, so choose another with --pkg-url"),
@@ -51,6 +52,7 @@ internal sealed class InitFlags(Flags flags)
             _interface,
             _mtu,
             _ipip,
+            _bgp,
             .. _needless.Select(n => n.Option),
         ];
 
@@ -70,7 +72,7 @@ internal sealed class InitFlags(Flags flags)
         spec["virtualIp"] = line.GetValue(_vip);
         spec["extraSans"] = Flags.List(line, _sans) is [_, ..] sans ? sans : null;
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));
-        spec["podInterface"] = line.GetValue(_interface);
+        spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);
         if (template is not null)
         {
@@ -87,10 +89,8 @@ internal sealed class InitFlags(Flags flags)
             (line.GetValue(flags.Version) ?? line.GetValue(flags.Package)) is null
                 ? "Name a version with --version, or a package with --pkg-url."
             : Network(line) is not (null or "calico" or "flannel") ? $"--network: The panel installs calico and flannel. {OwnManifest}"
-            : line.GetValue(_ipip) == false && !line.GetValue(_withoutCni)
-                ? $"--ipip: The package's manifest decides the encapsulation. {OwnManifest}"
-            : IPAddress.TryParse(line.GetValue(_interface), out _)
-                ? "--interface: Name an interface, or leave it out for the one with the node's address."
+            : (line.GetValue(_ipip) == false || line.GetValue(_bgp)) && !line.GetValue(_withoutCni)
+                ? $"{(line.GetValue(_bgp) ? _bgp.Name : _ipip.Name)}: The package's manifest decides the encapsulation. {OwnManifest}"
             : null;
         if (refusal is not null)
         {
@@ -102,6 +102,15 @@ internal sealed class InitFlags(Flags flags)
             Terminal.Say($"Note: {option.Name} is not needed: {why}.");
         }
     }
+
+    // Later versions of Sealos take Calico's autodetection methods. These two have an equivalent, and the panel explains the others.
+    private static string? Interface(string? given) =>
+        given?.Split('=', 2) switch
+        {
+            ["kubernetes-internal-ip"] => null,
+            ["interface", var expressions] => expressions.Replace(',', '|'),
+            _ => given,
+        };
 
     // Calico is Sealos' default. The builder names a manifest after its network.
     private static string? Manifest(PackageAnswer? package, string? network) =>

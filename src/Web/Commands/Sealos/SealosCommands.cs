@@ -15,15 +15,10 @@ internal sealed class SealosCommands(ClientCommands commands)
     );
     private readonly Option<string[]> _nodes = Flags.New<string[]>("--node", "HOST", "Workers, in the same forms");
     private readonly Option<bool> _all = Flags.Switch("--all", "Reset the whole cluster");
-    private readonly Option<bool> _force = Flags.Switch("--force", "The same as --yes", "-f");
 
     public IEnumerable<Command> Create()
     {
-        var config = new Option<string>("--config") { Hidden = true };
-        config.Validators.Add(r =>
-            r.AddError("--config: The panel knows its clusters, so use --cluster NAME. Its Hosts page reads a config.yaml.")
-        );
-        Option[] common = [_flags.Cluster, .. _flags.OfChanges, config, new Option<bool>("--info") { Hidden = true }];
+        Option[] common = [_flags.Cluster, .. _flags.OfChanges, .. Flags.OfSealos()];
         return
         [
             commands.New(
@@ -45,12 +40,13 @@ internal sealed class SealosCommands(ClientCommands commands)
             commands.New(
                 "clean",
                 "Remove nodes, or reset the cluster",
-                [_masters, _nodes, _all, _force, _flags.PoweredOff, _flags.DrainMinutes, .. common],
-                s => CleanAsync(s with { Yes = s.Yes || s.Line.GetValue(_force) }),
+                [_masters, _nodes, _all, _flags.Force, _flags.PoweredOff, _flags.DrainMinutes, .. common],
+                CleanAsync,
                 "clean --node 10.0.0.25",
                 "clean --master 10.0.0.13 --powered-off 10.0.0.13",
                 "clean --all -f"
             ),
+            .. OtherSealosCommands.Create(),
         ];
     }
 
