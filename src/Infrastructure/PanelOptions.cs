@@ -20,6 +20,8 @@ public sealed class PanelOptions
     /// <summary>Package servers and receivers of notifications on the panel's own server, such as <c>localhost:8081</c>.</summary>
     public IList<string> LocalPackageServers { get; } = [];
 
+    public string SqliteFile => Path.Combine(EffectiveDataDirectory, "clusterpanel.db");
+
     public string EffectivePackageDirectory =>
         Path.TrimEndingDirectorySeparator(
             Path.GetFullPath(PackageDirectory.Length > 0 ? PackageDirectory : Path.Combine(EffectiveDataDirectory, "packages"))

@@ -75,7 +75,7 @@ public abstract class WebTestContext : BunitContext
             .AddSingleton<CertificateReader>()
             .AddScoped<ClusterCertificateService>()
             .AddSingleton(CertificateLimits.Default);
-        Services.AddSingleton<ClusterViews>().AddSingleton<ClusterWatch>().AddLogging();
+        Services.AddSingleton<ClusterViews>().AddSingleton(new WorkScope()).AddSingleton<ClusterWatch>().AddLogging();
         Services.AddSingleton<HostContacts>().AddTransient<NodeConnections>();
         Services.AddSingleton<IHealthHistoryStore>(History).AddScoped<HealthHistoryService>();
         Services.AddSingleton<DeploymentFeed>();

@@ -232,6 +232,10 @@ internal static class ChangesMessages
 
     public static Message MasterNotSkippable(ClusterMember master) => Texts.Get([master.HostName]);
 
+    public static Message PanelRunsOnNode(ClusterMember node) => Texts.Get([node.NodeName]);
+
+    public static Message PanelRestartsWithNode(ClusterMember node) => Texts.Get([node.NodeName]);
+
     public static Message HostNotForeign => Texts.Get();
     public static Message TakingOverHost => Texts.Get();
     public static Message NothingToApprove => Texts.Get();

@@ -210,7 +210,11 @@ public sealed class ClusterChangeService
             cluster,
             new PlanPreview(plan)
             {
-                Warnings = [.. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.SelectMany(w => w?.Lines() ?? [])],
+                Warnings =
+                [
+                    .. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.SelectMany(w => w?.Lines() ?? []),
+                    .. PanelOnNode.Warnings(plan, _services.Panel.Server),
+                ],
                 ClaimedAddresses = MemberRules.ClaimedAddresses(added, inventory),
             }
         );

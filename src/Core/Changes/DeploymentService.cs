@@ -15,6 +15,7 @@ public sealed class DeploymentService(
     IPackageStore packages,
     IClusterStore clusters,
     QueueingService queue,
+    PanelIdentity panel,
     TimeProvider time
 )
 {
@@ -74,7 +75,8 @@ public sealed class DeploymentService(
     public async Task<PlanPreview> PreviewAsync(ClusterRequest request, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
-        return await new CreateClusterPlanner(hosts, packages, clusters).PlanAsync(request, cancellationToken);
+        var preview = await new CreateClusterPlanner(hosts, packages, clusters).PlanAsync(request, cancellationToken);
+        return preview with { Warnings = [.. preview.Warnings, .. PanelOnNode.Warnings(preview.Plan, panel.Server)] };
     }
 
     /// <summary>Stores the cluster and its deployment. A panel process starts to run it within two seconds.</summary>

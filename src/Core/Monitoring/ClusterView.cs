@@ -20,6 +20,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The state of its backups, or null if it has none.</summary>
     public BackupState? Backups { get; init; }
 
+    /// <summary>The member on which this panel process runs, or null.</summary>
+    public ClusterMember? PanelNode { get; init; }
+
     /// <summary>The last probe of each master that has had one.</summary>
     public IReadOnlyList<MasterProbe> Probes { get; init; } = [];
 

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.ClusterFiles;
+using ClusterPanel.Core.Engine;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -6,8 +7,13 @@ using Microsoft.Extensions.Logging;
 namespace ClusterPanel.Infrastructure.Deployments;
 
 /// <summary>Advances the open applies. None waits for the plans of another.</summary>
-internal sealed class ApplyWorker(IServiceScopeFactory scopes, IApplyStore store, TimeProvider time, ILogger<ApplyWorker> logger)
-    : BackgroundService
+internal sealed class ApplyWorker(
+    IServiceScopeFactory scopes,
+    IApplyStore store,
+    WorkScope scope,
+    TimeProvider time,
+    ILogger<ApplyWorker> logger
+) : BackgroundService
 {
     // Users start the first change themselves, so an idle panel can look seldom.
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(10);
@@ -23,7 +29,7 @@ internal sealed class ApplyWorker(IServiceScopeFactory scopes, IApplyStore store
             {
                 work = work.Where(w => !w.Value.IsCompleted).ToDictionary();
                 var open = await store.ListOpenAsync(stoppingToken);
-                foreach (var apply in open.Where(a => !work.ContainsKey(a.Id)))
+                foreach (var apply in open.Where(a => scope.Includes(a.ClusterId) && !work.ContainsKey(a.Id)))
                 {
                     work[apply.Id] = AdvanceAsync(apply, stoppingToken);
                 }
@@ -42,8 +48,8 @@ internal sealed class ApplyWorker(IServiceScopeFactory scopes, IApplyStore store
         await Task.Yield();
         try
         {
-            await using var scope = scopes.CreateAsyncScope();
-            await scope.ServiceProvider.GetRequiredService<ApplyRunner>().AdvanceAsync(apply, stop);
+            await using var services = scopes.CreateAsyncScope();
+            await services.ServiceProvider.GetRequiredService<ApplyRunner>().AdvanceAsync(apply, stop);
         }
         catch (Exception e) when (!stop.IsCancellationRequested)
         {

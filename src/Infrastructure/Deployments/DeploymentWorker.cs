@@ -9,8 +9,13 @@ namespace ClusterPanel.Infrastructure.Deployments;
 /// Claims deployments and runs them: new ones, and those whose panel process died. There is no other recovery mechanism, so a
 /// restarted panel and a second panel process do the same.
 /// </summary>
-public sealed class DeploymentWorker(IServiceScopeFactory scopes, PanelIdentity panel, TimeProvider time, ILogger<DeploymentWorker> logger)
-    : BackgroundService
+public sealed class DeploymentWorker(
+    IServiceScopeFactory scopes,
+    PanelIdentity panel,
+    WorkScope work,
+    TimeProvider time,
+    ILogger<DeploymentWorker> logger
+) : BackgroundService
 {
     private const int MaxRunning = 20;
     private static readonly TimeSpan CheckInterval = TimeSpan.FromSeconds(1);
@@ -46,7 +51,10 @@ public sealed class DeploymentWorker(IServiceScopeFactory scopes, PanelIdentity 
         try
         {
             await using var scope = scopes.CreateAsyncScope();
-            return await scope.ServiceProvider.GetRequiredService<IDeploymentLeases>().ClaimAsync(panel.Process, stoppingToken);
+            var leases = scope.ServiceProvider.GetRequiredService<IDeploymentLeases>();
+            return !work.IsLimited ? await leases.ClaimAsync(panel.Process, stoppingToken)
+                : work.ClusterId is { } cluster ? await leases.ClaimOfClusterAsync(panel.Process, cluster, stoppingToken)
+                : null;
         }
         catch (Exception e) when (e is not OperationCanceledException)
         {

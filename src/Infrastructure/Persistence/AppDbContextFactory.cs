@@ -36,7 +36,7 @@ internal sealed class AppDbContextFactory(IOptions<DatabaseOptions> database, IO
 
         var file = new SqliteConnectionStringBuilder
         {
-            DataSource = Path.Combine(panel.EffectiveDataDirectory, "clusterpanel.db"),
+            DataSource = panel.SqliteFile,
             ForeignKeys = true,
             DefaultTimeout = 10,
         };

@@ -16,6 +16,7 @@ internal sealed class DatabaseStart(
     PanelId panelId,
     FingerprintKey fingerprints,
     SqliteJournal journal,
+    IOptions<PanelOptions> options,
     TimeProvider time,
     ILogger<DatabaseStart> logger
 )
@@ -31,6 +32,7 @@ internal sealed class DatabaseStart(
             await canary.CheckAsync(cancellationToken);
             await panelId.LoadAsync(settings, cancellationToken);
             await fingerprints.EnsureAsync(cancellationToken);
+            await MovedPackages.FollowAsync(db, options.Value.EffectiveDataDirectory, cancellationToken);
         }
         catch (OptionsValidationException e)
         {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Net.NetworkInformation;
 using System.Security.Cryptography;
 using ClusterPanel.Core.Engine;
 
@@ -21,7 +22,11 @@ public sealed class PanelId
 
         // Scripts for hosts contain it, so characters that a shell interprets are removed.
         var url = string.Concat((address ?? "").Where(c => char.IsAsciiLetterOrDigit(c) || "/:.[]-_".Contains(c)));
-        return new(Value, url.Length > 0 ? $"{process}@{url}" : process);
+        var addresses = NetworkInterface.GetAllNetworkInterfaces().SelectMany(i => i.GetIPProperties().UnicastAddresses);
+        return new(Value, url.Length > 0 ? $"{process}@{url}" : process)
+        {
+            Server = new(Environment.MachineName, [.. addresses.Select(a => a.Address.ToString())]),
+        };
     }
 
     internal async Task LoadAsync(SettingStore settings, CancellationToken cancellationToken)

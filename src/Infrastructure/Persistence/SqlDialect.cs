@@ -15,6 +15,7 @@ namespace ClusterPanel.Infrastructure.Persistence;
 /// <param name="skipLocked">Locks the row of <c>l</c>, and skips rows that are locked already.</param>
 internal abstract class SqlDialect(string now, string forUpdate, string skipLocked)
 {
+    private const string OneCluster = """AND l."ClusterId" = {2}""";
     private const string Unfinished = $"('{nameof(DeploymentStatus.Queued)}', '{nameof(DeploymentStatus.Running)}')";
 
     /// <summary>Locks the lease of a cluster until the transaction ends. {0} cluster.</summary>
@@ -25,9 +26,9 @@ internal abstract class SqlDialect(string now, string forUpdate, string skipLock
 
     /// <summary>
     /// Claims the free or expired lease of a cluster with an unfinished deployment, oldest first. The outer condition repeats the inner
-    /// one, because another process may have taken the row in between. {0} owner, {1} duration.
+    /// one, because another process may have taken the row in between. {0} owner, {1} duration, {2} cluster.
     /// </summary>
-    public string Claim { get; } =
+    public string Claim(bool ofOneCluster) =>
         $$"""
             UPDATE "ClusterLeases" SET
                 "DeploymentId" = (
@@ -37,6 +38,7 @@ internal abstract class SqlDialect(string now, string forUpdate, string skipLock
             WHERE ("Owner" IS NULL OR "ExpiresAt" < {{now}}) AND "ClusterId" = (
                 SELECT l."ClusterId" FROM "ClusterLeases" l JOIN "Deployments" d ON d."ClusterId" = l."ClusterId"
                 WHERE d."Status" IN {{Unfinished}} AND (l."Owner" IS NULL OR l."ExpiresAt" < {{now}})
+                    {{(ofOneCluster ? OneCluster : "")}}
                 ORDER BY d."CreatedAt" LIMIT 1{{skipLocked}})
             RETURNING *
             """;

@@ -33,6 +33,7 @@ public sealed class DeploymentServiceTests
             new FakePackageStore(Samples.Package()),
             _clusters,
             new QueueingService(_store, time),
+            new PanelIdentity(Guid.Empty, "panel"),
             time
         );
     }

@@ -9,6 +9,9 @@ public sealed partial class FakeDeploymentStore
 {
     public Task<Lease?> ClaimAsync(string owner, CancellationToken cancellationToken) => throw new NotSupportedException();
 
+    public Task<Lease?> ClaimOfClusterAsync(string owner, Guid clusterId, CancellationToken cancellationToken) =>
+        throw new NotSupportedException();
+
     public Task<bool> RenewAsync(Lease lease, CancellationToken cancellationToken)
     {
         RenewedAt.Add(time.GetUtcNow());

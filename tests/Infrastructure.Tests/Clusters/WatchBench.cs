@@ -39,6 +39,8 @@ internal sealed class WatchBench : IDisposable
             .AddSingleton<QueueingService>()
             .AddSingleton<HostContacts>()
             .AddTransient<NodeConnections>()
+            .AddSingleton(new PanelIdentity(Guid.Empty, "panel"))
+            .AddSingleton(new WorkScope())
             .AddSingleton<ClusterWatch>()
             .AddSingleton<HostWatch>()
             .BuildServiceProvider();

@@ -165,6 +165,7 @@ internal sealed class PanelSeed(IServiceProvider services, CancellationToken sto
             services.GetRequiredService<IPackageStore>(),
             Clusters,
             new QueueingService(services.GetRequiredService<IDeploymentStore>(), TimeProvider.System),
+            services.GetRequiredService<PanelIdentity>(),
             TimeProvider.System
         );
         var request = new ClusterRequest

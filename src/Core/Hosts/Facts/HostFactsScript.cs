@@ -65,7 +65,7 @@ public static class HostFactsScript
     /// </summary>
     public static readonly IReadOnlyList<int> Ports = [179, 2379, 2380, 2381, 6443, 9099, 10248, 10249, 10250, 10256, 10257, 10259];
 
-    /// <summary>The settings of a panel that was installed from a package on the host itself.</summary>
+    /// <summary>The leftover that stands for a panel with data in the folder of nodes. Stored facts and plans contain it.</summary>
     public const string InstalledPanel = "/etc/clusterpanel/settings.json";
 
     /// <summary>Directories whose free space the panel reads.</summary>
@@ -140,7 +140,8 @@ public static class HostFactsScript
                 ("COMMANDS", string.Join(' ', SearchedCommands)),
                 ("CPU_FLAGS", string.Join(' ', CpuFlags)),
                 ("PORTS", string.Join(' ', Ports)),
-                ("LEFTOVERS", string.Join(' ', LeftoverPaths.Append(InstalledPanel))),
+                ("LEFTOVERS", string.Join(' ', LeftoverPaths)),
+                ("PANEL", InstalledPanel),
                 ("MEASURED", string.Join(' ', MeasuredPaths)),
                 ("WRITTEN", string.Join(' ', WrittenPaths)),
                 ("MODULES", string.Join(' ', KernelModules))

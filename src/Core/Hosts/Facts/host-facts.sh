@@ -111,6 +111,8 @@ printf 'command %s\n' $found
 for f in @LEFTOVERS@; do
   if [ -e "$f" ]; then echo "leftover $f"; fi
 done
+. panel-data-function.sh
+if has_panel_data; then echo "leftover @PANEL@"; fi
 . read-containerd-function.sh
 . read-docker-function.sh
 if command -v containerd >/dev/null 2>&1; then read_containerd; echo "runtime containerd $version ${unfit:-$driver}"; fi

@@ -44,6 +44,7 @@ internal static partial class MasterFileRules
         "/etc/pki/ca-trust/extracted",
         "/opt/cni",
         "/var/lib/clusterpanel",
+        "/var/lib/clusterpanel-data",
         "/var/lib/containerd",
         "/var/lib/docker",
         "/var/lib/etcd",

@@ -2,7 +2,7 @@ using ClusterPanel.Core.Backups;
 
 namespace ClusterPanel.Core.Monitoring;
 
-/// <summary>Findings about a cluster's backups. They end with the next verified one.</summary>
+/// <summary>Findings about a cluster's backups. Alarms end with the next verified one.</summary>
 internal static class BackupFindings
 {
     private const string Key = "backup";
@@ -29,4 +29,10 @@ internal static class BackupFindings
             },
             _ => null,
         };
+
+    /// <summary>A note while the loss of one node would take the cluster's backups with it.</summary>
+    public static HealthFinding? OfPanelNode(ClusterView view) =>
+        view.PanelNode is { } node && (view.Backups is null || view.Backups.Schedule.TargetId == BackupTarget.Disk.Id)
+            ? new($"{Key}/panel-node", HealthLevel.Healthy, HealthMessages.BackupsOnPanelNode(node)) { Remedy = Remedy.Backups }
+            : null;
 }

@@ -91,5 +91,7 @@ internal static class HealthMessages
 
     public static Message BackupOverdue(DateTimeOffset due, string reason) => Texts.Get([due, Message.Recognize(reason)]);
 
+    public static Message BackupsOnPanelNode(ClusterMember node) => Texts.Get([node.NodeName]);
+
     public static Message BackupsNeedKey => Texts.Get();
 }

@@ -38,6 +38,11 @@ internal static class UpkeepFindings
             yield return backups;
         }
 
+        if (BackupFindings.OfPanelNode(view) is { } onNode)
+        {
+            yield return onNode;
+        }
+
         if (view.Deployment?.Deployment is { CanRetry: true, StartedAt: not null } stopped)
         {
             yield return new(HealthFinding.DeploymentKey, HealthLevel.Healthy, HealthMessages.ChangeStopped(stopped))

@@ -29,8 +29,6 @@ internal static class EarlierKubernetes
     {
         var script = ShellScript.Text(
             "remove-kubernetes",
-            ("PANEL", HostFactsScript.InstalledPanel),
-            ("OTHER_OWNER", FixRefusal.OtherOwner),
             ("CONTROL_PLANE_RUNS", FixRefusal.ControlPlaneRuns),
             ("NODE_RUNS", FixRefusal.NodeRuns),
             ("STILL_MOUNTED", FixRefusal.StillMounted)

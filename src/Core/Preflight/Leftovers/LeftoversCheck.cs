@@ -4,7 +4,7 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
-/// <summary>Checks that the host has no other Kubernetes installation, no other owner and no panel.</summary>
+/// <summary>Checks that the host has no other Kubernetes installation, no other owner and no panel's data in the way.</summary>
 internal sealed record LeftoversCheck() : PreflightCheck("leftovers")
 {
     public override Finding Judge(PreflightSubject subject)
@@ -19,7 +19,7 @@ internal sealed record LeftoversCheck() : PreflightCheck("leftovers")
             );
         }
 
-        // Both keep their files in /var/lib/clusterpanel, which is deleted when the host leaves the cluster.
+        // Root runs files of /var/lib/clusterpanel, and it is deleted when the host leaves the cluster.
         if (subject.Facts.Leftovers.Contains(HostFactsScript.InstalledPanel))
         {
             return Found(PreflightMessages.Panel).Fails(HostStepMessages.PanelInstalled);

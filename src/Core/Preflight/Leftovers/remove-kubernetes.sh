@@ -1,6 +1,5 @@
 . refuse-running-function.sh
 . mount-functions.sh
-[ ! -e @PANEL@ ] || exit @OTHER_OWNER@
 control_plane='etcd kube-apiserver kubelite k3s-server'
 refuse_running @CONTROL_PLANE_RUNS@ "$control_plane"
 # Between two restarts they have no process, but kubelet starts them again.

@@ -33,7 +33,8 @@ internal sealed class ClaimHost : IStep
                 HostStepMessages.FindKubernetes,
                 ShellScript.Text(
                     "find-kubernetes",
-                    ("PATHS", string.Join(' ', HostFactsScript.LeftoverPaths.Prepend(HostFactsScript.InstalledPanel)))
+                    ("PATHS", string.Join(' ', HostFactsScript.LeftoverPaths)),
+                    ("PANEL", HostFactsScript.InstalledPanel)
                 )
             ),
             PlanTakeOver,

@@ -20,7 +20,14 @@ was_there() { grep -qxF -- "$1" "$before/copied" 2>/dev/null; }
 # already existed next to etcd's data belong to another etcd, which still writes to them.
 new_in() {
   [ -e "$1" ] || return 0
-  if ! grep -qxF "$1" "$before/trees" 2>/dev/null && ! awk -v m="$1" '$2 == m { found = 1 } END { exit !found }' /proc/mounts; then
+  if [ "$1" = /etc/clusterpanel ] && [ -e "$1/settings.json" ]; then
+    # A panel on this host has its settings and their secrets there, and may have been installed after the host joined.
+    for own in hosts apilb.conf ca.crt accept-ipip; do
+      for name in "$1/$own" "$1/$own.new"; do
+        if [ -e "$name" ] && ! grep -qxF "$name" "$before/trees" 2>/dev/null; then echo "$name"; fi
+      done
+    done
+  elif ! grep -qxF "$1" "$before/trees" 2>/dev/null && ! awk -v m="$1" '$2 == m { found = 1 } END { exit !found }' /proc/mounts; then
     echo "$1"
   else
     { cat "$before/trees" 2>/dev/null; echo "$1"; } | sort -u > "$work/trees"

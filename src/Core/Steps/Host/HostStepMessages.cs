@@ -1,6 +1,5 @@
 using System.Net;
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
 using ClusterPanel.Core.Packages;
@@ -23,7 +22,7 @@ internal static class HostStepMessages
     public static Message RecordHost => Texts.Get();
     public static Message ReadRecord => Texts.Get();
     public static Message HostInUse => Texts.Get();
-    public static Message PanelInstalled => Texts.Get([HostFactsScript.InstalledPanel]);
+    public static Message PanelInstalled => Texts.Get([HostDirectories.Root]);
 
     public static Message KubernetesFound(string path, bool isForeign) =>
         Texts.Get([path, isForeign ? Texts.Variant("OtherPanel") : Texts.Variant("Previous")]);

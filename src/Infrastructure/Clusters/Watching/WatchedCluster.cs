@@ -26,6 +26,8 @@ internal sealed class WatchedCluster(
     CertificateReader certificates,
     CertificateLimits limits,
     ClusterViews views,
+    PanelIdentity panel,
+    WorkScope work,
     TimeProvider time,
     ILogger<ClusterWatch> logger
 )
@@ -211,7 +213,7 @@ internal sealed class WatchedCluster(
 
         await using var scope = scopes.CreateAsyncScope();
         var queue = scope.ServiceProvider.GetRequiredService<QueueingService>();
-        if (await _returned.StartRepairAsync(cluster, health, queue, stop) is { } deployment)
+        if (!work.IsLimited && await _returned.StartRepairAsync(cluster, health, queue, stop) is { } deployment)
         {
             Log.ListsSet(logger, cluster.Name, deployment.Id);
         }
@@ -258,7 +260,7 @@ internal sealed class WatchedCluster(
             current = new(found, plan, plan is null ? [] : await deployments.ListAttemptsAsync(found.Id, stop));
         }
 
-        Set(v => v with { Deployment = current });
+        Set(v => v with { Deployment = current, PanelNode = panel.Server.Among(cluster.Spec.Members) });
         _judged = cluster;
     }
 

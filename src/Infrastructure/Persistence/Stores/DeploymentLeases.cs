@@ -11,17 +11,10 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
 {
     private static readonly long Duration = UtcMicroseconds.Of(Lease.Duration);
 
-    public async Task<Lease?> ClaimAsync(string owner, CancellationToken cancellationToken)
-    {
-        await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        if (!await AnyToClaimAsync(db, cancellationToken))
-        {
-            return null;
-        }
+    public Task<Lease?> ClaimAsync(string owner, CancellationToken cancellationToken) => ClaimAsync(owner, null, cancellationToken);
 
-        // If the response to the commit is lost, no process uses the lease. It expires, and the deployment is claimed again.
-        return await factory.InTransactionAsync(transaction => TakeAsync(transaction, owner, cancellationToken), cancellationToken);
-    }
+    public Task<Lease?> ClaimOfClusterAsync(string owner, Guid clusterId, CancellationToken cancellationToken) =>
+        ClaimAsync(owner, clusterId, cancellationToken);
 
     public async Task<bool> RenewAsync(Lease lease, CancellationToken cancellationToken)
     {
@@ -118,9 +111,28 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
     private static Task<bool> AnyToClaimAsync(AppDbContext db, CancellationToken cancellationToken) =>
         db.Deployments.WhereUnfinished().AnyAsync(cancellationToken);
 
-    private async Task<Lease?> TakeAsync(AppDbContext db, string owner, CancellationToken cancellationToken)
+    private async Task<Lease?> ClaimAsync(string owner, Guid? clusterId, CancellationToken cancellationToken)
     {
-        var rows = await db.ClusterLeases.FromSqlRaw(db.Dialect.Claim, owner, Duration).AsNoTracking().ToListAsync(cancellationToken);
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        if (!await AnyToClaimAsync(db, cancellationToken))
+        {
+            return null;
+        }
+
+        // If the response to the commit is lost, no process uses the lease. It expires, and the deployment is claimed again.
+        return await factory.InTransactionAsync(
+            transaction => TakeAsync(transaction, owner, clusterId, cancellationToken),
+            cancellationToken
+        );
+    }
+
+    private async Task<Lease?> TakeAsync(AppDbContext db, string owner, Guid? clusterId, CancellationToken cancellationToken)
+    {
+        object[] values = clusterId is { } id ? [owner, Duration, id] : [owner, Duration];
+        var rows = await db
+            .ClusterLeases.FromSqlRaw(db.Dialect.Claim(clusterId is not null), values)
+            .AsNoTracking()
+            .ToListAsync(cancellationToken);
         if (rows is not [{ DeploymentId: { } deploymentId } row])
         {
             return null;

@@ -22,6 +22,17 @@ public abstract class LeaseTests(IDatabases databases) : DatabaseTests(databases
     }
 
     [Fact]
+    public async Task ClaimOfCluster_AnotherHasAnOlderDeployment_LeavesThatOne()
+    {
+        var (_, older) = await Panel.AddClusterAsync();
+        var (cluster, deployment) = await Panel.AddClusterAsync();
+
+        Assert.Equal(deployment.Id, (await Panel.Leases.ClaimOfClusterAsync("me", cluster.Id, Stop))?.DeploymentId);
+        Assert.Null(await Panel.Leases.ClaimOfClusterAsync("me", cluster.Id, Stop));
+        Assert.Equal(DeploymentStatus.Queued, (await Panel.Deployments.FindAsync(older.Id, Stop))!.Status);
+    }
+
+    [Fact]
     public async Task Claim_EightAtOnce_ExactlyOneSucceeds()
     {
         await Panel.AddClusterAsync();

@@ -2,6 +2,7 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Packages;
+using Microsoft.Extensions.Options;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
 
@@ -43,6 +44,29 @@ public abstract class PackageStoreTests(IDatabases databases) : DatabaseTests(da
             (await Panel.Packages.ListAsync(Stop)).Select(p => p.FileState)
         );
         Assert.Equal(there.Id, (await Panel.Packages.ListAsync(Stop))[0].Id);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1, false)]
+    public async Task Start_DataDirectoryHasMoved_FindsThePackageInIt(int moreBytes, bool isFound)
+    {
+        var moved = Path.Combine(Panel.Get<IOptions<PanelOptions>>().Value.EffectiveDataDirectory, "packages/1/kube.tar.gz");
+        Directory.CreateDirectory(Path.GetDirectoryName(moved)!);
+        await File.WriteAllBytesAsync(moved, new byte[3 + moreBytes], Stop);
+        var package = new OfflinePackage
+        {
+            FileName = "kube.tar.gz",
+            Path = "/earlier/clusterpanel/packages/1/kube.tar.gz",
+            Size = 3,
+            Sha256 = Sample.Package().Sha256,
+            Manifest = Sample.Package().Manifest,
+        };
+        await Panel.Packages.AddAsync(package, TestPanel.Seeded, Stop);
+
+        await Panel.StartAsync();
+
+        Assert.Equal(isFound ? moved : package.Path, (await Panel.Packages.FindAsync(package.Id, Stop))!.Path);
     }
 
     [Fact]

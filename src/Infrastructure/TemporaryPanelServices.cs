@@ -1,0 +1,31 @@
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Infrastructure.Builds;
+using ClusterPanel.Infrastructure.Clusters;
+using ClusterPanel.Infrastructure.Deployments;
+using ClusterPanel.Infrastructure.Packages.Sources;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
+
+namespace ClusterPanel.Infrastructure;
+
+public static class TemporaryPanelServices
+{
+    /// <summary>
+    /// Removes the background work that a command has not asked for. A scheduled backup, for example, would stop halfway when it ends.
+    /// </summary>
+    /// <param name="services">Those of a whole panel.</param>
+    /// <param name="changes">False if the command only reads.</param>
+    public static void LimitToCommand(this IServiceCollection services, bool changes)
+    {
+        Type[] needed = changes
+            ? [typeof(ClusterWatch), typeof(DeploymentWorker), typeof(ApplyWorker), typeof(BuildWorker), typeof(PackageDownloads)]
+            : [typeof(ClusterWatch)];
+        services
+            .Where(s => s.ServiceType == typeof(IHostedService) && s.ImplementationType?.IsSubclassOf(typeof(BackgroundService)) == true)
+            .ExceptBy(needed, s => s.ImplementationType)
+            .ToList()
+            .ForEach(s => services.Remove(s));
+        services.Replace(ServiceDescriptor.Singleton(new WorkScope(isLimited: true)));
+    }
+}
