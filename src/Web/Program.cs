@@ -15,6 +15,7 @@ using ClusterPanel.Web.Accounts;
 using ClusterPanel.Web.Commands;
 using ClusterPanel.Web.Hosting;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging.Console;
 using Microsoft.Extensions.Options;
 
 // The composition root: the only file that uses Infrastructure. Errors in settings are reported in one sentence.
@@ -25,7 +26,7 @@ try
         return await CommandLine.RunAsync(
             args,
             RunAsync,
-            DataDirectory,
+            settings => new(settings, DataOf, BuildTemporaryAsync),
             new PackageReader(TimeProvider.System),
             Console.Out,
             Console.Error
@@ -33,10 +34,9 @@ try
     }
 
     UnusedMemory.LimitNativeHeaps();
-    var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = ContentRoot.Of(args) });
+    var builder = NewBuilder(args);
     builder.WebHost.UseStaticWebAssets();
     builder.Configuration.AddCommandLine(args, new Dictionary<string, string> { ["--listen"] = "Panel:Listen" });
-    KnownSettings.Check(builder.Configuration);
     var addresses = ListenAddresses.Read(builder.Configuration);
     builder.WebHost.UseUrls([.. addresses]);
     var ownCertificate = ListenAddresses.NeedCertificate(addresses, builder.Configuration);
@@ -54,28 +54,7 @@ try
     builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", _ => started);
 
     CleanConsoleFormatter.Replace(builder.Services);
-    builder.Services.AddPersistence(builder.Configuration);
-    builder.Services.AddPanelIdentity();
-    builder.Services.AddSsh();
-    builder.Services.AddPackages();
-    builder.Services.AddBuilds();
-    builder.Services.AddNotifications();
-    builder.Services.AddClusterApi();
-    builder.Services.AddDeployments(builder.Configuration);
-    builder.Services.AddPanelWeb<AppUser>();
-    builder.Services.AddOpenIdConnectSignIn<AppUser>(builder.Configuration);
-    builder.Services.AddSingleton(provider =>
-    {
-        var code = provider.GetRequiredService<SetupCode>();
-        return new FirstRun(
-            code.IsNeededAsync,
-            code.CreateAdministratorAsync,
-            provider.GetRequiredService<IAccountStore>(),
-            provider.GetRequiredService<ITokenStore>(),
-            provider.GetRequiredService<TimeProvider>()
-        );
-    });
-
+    AddPanel(builder);
     await using var app = builder.Build();
     app.UsePanelWeb();
     await app.Services.StartDatabaseAsync(CancellationToken.None);
@@ -119,18 +98,73 @@ catch (IOException e) when (CommandLine.NameOf(args) is { } name)
     return await StartMessage.RefuseAsync(e.Message, name);
 }
 
-static string DataDirectory(string[] settings) =>
-    new PanelOptions
+static WebApplicationBuilder NewBuilder(string[] args)
+{
+    var builder = WebApplication.CreateBuilder(new WebApplicationOptions { Args = args, ContentRootPath = ContentRoot.Of(args) });
+    KnownSettings.Check(builder.Configuration);
+    return builder;
+}
+
+static void AddPanel(WebApplicationBuilder builder)
+{
+    builder.Services.AddPersistence(builder.Configuration);
+    builder.Services.AddPanelIdentity();
+    builder.Services.AddSsh();
+    builder.Services.AddPackages();
+    builder.Services.AddBuilds();
+    builder.Services.AddNotifications();
+    builder.Services.AddClusterApi();
+    builder.Services.AddDeployments(builder.Configuration);
+    builder.Services.AddPanelWeb<AppUser>();
+    builder.Services.AddOpenIdConnectSignIn<AppUser>(builder.Configuration);
+    builder.Services.AddSingleton(provider =>
     {
-        DataDirectory = InstalledSettings.Read(AppContext.BaseDirectory, settings)["Panel:DataDirectory"] ?? "",
-    }.EffectiveDataDirectory;
+        var code = provider.GetRequiredService<SetupCode>();
+        return new FirstRun(
+            code.IsNeededAsync,
+            code.CreateAdministratorAsync,
+            provider.GetRequiredService<IAccountStore>(),
+            provider.GetRequiredService<ITokenStore>(),
+            provider.GetRequiredService<TimeProvider>()
+        );
+    });
+}
+
+static PanelData DataOf(IConfiguration settings)
+{
+    var panel = new PanelOptions { DataDirectory = settings["Panel:DataDirectory"] ?? "" };
+    return new(panel.EffectiveDataDirectory, File.Exists(panel.SqliteFile), !string.IsNullOrEmpty(settings["Database:ConnectionString"]));
+}
+
+static async Task<WebApplication> BuildTemporaryAsync(string[] settings, bool changes)
+{
+    var builder = NewBuilder(settings);
+
+    // Refuses the settings that would add an address.
+    ListenAddresses.Read(builder.Configuration);
+
+    // Standard output has only the command's result.
+    CleanConsoleFormatter.Replace(builder.Services);
+    builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace);
+    builder.Logging.AddFilter<ConsoleLoggerProvider>(level => level >= LogLevel.Error);
+    AddPanel(builder);
+    builder.Services.AddSingleton<IHostLifetime, TemporaryPanel.Lifetime>().LimitToCommand(changes);
+    try
+    {
+        var app = builder.Build();
+        app.UsePanelWeb();
+        await app.Services.StartDatabaseAsync(CancellationToken.None);
+        return app;
+    }
+    catch (Exception e) when (e is StartRefusedException or OptionsValidationException)
+    {
+        throw new CommandException(e.Message);
+    }
+}
 
 static async Task<int> RunAsync(PanelCommand command)
 {
-    var builder = WebApplication.CreateBuilder(
-        new WebApplicationOptions { Args = command.Settings, ContentRootPath = ContentRoot.Of(command.Settings) }
-    );
-    KnownSettings.Check(builder.Configuration);
+    var builder = NewBuilder(command.Settings);
 
     // Standard output has only the result, which may be a backup.
     builder.Logging.AddConsole(o => o.LogToStandardErrorThreshold = LogLevel.Trace);

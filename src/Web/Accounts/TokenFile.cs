@@ -16,11 +16,12 @@ internal sealed class TokenFile : IDisposable
 
     private const string Name = "command-line.json";
 
-    private readonly string _token = TokenService.Prefix + RandomNumberGenerator.GetHexString(64, lowercase: true);
     private FileStream? _lock;
 
     /// <summary>The caller with this token. No account can have its name, which contains a blank.</summary>
     public static Actor Actor { get; } = new("token-file", "local administrator", Role.Administrator, null, Name);
+
+    public string Token { get; } = TokenService.Prefix + RandomNumberGenerator.GetHexString(64, lowercase: true);
 
     /// <summary>The address and token of the running panel with this data directory. Null if this user can read none.</summary>
     public static Content? Read(string directory)
@@ -37,7 +38,7 @@ internal sealed class TokenFile : IDisposable
     }
 
     public bool Accepts(string token) =>
-        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(token), Encoding.UTF8.GetBytes(_token));
+        CryptographicOperations.FixedTimeEquals(Encoding.UTF8.GetBytes(token), Encoding.UTF8.GetBytes(Token));
 
     /// <summary>Writes the file, and holds a shared lock on it until this is disposed.</summary>
     /// <param name="directory">The data directory.</param>
@@ -48,7 +49,7 @@ internal sealed class TokenFile : IDisposable
             Path.Combine(directory, Name),
             address.Replace("//0.0.0.0", "//127.0.0.1", StringComparison.Ordinal).Replace("//[::]", "//127.0.0.1", StringComparison.Ordinal)
         );
-        PrivateFile.ReplaceWithJson(path, new Content(url, _token));
+        PrivateFile.ReplaceWithJson(path, new Content(url, Token));
         _lock = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.Read);
     }
 

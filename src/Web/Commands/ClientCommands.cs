@@ -4,8 +4,14 @@ using ClusterPanel.Core;
 namespace ClusterPanel.Web.Commands;
 
 /// <summary>The commands for clusters. They only call the API, so all that they do is in the browser and in the audit log.</summary>
-internal sealed class ClientCommands(Func<string> dataDirectory)
+internal sealed class ClientCommands(LocalPanels local)
 {
+    // Only these make a data directory. An empty one would hide that the clusters belong to another user.
+    private static readonly string[] Creating = ["init", "apply", "new-key"];
+
+    // After Ctrl+C, the command gets this long to restore the terminal. One that waits at a prompt never ends.
+    private static readonly TimeSpan Tidying = TimeSpan.FromSeconds(1);
+
     public Flags Flags { get; } = new();
 
     public HostAccess Hosts { get; } = new();
@@ -22,15 +28,31 @@ internal sealed class ClientCommands(Func<string> dataDirectory)
 
     /// <summary>A command that uses the panel.</summary>
     public Command New(string name, string description, IEnumerable<Symbol> inputs, Func<Session, Task> run, params string[] examples) =>
-        Local(
+        Reporting(
             name,
             description,
             inputs,
             async (line, stop) =>
             {
-                using var api = new PanelClient(() => PanelLogin.Find(dataDirectory), stop);
-                Terminal.Hosts = await HostNames.ReadAsync(api);
-                await run(new(api, line, Flags));
+                await using var temporary = PanelLogin.Find(local) is null ? Temporary(line) : null;
+                using var api = temporary is null
+                    ? new PanelClient(() => PanelLogin.Find(local) ?? throw LocalPanels.Away, stop)
+                    : new PanelClient(temporary, stop);
+                try
+                {
+                    await UntilStoppedAsync(
+                        async () =>
+                        {
+                            Terminal.Hosts = temporary is { IsNew: true } ? Terminal.Hosts : await HostNames.ReadAsync(api);
+                            await run(new(api, line, Flags));
+                        },
+                        stop
+                    );
+                }
+                catch (OperationCanceledException) when (temporary is not null)
+                {
+                    throw new CommandException(temporary.Interrupted, CommandException.Interrupted);
+                }
             },
             examples
         );
@@ -42,6 +64,14 @@ internal sealed class ClientCommands(Func<string> dataDirectory)
         IEnumerable<Symbol> inputs,
         Func<ParseResult, CancellationToken, Task> run,
         params string[] examples
+    ) => Reporting(name, description, inputs, (line, stop) => UntilStoppedAsync(() => run(line, stop), stop), examples);
+
+    private static Command Reporting(
+        string name,
+        string description,
+        IEnumerable<Symbol> inputs,
+        Func<ParseResult, CancellationToken, Task> run,
+        string[] examples
     )
     {
         var command = new Command(name, description);
@@ -53,8 +83,7 @@ internal sealed class ClientCommands(Func<string> dataDirectory)
             {
                 try
                 {
-                    // On another thread, because a prompt blocks, and Ctrl+C must end it.
-                    await Task.Run(() => run(line, stop), stop);
+                    await run(line, stop);
                     return 0;
                 }
                 catch (Exception e)
@@ -66,6 +95,30 @@ internal sealed class ClientCommands(Func<string> dataDirectory)
         return command;
     }
 
+    // On another thread, because a prompt blocks, and Ctrl+C must end it.
+    private static async Task UntilStoppedAsync(Func<Task> run, CancellationToken stop)
+    {
+        var work = Task.Run(run, stop);
+        try
+        {
+            await work.WaitAsync(stop);
+        }
+        finally
+        {
+            await work.WaitAsync(Tidying, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private TemporaryPanel Temporary(ParseResult line)
+    {
+        var command = line.CommandResult.Command;
+        var panel = local.Temporary(Creating.Contains(command.Name), changes: command.Options.Contains(Flags.Detach));
+        panel.NamesUnfinished = command.Name != "resume";
+        return line.GetValue(Flags.Detach)
+            ? throw new CommandException("--detach: No panel runs here that could continue the work. Leave it out, or start a panel first.")
+            : panel;
+    }
+
     private static CommandException Reason(Exception e) =>
         e switch
         {
@@ -75,7 +128,9 @@ internal sealed class ClientCommands(Func<string> dataDirectory)
                 CommandException.Interrupted
             ),
             InvalidInputException invalid => new(string.Join('\n', invalid.Errors.Select(f => f.Message.English))),
-            IOException or UnauthorizedAccessException or TimeoutException or HttpRequestException => new(e.Message),
+            WrongSettingException or IOException or UnauthorizedAccessException or TimeoutException or HttpRequestException => new(
+                e.Message
+            ),
             _ => new(e.ToString()),
         };
 }

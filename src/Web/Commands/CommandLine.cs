@@ -10,6 +10,7 @@ internal static class CommandLine
     private const string About = """
         Creates and maintains Kubernetes clusters. On the panel's server, root needs no login.
         An installed panel runs as the service clusterpanel. Without a command, this program starts a panel in the terminal.
+        If no panel is installed or running, a command runs one until it ends.
         Commands also take settings, such as --Panel:DataDirectory=/srv/clusterpanel.
 
         Examples:
@@ -20,6 +21,8 @@ internal static class CommandLine
         Exit codes of the commands for clusters:
           0 done   1 failed, or diff found a difference   2 refused   3 awaits approval   130 interrupted
         """;
+
+    private const string OnlyOneFile = "Only the download that is one file has it. The .deb and the .rpm bring their own service.";
 
     /// <summary>The command's name, or null if the command line starts the panel. A misspelled command must not start one.</summary>
     public static string? NameOf(string[] args) =>
@@ -32,7 +35,7 @@ internal static class CommandLine
     public static Task<int> RunAsync(
         string[] args,
         Func<PanelCommand, Task<int>> run,
-        Func<string[], string> dataDirectory,
+        Func<string[], LocalPanels> local,
         IPackageReader reader,
         TextWriter output,
         TextWriter error
@@ -43,7 +46,7 @@ internal static class CommandLine
         var prepare = new Option<bool>(PanelCommand.Prepare) { Description = "Only prepare the key file", Arity = ArgumentArity.Zero };
         var rotate = Panel(PanelCommand.RotateMasterKey, "Change the master key", r => r.GetValue(prepare) ? prepare.Name : "");
         rotate.Add(prepare);
-        var clients = new ClientCommands(() => dataDirectory(settings)).Create();
+        var clients = new ClientCommands(local(settings)).Create();
         var root = new Command("clusterpanel", About)
         {
             Panel(PanelCommand.SetupCode, "Print a new setup code for the first administrator", _ => ""),
@@ -51,6 +54,12 @@ internal static class CommandLine
             With("FILE", PanelCommand.BackUp, "Save the database, without the master key; \"-\" is standard output"),
             With("FILE", PanelCommand.Restore, "Replace the database with a backup; \"-\" is standard input"),
             rotate,
+            Wrapped("move-data", "Move an older installation's data, so that its server can be a node", "Only an installed panel has it."),
+            new Command("service", "Run the panel as a systemd service")
+            {
+                Wrapped("install", "Install and start the service, or upgrade it to this file", OnlyOneFile),
+                Wrapped("remove", "Remove the service, and keep its settings and data", OnlyOneFile),
+            },
             new Command("package", "Build offline packages") { new BuildCommand(reader, settings).Create() },
             new Option<bool>("--version") { Description = "Print the version", Arity = ArgumentArity.Zero },
             new HelpOption("--help", "-h") { Action = new HelpWithExamples() },
@@ -87,6 +96,8 @@ internal static class CommandLine
                 Output = output,
                 Error = error,
                 EnableDefaultExceptionHandler = false,
+                // A temporary panel needs a moment to pause its deployment.
+                ProcessTerminationTimeout = TimeSpan.FromSeconds(clients.Any(c => c.Name == args[0]) ? 40 : 2),
             }
         );
 
@@ -112,6 +123,14 @@ internal static class CommandLine
             command.Add(argument);
             return command;
         }
+    }
+
+    // The scripts in build/package run these commands before the program starts. They are here for the help and the completion.
+    private static Command Wrapped(string name, string description, string otherwise)
+    {
+        var command = new Command(name, description);
+        command.SetAction(int (_) => throw new WrongSettingException(otherwise));
+        return command;
     }
 
     // The options of the other commands can have both characters too, as in --image=busybox:1.37.

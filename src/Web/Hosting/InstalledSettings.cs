@@ -4,11 +4,16 @@ using System.Text.Json.Nodes;
 namespace ClusterPanel.Web.Hosting;
 
 /// <summary>
-/// The settings file of an installed panel, /etc/clusterpanel/settings.json. The package links it next to the program, under a name that
+/// The settings file of an installed panel. The package links it next to the program, under a name that
 /// the framework reads after appsettings.json.
 /// </summary>
 internal static class InstalledSettings
 {
+    public const string SettingsFile = "/etc/clusterpanel/settings.json";
+
+    /// <summary>The directory of an installed panel's program.</summary>
+    public const string Program = "/usr/libexec/clusterpanel";
+
     private const string Link = "appsettings.Production.json";
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 

@@ -102,7 +102,7 @@ public sealed class CommandLineTests : IDisposable
         var code = await CommandLine.RunAsync(
             args,
             Record,
-            _ => _folder,
+            settings => new(settings, _ => new(_folder, HasSqlite: false, IsPostgres: false), (_, _) => throw new NotSupportedException()),
             new FakePackageReader(() => throw new NotSupportedException()),
             text,
             text

@@ -97,7 +97,12 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
 
     public async Task FollowAsync(ApplyAnswer apply)
     {
-        Terminal.Say($"The panel continues without this terminal: {_api.Url}/applies/{apply.Id}");
+        _api.Temporary?.WorkFor(apply.ClusterId, apply.Cluster);
+        Terminal.Say(
+            _api.Temporary is null
+                ? $"The panel continues without this terminal: {_api.Url}/applies/{apply.Id}"
+                : "Started. Ctrl+C pauses it."
+        );
         var shown = apply.Done;
         while (!session.Detaches)
         {

@@ -57,8 +57,9 @@ internal sealed class DeploymentView(PanelClient api, bool withOutput)
             Terminal.Say(string.Join("\n    ", cell.Failure!.LastLines.Prepend($"{cell.Host}, {cell.Stage}: {cell.Error}")));
         }
 
+        var details = api.Temporary is null ? $"{api.Url}/deployments/{id}" : $"clusterpanel logs {id}";
         throw new CommandException(
-            $"{ended.Reason}\nDetails: {api.Url}/deployments/{id}\nTo continue: clusterpanel resume --cluster {ended.Cluster}",
+            $"{ended.Reason}\nDetails: {details}\nTo continue: clusterpanel resume --cluster {ended.Cluster}",
             CommandException.Failed
         );
     }

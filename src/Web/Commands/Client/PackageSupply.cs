@@ -27,7 +27,11 @@ internal sealed class PackageSupply(PanelClient api)
 
         return build.PackageId is { } id
             ? await api.GetAsync<PackageAnswer>($"/packages/{id}")
-            : throw new CommandException($"{build.Problem}\nChoose mirrors at {api.Url}/packages/sources, or bring a package.");
+            : throw new CommandException(
+                api.Temporary is null
+                    ? $"{build.Problem}\nChoose mirrors at {api.Url}/packages/sources, or bring a package."
+                    : $"{build.Problem}\nBring a package with --pkg-url. To make one from mirrors: clusterpanel package build --help"
+            );
     }
 
     public async Task<PackageAnswer?> FindAsync(Predicate<PackageAnswer> fits) =>

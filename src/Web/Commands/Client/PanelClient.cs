@@ -42,7 +42,14 @@ internal sealed class PanelClient : IDisposable
         _http = new(handler) { Timeout = TimeSpan.FromHours(6) };
     }
 
+    /// <summary>A client that starts the panel with its first request.</summary>
+    public PanelClient(TemporaryPanel panel, CancellationToken stop)
+        : this(() => new("http://localhost", "", null), stop) => Temporary = panel;
+
     public CancellationToken Stop { get; }
+
+    /// <summary>The command's own panel, whose pages end with it. Null if it uses a running one.</summary>
+    public TemporaryPanel? Temporary { get; }
 
     public string Url => _login.Url;
 
@@ -141,6 +148,7 @@ internal sealed class PanelClient : IDisposable
 
     private async Task<HttpResponseMessage> SendAsync(HttpMethod method, string path, object? body)
     {
+        _login = Temporary is null ? _login : await Temporary.StartAsync();
         using var request = new HttpRequestMessage(method, Url + ApiRoutes.Root + path);
         request.Headers.Authorization = new("Bearer", string.Concat(_login.Token.Where(c => c is > ' ' and <= '~')));
         request.Content = body is null ? null : body as HttpContent ?? JsonContent.Create(body, options: Json);

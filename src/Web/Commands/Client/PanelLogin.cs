@@ -1,5 +1,4 @@
 using System.Text.Json;
-using ClusterPanel.Web.Accounts;
 
 namespace ClusterPanel.Web.Commands;
 
@@ -21,8 +20,8 @@ internal sealed record PanelLogin(string Url, string Token, string? CertificateS
     /// <summary>True for the token file. Its lock proves that the panel itself has this port of this server.</summary>
     internal bool IsLocal { get; private init; }
 
-    /// <summary>The login of the environment, or else the saved one, or else that of the panel on this server.</summary>
-    public static PanelLogin Find(Func<string> dataDirectory)
+    /// <summary>The login of the environment, or else the saved one, or else that of the panel on this server, or else null.</summary>
+    public static PanelLogin? Find(LocalPanels local)
     {
         if (Terminal.Variable("CLUSTERPANEL_URL") is { } url)
         {
@@ -31,14 +30,7 @@ internal sealed record PanelLogin(string Url, string Token, string? CertificateS
             return new(Checked(url), token, Terminal.Variable("CLUSTERPANEL_CERTIFICATE_SHA256"));
         }
 
-        return Saved()
-            ?? Local(dataDirectory)
-            ?? throw new CommandException(
-                "This user finds no running panel here. On its server, start it and use sudo. Elsewhere, run: clusterpanel login URL"
-            )
-            {
-                IsAway = true,
-            };
+        return Saved() ?? (local.FindRunning() is { } file ? new(file.Url, file.Token, null) { IsLocal = true } : null);
     }
 
     /// <summary>The panel's address without a page's path.</summary>
@@ -59,18 +51,6 @@ internal sealed record PanelLogin(string Url, string Token, string? CertificateS
         catch (JsonException)
         {
             throw new CommandException($"{SavedPath} is damaged. Run: clusterpanel login URL");
-        }
-    }
-
-    private static PanelLogin? Local(Func<string> dataDirectory)
-    {
-        try
-        {
-            return TokenFile.Read(dataDirectory()) is { } file ? new(file.Url, file.Token, null) { IsLocal = true } : null;
-        }
-        catch (UnauthorizedAccessException)
-        {
-            return null;
         }
     }
 }

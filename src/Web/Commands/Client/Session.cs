@@ -47,7 +47,8 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
 
     public Task FollowAsync(DeploymentAnswer deployment)
     {
-        Terminal.Say($"Started: {Api.Url}/deployments/{deployment.Id}");
+        Api.Temporary?.WorkFor(deployment.ClusterId, deployment.Cluster);
+        Terminal.Say(Api.Temporary is null ? $"Started: {Api.Url}/deployments/{deployment.Id}" : "Started. Ctrl+C pauses it.");
         return Detaches ? Task.CompletedTask : View.FollowAsync(deployment.Id);
     }
 

@@ -18,7 +18,7 @@ internal static class OtherSealosCommands
         ["install"] = Applications,
         ["delete"] = $"To remove nodes, use clusterpanel clean. {Applications}",
         ["cni"] = "Choose the pod network with init --network, or use init --without-cni and apply your own manifest.",
-        ["exec"] = "The panel runs no commands of yours on hosts. Use ssh with the addresses from: clusterpanel get hosts",
+        ["exec"] = "Use Maintain nodes on the cluster's page, or ssh with the addresses from: clusterpanel get hosts",
         ["cloud"] = "The panel creates no hosts. Create them with your provider's tools, and name them with init --master.",
         ["version"] = "Use clusterpanel --version.",
     };

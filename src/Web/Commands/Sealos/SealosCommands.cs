@@ -52,6 +52,9 @@ internal sealed class SealosCommands(ClientCommands commands)
 
     private async Task InitAsync(Session session)
     {
+        var masters = Expand(session.Line, _masters) is [_, ..] some
+            ? some
+            : throw new CommandException("Name at least one master with --master.");
         var clusters = await session.Api.ClustersAsync();
         var name = session.Line.GetValue(_flags.Cluster) ?? (clusters.Count == 0 ? "default" : null);
         if (name is null || clusters.Exists(c => c.Name == name))
@@ -63,9 +66,6 @@ internal sealed class SealosCommands(ClientCommands commands)
         }
 
         var spec = Nodes(session.Line);
-        var masters = Expand(session.Line, _masters) is [_, ..] some
-            ? some
-            : throw new CommandException("Name at least one master with --master.");
         await _init.AddToAsync(spec, session, [.. masters.Select(m => m.Address)]);
         await new ApplyFlow(session, commands.Hosts) { PodNetwork = _init.Network(session.Line) }.RunAsync(name, spec);
     }
