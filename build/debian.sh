@@ -1,6 +1,10 @@
 # shellcheck shell=bash
-# Packages of Debian for any architecture, whatever the distribution of this machine is. Sourced by container-image and balancer.
+# Packages of Debian for any architecture, whatever the distribution of this machine is. Sourced by the scripts beside it.
 # Needs debian-archive-keyring, and build/apt.sh, which finds the mirror.
+
+# The libraries that the panel's program loads, with all that they need.
+# shellcheck disable=SC2034 # for container-image and one-file
+panel_libraries=(libc6 libgcc-s1 libssl3 libstdc++6 libgssapi-krb5-2 libkrb5-3 libk5crypto3 libkrb5support0 libcom-err2 libkeyutils1)
 
 # extract_debian SUITE ARCH WORK ROOT NAME…: extracts packages with their security updates to ROOT. WORK is a new directory for its files.
 extract_debian() {
