@@ -5,12 +5,12 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+[Slow]
 public sealed class BackupsInBrowserTests
 {
     [Fact]
     public async Task Pages_ScheduleToSftpThatFillsUp_AlarmRecoverDownloadImportAndRestore()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);

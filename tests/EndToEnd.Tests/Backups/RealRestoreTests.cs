@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+[Slow]
 public sealed class RealRestoreTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -116,7 +117,6 @@ public sealed class RealRestoreTests
 
     private static Task<Scenario> BeginAsync(int hosts)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         return Scenario.BeginAsync(hosts);
     }
 

@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The crash matrix of a restore. It needs a real Kubernetes, because the simulator has no snapshots.</summary>
+[Slow]
 public sealed class RestoreFaultsTests
 {
     [Theory]
@@ -14,7 +15,6 @@ public sealed class RestoreFaultsTests
     [InlineData(nameof(CrashFault.Reboot), nameof(FaultMoment.During))]
     public async Task Restore_FaultInEveryStage_EndsRestored(string fault, string when)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipUnless(Scenario.Faults is not { } chosen || chosen.Contains($"{fault}-{when}"), "not among CLUSTERPANEL_TEST_FAULTS");
         var points = CrashPoint.EverywhereInRestore(Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when));
         await using var scenario = await Scenario.BeginAsync(3, faults: []);

@@ -26,7 +26,6 @@ public sealed class CertificatesTests
     {
         // If there is a real package, the daily test with a real cluster renews certificates in a browser.
         Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(RealPackage.Covers is not null, RealPackage.Covers ?? "");
 
         // The daily test has one master. With a real package there are three, and a master and a worker that join later.
         string[] masters = real ? ["h1", "h2", "h3"] : ["h1"];

@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Settings and patches of kubelet, kube-proxy and CoreDNS. kubeadm 1.23 and 1.24 can patch none of them.</summary>
+[Slow]
 public sealed class KubeletAndAddOnsTests
 {
     private const string Kubelet = "kubeletconfiguration";
@@ -41,7 +42,6 @@ public sealed class KubeletAndAddOnsTests
     [InlineData("1.23", "1.24")]
     public async Task Settings_ChangedRefusedAndUpgraded_AreThoseThatWork(string from, string to)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, await RealPackage.OfAsync(from));
@@ -119,7 +119,6 @@ public sealed class KubeletAndAddOnsTests
     [InlineData("1.23", "1.24")]
     public async Task WithoutAddOns_CreatedSwitchedAndUpgraded_HasThemOnlyWhileWanted(string from, string to)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, await RealPackage.OfAsync(from));

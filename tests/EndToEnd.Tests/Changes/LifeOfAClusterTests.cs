@@ -11,7 +11,6 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// A cluster from its first master to its reset: it grows, loses masters and workers, is repaired and shrinks, while clients on a worker
 /// constantly use its API. Hosts that leave return to their original state.
 /// </summary>
-[Trait(nameof(Load), Load.Heavy)]
 public sealed class LifeOfAClusterTests
 {
     private const string Kubectl = Life.Kubectl;
@@ -26,7 +25,6 @@ public sealed class LifeOfAClusterTests
     {
         Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
         Assert.SkipWhen(real && Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        Assert.SkipWhen(RealPackage.Covers is not null, RealPackage.Covers ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
         var life = await Life.BeginAsync(scenario, Client, await RealPackage.OrSimulatorAsync(real), TimeSpan.FromMinutes(real ? 15 : 12));
         // Their measurements with the simulator do not count.

@@ -12,10 +12,10 @@ public sealed class OperatorTests
     private const string InitRuns = "pgrep -f '[k]ubeadm init --config'";
 
     [Fact]
+    [Slow]
     public async Task Cancel_WhileInitRuns_FinishesInitAndResumeCompletes()
     {
         // ChangeInBrowserTests stops a creation every day.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var deployment = await BeginSlowInitAsync(scenario);
 
@@ -31,9 +31,9 @@ public sealed class OperatorTests
     }
 
     [Fact]
+    [Slow]
     public async Task Stop_WhileInitRuns_EndsItOnTheHostAndResumeUndoesItFirst()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var deployment = await BeginSlowInitAsync(scenario);
 
@@ -60,9 +60,9 @@ public sealed class OperatorTests
     }
 
     [Fact]
+    [Slow]
     public async Task Skip_WorkerIsSwitchedOff_FinishesWithoutIt()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);

@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The owner has files in Kubernetes' folders, and forbids anonymous requests. Every init and join must be repeated.</summary>
+[Slow]
 public sealed class OwnerFilesTests
 {
     private const string Files =
@@ -42,7 +43,6 @@ public sealed class OwnerFilesTests
 
     private static async Task ReplaceAsync(Func<Task<string>> makePackage)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await makePackage();
         await using var scenario = await Scenario.BeginAsync(3);
         var (lab, panel) = (scenario.Lab, scenario.Backend);

@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The power fails while clients write, and two of three masters return without their disks.</summary>
+[Slow]
 public sealed class QuorumRecoveryTests
 {
     private const string Acknowledged = "/root/acknowledged";
@@ -18,7 +19,6 @@ public sealed class QuorumRecoveryTests
     public async Task Recover_TwoOfThreeDisksAreDestroyed_KeepsEveryAcknowledgedWrite(bool real)
     {
         Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(4);
         var (lab, limit) = (scenario.Lab, TimeSpan.FromMinutes(real ? 20 : 6));
         using var api = await scenario.ApiAsync();

@@ -8,6 +8,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Files, the audit log and the encryption of Secrets, as real API servers and etcd show them.</summary>
+[Slow]
 public sealed class RealEncryptionTests
 {
     private const string Scheduling = "/srv/own/scheduler.yaml";
@@ -30,7 +31,6 @@ public sealed class RealEncryptionTests
     [Fact]
     public async Task SwitchedOnLater_AfterAFailedChange_EncryptsEverySecretAndReachesANewMaster()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -65,7 +65,6 @@ public sealed class RealEncryptionTests
     [Fact]
     public async Task SwitchedOnAtCreation_ThenOff_DecryptsAndKeepsTheKey()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.20");
         await using var scenario = await Scenario.BeginAsync(1);
         var request = await scenario.RequestAsync(await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 1, package);

@@ -5,12 +5,12 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The planned work that <see cref="LifeOfAClusterTests"/> leaves out, with the other containerd and the other database.</summary>
+[Slow]
 public sealed class RealMaintenanceTests
 {
     [Fact]
     public async Task Cluster_WithContainerd2AndPostgres_IsRenewedMaintainedAndGetsAnotherMaster()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         var package = await RealPackage.OfAsync("1.34", "--containerd-2");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);

@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Pods from real registries, which <c>lab/registry</c> runs on the second host.</summary>
+[Slow]
 public sealed class RealRegistriesTests
 {
     private const string Password = "only \"for\" the $registry";
@@ -16,7 +17,6 @@ public sealed class RealRegistriesTests
     [Fact]
     public async Task Containerd_FromCreationToReset_PullsWithEachServersOwnLogin()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.34", "--containerd-2");
         await using var scenario = await Scenario.BeginAsync(2);
         var (own, mirror, open) = await ServeAsync(scenario, package);
@@ -62,7 +62,6 @@ public sealed class RealRegistriesTests
     [Fact]
     public async Task Docker_AddedAndRemoved_PullsWithoutARestart()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.WithDockerAsync("1.17");
         await using var scenario = await Scenario.BeginAsync(2);
         var (own, other, open) = await ServeAsync(scenario, await RealPackage.OfAsync("1.17"));
@@ -91,7 +90,6 @@ public sealed class RealRegistriesTests
     [Fact]
     public async Task Upgrade_WithContainerd1_KeepsMirrorAndLogin()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var (package, later) = (await RealPackage.OfAsync("1.33"), await RealPackage.OfAsync("1.34"));
         await using var scenario = await Scenario.BeginAsync(2);
         var (own, mirror, _) = await ServeAsync(scenario, package);

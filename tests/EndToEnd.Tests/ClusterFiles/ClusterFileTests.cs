@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+[Slow]
 public sealed class ClusterFileTests
 {
     private const string Head = "apiVersion: clusterpanel/v1\nkind: Cluster\nmetadata:\n  name: first\nspec:\n";
@@ -22,7 +23,6 @@ public sealed class ClusterFileTests
     [Fact]
     public async Task OneEdit_PanelKilledBetweenTwoChanges_AddsAWorkerChangesAFlagAndUpgrades()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(2, postgres.ConnectionString);
@@ -72,7 +72,6 @@ public sealed class ClusterFileTests
     [Fact]
     public async Task Page_FileCreatesAndThenReplacesADeadMaster_RunsTheChangesInOrder()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(5);
         await scenario.RootPasswordAsync();
@@ -140,7 +139,6 @@ public sealed class ClusterFileTests
     [Fact]
     public async Task Wizard_StartedFromAFile_ExportsItsValues()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -175,8 +173,6 @@ public sealed class ClusterFileTests
     [Fact]
     public async Task Commands_PackageIsNotRegistered_BuildOrUploadIt()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-
         // The command builds with the default versions.
         await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34"), "2.3.4", "1.4.3", "1.9.1");
         await using var scenario = await Scenario.BeginAsync(1);

@@ -5,7 +5,8 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>Sealos' command lines, on the last lab host, which has the installed package.</summary>
+/// <summary>Sealos' command lines, with the packages of ./package and Kubernetes 1.17.</summary>
+[Slow]
 public sealed class SealosTests
 {
     private const string Template = """
@@ -26,13 +27,32 @@ public sealed class SealosTests
           - {{.VIP}}
         """;
 
+    private const string Application = """
+        apiVersion: apps/v1
+        kind: Deployment
+        metadata: {name: shop}
+        spec:
+          replicas: 3
+          selector: {matchLabels: {app: shop}}
+          template:
+            metadata: {labels: {app: shop}}
+            spec:
+              terminationGracePeriodSeconds: 1
+              containers: [{name: shop, image: "lab/hostgw:1.0", command: [sleep, "100000"]}]
+        """;
+
     private static readonly string Tool = Path.Combine(Repository.Root, "lab", "hosts");
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
     [Fact]
     public async Task Manual_TypedOnATerminal_CreatesChangesAndResetsACluster()
     {
-        await using var lab = await InstallAsync(7);
+        var (program, package) = (await PackagedAsync("clusterpanel-{0}-linux-amd64.bin"), await RealPackage.WithDockerAsync("1.17"));
+        await using var lab = await LabHosts.UpAsync(6);
+        await Task.WhenAll(lab.Hosts.Select(h => OwnersDocker.InstallAsync(lab, h.Name, package)));
+        var containers = await Task.WhenAll(lab.Hosts.Select(h => OwnersDocker.RunsSinceAsync(lab, h.Name)));
+        await SendAsync("h1", program, $"/root/{Path.GetFileName(program)}");
+        await SendAsync("h1", package, "/root/kube1.17.5.tar.gz");
         var page = await File.ReadAllTextAsync(
             Path.Combine(Repository.Root, "docs", "coming-from-sealos.md"),
             TestContext.Current.CancellationToken
@@ -42,30 +62,49 @@ public sealed class SealosTests
             .Select(m => m.Groups[1].Value)
             .ToList();
 
-        Assert.Matches("(?s)SHA256:.*Plan: Create.*█.*Succeeded", await TypeAsync(lab, blocks[0], questions: 2));
-        await TypeAsync(lab, blocks[1], questions: 3);
-        var nodes = await lab.RunAsync(
-            "h1",
-            $"{Life.Kubectl} get nodes --no-headers | awk '$2 == \"Ready\" && $5 == \"v1.17.5\" {{ print $1 }}' | xargs"
-        );
-        Assert.Equal("h1 h2 h4 h5 h6", nodes.Trim());
-        await TypeAsync(lab, string.Concat(blocks.Skip(2)), questions: 0);
+        var created = await TypeAsync(lab, blocks[0] + blocks[1], questions: 2);
+        Assert.Matches("(?s)No panel runs here.*SHA256:.*Plan: Create.*The panel runs on h1.*█.*Succeeded", created);
+        Assert.DoesNotContain("host-10-", created, StringComparison.Ordinal);
+        Assert.Equal("h1 h2 h3 h4 h5 h6", await ReadyAsync());
 
+        await lab.ApplyAsync("h1", Application);
+        await lab.RunAsync("h1", $"{Life.Kubectl} rollout status deployment/shop --timeout 100s");
+        Assert.DoesNotContain("Risk:", await TypeAsync(lab, blocks[2], questions: 2), StringComparison.Ordinal);
+        Assert.Equal("h1 h4", await ReadyAsync());
+
+        await TypeAsync(lab, blocks[3], questions: 2);
+        Assert.Equal("h1 h2 h3 h4 h5 h6", await ReadyAsync());
+
+        await TypeAsync(lab, blocks[4] + blocks[5], questions: 0);
         Assert.All(await Task.WhenAll(lab.Hosts.Select(h => lab.TryAsync(h.Name, "test -e /etc/kubernetes/kubelet.conf"))), Assert.False);
+
+        await TypeAsync(lab, blocks[6], questions: 1);
+        Assert.Equal("h1 h4", await ReadyAsync());
+        Assert.Matches(@"(?s)Setup code: .*default +Ready", await TypeAsync(lab, blocks[7], questions: 0));
+        Assert.Equal(8, blocks.Count);
+        Assert.Equal(containers, await Task.WhenAll(lab.Hosts.Select(h => OwnersDocker.RunsSinceAsync(lab, h.Name))));
+
+        async Task<string> ReadyAsync() =>
+            (
+                await lab.RunAsync("h1", $"{Life.Kubectl} get nodes | awk '$2 == \"Ready\" && $5 == \"v1.17.5\" {{ print $1 }}' | xargs")
+            ).Trim();
     }
 
     [Fact]
     public async Task Script_WrongPasswordThenKeyUrlAndTemplate_CreatesWhatTheFlagsSay()
     {
-        await using var lab = await InstallAsync(2);
+        var (deb, package) = (await PackagedAsync("clusterpanel_{0}_amd64.deb"), await RealPackage.WithDockerAsync("1.17"));
+        await using var lab = await LabHosts.UpAsync(2);
         var (master, panel) = (lab.Hosts[0].Address, lab.Hosts[1]);
+        await SendAsync(panel.Name, deb, "/data/clusterpanel.deb");
+        await lab.RunAsync(panel.Name, "apt-get install -y /data/clusterpanel.deb");
         var key = await lab.RunAsync(
             panel.Name,
             "cat > /root/template; ssh-keygen -q -t ed25519 -N phrase -f /root/key; cat /root/key.pub",
             Template
         );
         await lab.RunAsync("h1", "mkdir -p -m 700 /root/.ssh; cat >> /root/.ssh/authorized_keys", key);
-        await SendAsync("h1", await RealPackage.WithDockerAsync("1.17"), "/data/kube1.17.5.tar.gz");
+        await SendAsync("h1", package, "/data/kube1.17.5.tar.gz");
         await SendAsync("h1", "/bin/busybox", "/data/busybox");
         await lab.RunAsync("h1", "chmod +x /data/busybox; systemd-run /data/busybox httpd -f -p 8000 -h /data");
         var script = $"""
@@ -87,18 +126,12 @@ public sealed class SealosTests
         Assert.Equal("daemonset.apps/kube-proxy\n", await lab.RunAsync("h1", $"{Life.Kubectl} get daemonsets -A -o name"));
     }
 
-    private static async Task<LabHosts> InstallAsync(int hosts)
+    private static async Task<string> PackagedAsync(string name)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-        var package = await RealPackage.WithDockerAsync("1.17");
         var version = (await Shell.RunAsync(Path.Combine(Repository.Root, "build", "version"), [], Limit)).Trim();
-        var deb = Path.Combine(Repository.Root, "artifacts", "packages", $"clusterpanel_{version}_amd64.deb");
-        Assert.SkipUnless(File.Exists(deb), "needs the Debian package: run ./package first");
-        var lab = await LabHosts.UpAsync(hosts);
-        await SendAsync(lab.Hosts[^1].Name, deb, "/data/clusterpanel.deb");
-        await SendAsync(lab.Hosts[^1].Name, package, "/data/kube1.17.5.tar.gz");
-        await lab.RunAsync(lab.Hosts[^1].Name, "apt-get install -y /data/clusterpanel.deb");
-        return lab;
+        var file = Path.Combine(Repository.Root, "artifacts", "packages", name.Replace("{0}", version, StringComparison.Ordinal));
+        Assert.SkipUnless(File.Exists(file), "needs the panel's packages: run ./package first");
+        return file;
     }
 
     private static Task<string> SendAsync(string host, string file, string to) =>
@@ -111,8 +144,9 @@ public sealed class SealosTests
         string[] line =
         [
             "exec",
-            lab.Hosts[^1].Name,
+            lab.Hosts[0].Name,
             "env",
+            "HOME=/root",
             "TERM=xterm",
             "LANG=C.UTF-8",
             "script",
@@ -126,6 +160,7 @@ public sealed class SealosTests
         var (screen, buffer, answered) = (new StringBuilder(), new char[4096], 0);
         while (await process.StandardOutput.ReadAsync(buffer, limit.Token) is > 0 and var count)
         {
+            await File.AppendAllTextAsync(Path.Combine(Repository.Output, "sealos-terminal.log"), buffer.AsMemory(0, count), limit.Token);
             if (Regex.Count(screen.Append(buffer, 0, count).ToString(), @"\[y/N\]") > answered)
             {
                 answered++;
@@ -135,7 +170,6 @@ public sealed class SealosTests
 
         await process.WaitForExitAsync(limit.Token);
         var text = screen.ToString();
-        await File.AppendAllTextAsync(Path.Combine(Repository.Output, "sealos-terminal.log"), text, limit.Token);
         Assert.True(
             process.ExitCode == 0 && (questions == 0 ? answered == 0 : answered >= questions),
             $"exit {process.ExitCode}, {answered} questions: {text[Math.Max(0, text.Length - 3000)..]}"

@@ -5,6 +5,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Own add-ons, from the build of a package to their pods in a real Kubernetes.</summary>
+[Slow]
 public sealed class AddOnTests
 {
     private const string Kubectl = $"{Life.Kubectl} -n shop";
@@ -19,7 +20,7 @@ public sealed class AddOnTests
     [Fact]
     public async Task Browser_AddOnWithALargeCrd_IsInstalledAndUpdatedWithoutLosingEdits()
     {
-        Assert.SkipWhen((Scenario.NotFull ?? Browser.Missing) is not null, Scenario.NotFull ?? Browser.Missing ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var parts = await RealPackage.OfAsync("1.34");
         var folder = Directory.CreateTempSubdirectory("clusterpanel-upstream-").FullName;
         try

@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The examples of Sealos 3's manual in a browser: a real Kubernetes 1.17 with Docker, and a password for root.</summary>
+[Slow]
 public sealed class ClassicExampleTests
 {
     private static readonly string[] Masters = ["h1", "h2", "h3"];
@@ -33,7 +34,6 @@ public sealed class ClassicExampleTests
 
     private static async Task CreateAndResetAsync(int hosts, string[] masters, string[] workers, Func<Scenario, Browser, Task> use)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.WithDockerAsync("1.17");
         await using var scenario = await Scenario.BeginAsync(hosts);

@@ -9,16 +9,15 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Creates clusters on lab hosts with the simulator package, with errors and faults in between.</summary>
-[Trait(nameof(Load), Load.Heavy)]
 public sealed class CreateClusterTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
 
     [Fact]
+    [Slow]
     public async Task Create_FailureInTheMiddle_RetryDoesNotRepeatCompletedSteps()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h3", "join: fail");
@@ -47,10 +46,10 @@ public sealed class CreateClusterTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_PanelKilledInTheMiddle_ContinuesAfterTheRestart()
     {
         // The crash matrix causes the same faults every day.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: slow=8");
@@ -72,10 +71,10 @@ public sealed class CreateClusterTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_NonRootUserWithSudoPassword_IsVerified()
     {
         // CanaryTests and the daily test with a real cluster use such a user.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var credential = await scenario.Backend.Credentials.AddAsync(
             "ops",
@@ -95,9 +94,9 @@ public sealed class CreateClusterTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_WrongPassword_FailsAtOnceAndSaysWhatToChange()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         var credential = await scenario.RootPasswordAsync();
         var hosts = await scenario.AddHostsAsync(credential);
@@ -142,9 +141,9 @@ public sealed class CreateClusterTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_KubeletRejectsEtcdOnAJoiningMaster_IsDetectedAndFixed()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h2", "kubelet: refuse-etcd");
@@ -164,10 +163,10 @@ public sealed class CreateClusterTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
+    [Slow]
     public async Task Create_SecondMasterIsLostAfterItsMemberWasAnnounced_QuorumIsRestored(bool real)
     {
         Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
 
@@ -224,10 +223,10 @@ public sealed class CreateClusterTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_HostUnreachableForAWhile_WaitsAndContinuesByItself()
     {
         // The crash matrix causes the same faults every day.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
@@ -246,9 +245,9 @@ public sealed class CreateClusterTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_AgainAfterAReset_HasTheSameNameAndOnlyItsOwnJournal()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);

@@ -11,6 +11,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// A cluster of each version of Kubernetes. The simulator has its own table of what differs between versions, so a wrong row in the panel's
 /// table makes the creation fail.
 /// </summary>
+[Slow]
 public sealed class EachVersionTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -29,7 +30,6 @@ public sealed class EachVersionTests
     [InlineData("1.38.0")]
     public async Task CreateAndRepair_SimulatorOfTheVersion_HasNoDrift(string version)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var parsed = KubernetesVersion.Parse(version);
         await using var scenario = await Scenario.BeginAsync(3);
         if (parsed.IsAtLeast(1, 33))

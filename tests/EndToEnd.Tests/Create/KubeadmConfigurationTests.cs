@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A user's own kubeadm configuration applies to the first master, and to nodes that join later.</summary>
+[Slow]
 public sealed class KubeadmConfigurationTests
 {
     private const string Configuration = """
@@ -65,7 +66,6 @@ public sealed class KubeadmConfigurationTests
     [Fact]
     public async Task Create_OwnConfiguration_ReachesEveryNode()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await CreateAndGrowAsync(scenario, Scenario.Simulator!, Configuration, TimeSpan.FromMinutes(8));
 
@@ -87,7 +87,6 @@ public sealed class KubeadmConfigurationTests
     [Fact]
     public async Task Create_OwnConfiguration_CountsInRunningComponents()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         await Task.WhenAll(scenario.Lab.Hosts.Take(2).Select(h => scenario.Lab.RunAsync(h.Name, AuditPolicy)));

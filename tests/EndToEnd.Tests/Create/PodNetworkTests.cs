@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Pod networks whose manifests have other addresses and interfaces than the cluster, and an operator's own network.</summary>
+[Slow]
 public sealed class PodNetworkTests
 {
     private const string Pods = "10.32.0.0/16";
@@ -16,7 +17,6 @@ public sealed class PodNetworkTests
     [InlineData("Flannel")]
     public Task Create_ManifestForAnotherNetwork_IsFitted(string network)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         return CreateAsync(network, real: false);
     }
 
@@ -26,14 +26,12 @@ public sealed class PodNetworkTests
     public Task Create_RealKubernetesWithAManifestForAnotherNetwork_PodsReachEachOther(string network)
     {
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         return CreateAsync(network, real: true);
     }
 
     [Fact]
     public async Task Create_OperatorInstallsTheNetwork_SucceedsAndAddedNodesWaitForIt()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync([.. hosts.Take(2)], 1, Scenario.Simulator!);

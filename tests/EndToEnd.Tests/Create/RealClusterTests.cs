@@ -4,12 +4,48 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>The real cluster of every day: from the first visit in a browser to a cluster that is used, changed and upgraded.</summary>
-[Trait(nameof(Load), Load.BothCores)]
+/// <summary>A real cluster, from the first visit in a browser to a cluster that is used, changed and upgraded.</summary>
 public sealed partial class RealClusterTests
 {
     [Fact]
-    public async Task Browser_FromTheFirstVisit_CreatesChangesAndUpgradesACluster()
+    public async Task OneMaster_CreatedInTheWizardAndEditedByHand_IsBackedUpRestoredAndUpgraded()
+    {
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        var package = await RealPackage.AnyAsync("1.33");
+        await using var scenario = await Scenario.BeginAsync(2, ownKeys: true);
+        await using var browser = await scenario.BrowseAsync();
+
+        await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
+        await AddCredentialAsync(browser, scenario);
+        await browser.AddHostsAsync(scenario.Lab.Hosts);
+        await (RealPackage.Own is null ? BuildPackageAsync(browser, scenario, package) : browser.RegisterPackageAsync(package));
+        await browser.StartCreationAsync("first", ["h1"], ["h2"]);
+        await browser.FinishedAsync();
+        await AssertLogIsWholeAsync(browser.Page, scenario.Password);
+        await browser.OpenClusterWhenFinishedAsync();
+        await browser.ShowsReadyAsync(2);
+
+        var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
+        await OwnersEdits.AreNoneAsync(scenario, id);
+        await OwnersEdits.MakeAsync(scenario, ["h1"], "h2");
+        await CreateRecoveryKeyAsync(browser);
+        await BackUpAndRestoreAsync(browser, scenario, id);
+        await OwnersEdits.AreThereAsync(scenario, ["h1"], "h2");
+
+        // The lab has no next version of a user's own package.
+        if (RealPackage.Own is null)
+        {
+            await UpgradeAsync(browser, scenario, id);
+        }
+
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+        await CertificateFiles.AreLongAsync(scenario, ["h1"], ["h2"]);
+        browser.AssertClean();
+    }
+
+    [Fact]
+    [Slow]
+    public async Task Browser_FromTheFirstVisit_CreatesAndChangesAClusterOfFiveHosts()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.AnyAsync("1.33");
@@ -20,13 +56,12 @@ public sealed partial class RealClusterTests
         await AddCredentialAsync(browser, scenario);
         var before = await HostSnapshot.TakeAsync(scenario.Lab, "h3");
         await browser.AddHostsAsync(scenario.Lab.Hosts);
-        await (RealPackage.Own is null ? BuildPackageAsync(browser, scenario, package) : browser.RegisterPackageAsync(package));
+        await browser.RegisterPackageAsync(package);
         await browser.StartCreationAsync("first", ["h1", "h2", "h3"], ["h4"]);
         await Assertions.Expect(browser.Page.GetByText("kubeadm init: done.").First).ToBeVisibleAsync(new() { Timeout = 15 * 60_000 });
         await browser.ShootAsync("deployment-running");
         await browser.FinishedAsync();
         await browser.ShootAsync("deployment-finished");
-        await AssertLogIsWholeAsync(browser.Page, scenario.Password);
         await browser.OpenClusterWhenFinishedAsync();
         await browser.ShowsReadyAsync(4);
 
@@ -43,13 +78,6 @@ public sealed partial class RealClusterTests
         await browser.RemoveNodesAsync("first", ["h3", "h5"]);
         await browser.ShowsReadyAsync(2);
         Assert.Empty(HostSnapshot.Compare(before, await HostSnapshot.TakeAsync(scenario.Lab, "h3")));
-
-        // The lab has no next version of a user's own package.
-        if (RealPackage.Own is null)
-        {
-            await UpgradeAsync(browser, scenario);
-        }
-
         await CertificateFiles.AreLongAsync(scenario, ["h2"], ["h4"]);
         browser.AssertClean();
     }
@@ -61,14 +89,40 @@ public sealed partial class RealClusterTests
         await upstream.BuildAsync(browser);
     }
 
-    private static async Task UpgradeAsync(Browser browser, Scenario scenario)
+    // Meanwhile, the master runs an application's container that is named like the cluster's etcd.
+    private static async Task BackUpAndRestoreAsync(Browser browser, Scenario scenario, Guid id)
     {
-        var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
-        await OwnersEdits.AreNoneAsync(scenario, id);
-        var registration = UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
-        await OwnersEdits.MakeAsync(scenario, ["h2"], "h4");
-        await CreateRecoveryKeyAsync(browser);
-        var next = await registration;
+        const string Container = "crictl ps -q --name etcd --label io.kubernetes.pod.namespace=default";
+        await scenario.Lab.RunAsync(
+            "h1",
+            $$$"""
+            set -e
+            {{{Life.Kubectl}}} create configmap kept
+            {{{Life.Kubectl}}} run etcd --image=lab.local/hostgw:1.0 --image-pull-policy=Never \
+              --overrides='{"apiVersion":"v1","spec":{"nodeName":"h1","terminationGracePeriodSeconds":1}}' --command -- sleep 100000
+            """
+        );
+        await scenario.UntilHostAsync("h1", $"{Container} | grep .", TimeSpan.FromMinutes(3));
+        var container = await scenario.Lab.RunAsync("h1", Container);
+
+        await browser.Link("View backups").ClickAsync();
+        await browser.Button("Back up now").ClickAsync();
+        await Assertions.Expect(browser.Page).ToHaveURLAsync(new Regex("/deployments/"));
+        await browser.FinishedAsync();
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} delete configmap kept");
+        await browser.Page.GotoAsync($"/clusters/{id}/backups");
+        await browser.Page.GetByRole(AriaRole.Link, new() { Name = "Restore the backup of" }).First.ClickAsync();
+        await browser.ConfirmAsync("first", "Restore cluster");
+        await browser.OpenClusterWhenFinishedAsync();
+
+        Assert.Equal(container, await scenario.Lab.RunAsync("h1", Container));
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get configmap kept && {Life.Kubectl} delete pod etcd");
+        await OwnersEdits.SettlesAsync(scenario, "h1");
+    }
+
+    private static async Task UpgradeAsync(Browser browser, Scenario scenario, Guid id)
+    {
+        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
         await browser.Link("Upgrade").ClickAsync();
         await browser.Page.GetByLabel(next.Manifest.Version.ToString()).First.CheckAsync();
         await browser.AcceptWarningsAsync();
@@ -80,10 +134,9 @@ public sealed partial class RealClusterTests
         await browser.Page.GotoAsync($"/clusters/{id}/backups");
         await Assertions.Expect(browser.Page.GetByRole(AriaRole.Table, new() { Name = "Backups" })).ToContainTextAsync(VerifiedBackup());
         await browser.ShootAsync("backups-of-cluster");
-        await UpgradeLab.RunsAsync(scenario, id, next, 2, "h2");
-        await OwnersEdits.AreThereAsync(scenario, ["h2"], "h4");
+        await UpgradeLab.RunsAsync(scenario, id, next, 2);
+        await OwnersEdits.AreThereAsync(scenario, ["h1"], "h2");
         await OwnersEdits.AreNoneAsync(scenario, id);
-        await ClusterUse.PodsRunAsync(scenario, "h2", ["h2", "h4"], real: true);
     }
 
     // With it, the upgrade begins with a backup.

@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>What real programs say about settings that no table of the panel has, and about static pods that were edited by hand.</summary>
+[Slow]
 public sealed class RealSettingsTests
 {
     private const string Keys = "/etc/kubernetes/pki/keys.yaml";
@@ -76,7 +77,6 @@ public sealed class RealSettingsTests
     [InlineData(true)]
     public async Task Creation_EachProgramRejectsASetting_NamesAllBeforeKubeadmRuns(bool withDocker)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await (withDocker ? RealPackage.WithDockerAsync("1.17") : RealPackage.OfAsync("1.34"));
         await using var scenario = await Scenario.BeginAsync(1);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -105,7 +105,6 @@ public sealed class RealSettingsTests
     [Fact]
     public async Task Upgrade_OwnerFollowsEachAdvice_KeepsSecretsReadable()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var (first, second) = (await RealPackage.OfAsync("1.33"), await RealPackage.OfAsync("1.34"));
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -157,7 +156,6 @@ public sealed class RealSettingsTests
     [Fact]
     public async Task StaticPods_OfAJoinedMasterAndWithNewQuotaAndNames_HaveNoEdits()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());

@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Real programs exit because a flag names a missing file. No check of flags can know that before they start.</summary>
+[Slow]
 public sealed class RejectedConfigurationTests
 {
     private const string Policy = "/etc/own/policy.yaml";
@@ -20,7 +21,6 @@ public sealed class RejectedConfigurationTests
     [Fact]
     public async Task Create_InitAndJoinsAreRejected_UndoesEachAndCanBeRetried()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -61,7 +61,6 @@ public sealed class RejectedConfigurationTests
     [Fact]
     public async Task Upgrade_ApiServerAndKubeletAreRejected_GoesBackAndCanBeRetried()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var (from, to) = (await RealPackage.OfAsync("1.33"), await RealPackage.OfAsync("1.34"));
         await using var scenario = await Scenario.BeginAsync(1);
         var id = await UpgradeLab.CreateAsync(scenario, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 1, from);

@@ -10,6 +10,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// Every kind of change is disturbed in the middle and must finish by itself. A master is reinstalled and replaces itself, and a host is
 /// off while its cluster is reset. In the end, all hosts have their original state.
 /// </summary>
+[Slow]
 public sealed class ChangesWithFaultsTests
 {
     private const string Worker = "h4";
@@ -58,7 +59,6 @@ public sealed class ChangesWithFaultsTests
     [Fact]
     public async Task Changes_DisturbedInTheMiddle_FinishByThemselvesAndRestoreHosts()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         CrashPoint[] points =
         [
             .. AddMasters,

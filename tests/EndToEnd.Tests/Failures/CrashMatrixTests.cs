@@ -7,7 +7,6 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// The creation of a cluster is disturbed in every stage and must finish by itself. Every init and join succeeds once, no two run at the
 /// same time, and the log has neither gaps nor duplicates. ./test --full runs the whole matrix, ./test a part of each fault.
 /// </summary>
-[Trait(nameof(Load), Load.Heavy)]
 public sealed class CrashMatrixTests
 {
     public static TheoryData<string, string> Whole =>
@@ -31,9 +30,9 @@ public sealed class CrashMatrixTests
 
     [Theory]
     [MemberData(nameof(Whole))]
+    [Slow]
     public async Task Create_FaultInEveryStage_FinishesByItself(string fault, string when)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipUnless(Scenario.Faults is not { } chosen || chosen.Contains($"{fault}-{when}"), "not among CLUSTERPANEL_TEST_FAULTS");
         await RunAsync(CrashPoint.Everywhere(Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when)));
     }
@@ -51,9 +50,9 @@ public sealed class CrashMatrixTests
         ]);
 
     [Fact]
+    [Slow]
     public async Task Create_PowerFailuresInTheMiddle_FinishesByItself()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await RunAsync([
             CrashPoint.At("kubernetes-binaries", "h4", CrashFault.Reboot, FaultMoment.During),
             CrashPoint.At("kubeadm-init", "h1", CrashFault.Reboot, FaultMoment.During),
@@ -63,10 +62,10 @@ public sealed class CrashMatrixTests
     }
 
     [Fact]
+    [Slow]
     public async Task Create_PanelKilledWithARealKubernetes_FinishesByItself()
     {
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await RunAsync(
             [
                 CrashPoint.At("kubeadm-init", "h1", CrashFault.KillPanel, FaultMoment.During),

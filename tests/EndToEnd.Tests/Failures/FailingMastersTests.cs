@@ -11,6 +11,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// <summary>
 /// Masters fail in every way while clients on a worker send requests through the virtual IP. Writes tables of what the clients notice.
 /// </summary>
+[Slow]
 public sealed class FailingMastersTests
 {
     private const string Vip = "10.103.97.2";
@@ -107,7 +108,6 @@ public sealed class FailingMastersTests
     public async Task Nftables_RealKubernetes_StaysReachableWhileMastersFail()
     {
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(4);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.EndsAsync(

@@ -5,6 +5,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A host fails in every stage of a maintenance and of an upgrade.</summary>
 [Trait(nameof(Load), Load.Waiting)]
+[Slow]
 public sealed class HostFaultsTests
 {
     [Theory]

@@ -5,6 +5,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The panel or its database fails in every stage of a maintenance and of an upgrade.</summary>
 [Trait(nameof(Load), Load.Waiting)]
+[Slow]
 public sealed class PanelFaultsTests
 {
     [Theory]

@@ -4,6 +4,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>All hosts lose power or reboot while no panel runs, and the cluster recovers by itself.</summary>
+[Slow]
 public sealed class PowerTests
 {
     private const string LoseLines =
@@ -19,7 +20,6 @@ public sealed class PowerTests
     public async Task AllHosts_LosePowerOrReboot_FormTheClusterAgainWithoutThePanel(bool real)
     {
         Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(5);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.EndsAsync(

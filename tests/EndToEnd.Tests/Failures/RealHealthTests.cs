@@ -5,6 +5,7 @@ using static ClusterPanel.Core.Monitoring.HealthLevel;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Failures of a real Kubernetes, as the API, the pages and a webhook report them.</summary>
+[Slow]
 public sealed class RealHealthTests
 {
     // What a member requests when its database reaches the quota.
@@ -27,7 +28,6 @@ public sealed class RealHealthTests
     [Fact]
     public async Task Failures_OneAfterTheOther_EachHasOneFindingOneAlarmAndOneEnd()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         var package = await RealPackage.OfAsync("1.34");
@@ -80,7 +80,6 @@ public sealed class RealHealthTests
     [Fact]
     public async Task NetworkAndCertificate_FailWhileAllNodesWork_EachHasOneFindingOneAlarmAndOneEnd()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(3);

@@ -6,6 +6,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A fault disturbs every stage of a change of settings.</summary>
 [Trait(nameof(Load), Load.Waiting)]
+[Slow]
 public sealed class SettingsFaultsTests
 {
     private const string Configuration = """
@@ -29,7 +30,6 @@ public sealed class SettingsFaultsTests
     [InlineData(nameof(CrashFault.DiskFull), nameof(FaultMoment.During))]
     public async Task ChangeSettings_FaultInEveryStage_FinishesByItself(string fault, string when)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipUnless(Scenario.Faults is not { } chosen || chosen.Contains($"{fault}-{when}"), "not among CLUSTERPANEL_TEST_FAULTS");
         var points = CrashPoint.EverywhereInSettings(Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when));
         await using var scenario = await Scenario.BeginAsync(4, faults: [.. points.Select(p => p.Place)]);

@@ -8,6 +8,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// A real containerd that the host's owner has installed from Debian, with its default settings: preflight says what kubelet cannot use,
 /// and what the panel changes works until it is undone.
 /// </summary>
+[Slow]
 public sealed class DebianContainerdTests
 {
     private const string Check = "runtime";
@@ -23,7 +24,6 @@ public sealed class DebianContainerdTests
     [InlineData("trixie", "testing")]
     public async Task Preflight_ContainerdWithDefaultSettings_IsMadeToFitOrRefused(string? release, string? ofContainerd)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1, release: release);
         await scenario.Lab.InstallAsync("h1", ofContainerd, "containerd");
         var version = (await scenario.Lab.RunAsync("h1", "containerd --version | awk '{ print $3 }'")).Trim();

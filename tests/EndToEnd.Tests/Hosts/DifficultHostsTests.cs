@@ -10,6 +10,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// Hosts as people have them: firewalls that accept only SSH, folders and files that are links to another disk, lines of an earlier
 /// cluster, proxies, and difficult networks. A cluster works on them, and they are given back as they were.
 /// </summary>
+[Slow]
 public sealed class DifficultHostsTests
 {
     private const string MoveMore = """
@@ -56,7 +57,6 @@ public sealed class DifficultHostsTests
     [Fact]
     public async Task CreateAndReset_DifficultHosts_SucceedsAndGivesThemBack()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(4);
         var lab = scenario.Lab;
         await Task.WhenAll(Faults.Select(f => lab.PlantAsync(f.Key, f.Value)));

@@ -12,6 +12,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Preflight's fixes for hosts that were nodes of another cluster.</summary>
+[Slow]
 public sealed class EarlierClusterTests
 {
     // A local volume is a bind mount of the same disk. kubelet's folder is a link, and the volume's name has a blank.
@@ -30,8 +31,6 @@ public sealed class EarlierClusterTests
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
     private static readonly CancellationToken None = CancellationToken.None;
-
-    public EarlierClusterTests() => Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
 
     [Fact]
     public async Task Real_MasterRemovedFromThePanel_IsRefusedUntilItStopsAndThenUsedAgain() =>

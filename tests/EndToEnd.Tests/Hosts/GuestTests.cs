@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>What hosts made of namespaces cannot show: swap, kernel settings, modules, IPVS, and all of these after a reboot.</summary>
+[Slow]
 public sealed class GuestTests
 {
     private static readonly CancellationToken None = CancellationToken.None;

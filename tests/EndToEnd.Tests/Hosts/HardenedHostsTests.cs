@@ -4,6 +4,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Hosts whose SSH servers have the settings of hardening guides.</summary>
+[Slow]
 public sealed class HardenedHostsTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -11,7 +12,6 @@ public sealed class HardenedHostsTests
     [Fact]
     public async Task Create_SshServersForbidForwardingAndAllowOneSession_SucceedsAndIsMonitored()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         await Task.WhenAll(scenario.Lab.Hosts.Select(h => scenario.Lab.PlantAsync(h.Name, "no-forwarding", "few-sessions")));
 

@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The fix for a missing command, with the real apt and a repository in a folder of the host.</summary>
+[Slow]
 public sealed class MissingToolTests
 {
     private const string Check = "tools";
@@ -32,7 +33,6 @@ public sealed class MissingToolTests
     [Fact]
     public async Task Fix_ConntrackIsMissing_InstallsItUntilItIsUndone()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         await scenario.Lab.RunAsync("h1", Prepare);
         var before = await scenario.Lab.RunAsync("h1", Installed);

@@ -74,9 +74,9 @@ public sealed class PlantedFaultsTests
         Assert.Empty(Directory.GetFiles(LabHosts.FaultFolder).Select(Path.GetFileName).Except(Faults.Select(f => f.Name)).Except(Harmless));
 
     [Fact]
+    [Slow]
     public async Task Preflight_EveryFaultIsPlanted_FindsAllAtOnceAndFixesWhatItCan()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var request = await scenario.RequestAsync(hosts, 2, Scenario.Simulator!);

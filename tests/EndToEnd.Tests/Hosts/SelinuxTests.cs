@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A worker whose SELinux enforces Debian's policy. Hosts made of namespaces only have the machine's kernel.</summary>
+[Slow]
 public sealed class SelinuxTests
 {
     private static readonly CancellationToken None = CancellationToken.None;

@@ -5,6 +5,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A build whose panel fails. Needs no lab hosts.</summary>
+[Slow]
 public sealed class BuildFaultsTests
 {
     private const string Password = "a long enough password";
@@ -14,7 +15,6 @@ public sealed class BuildFaultsTests
     [Fact]
     public async Task Build_PanelKilledAndThenDiskFull_ContinuesAndSaysWhatToDo()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen((Browser.Missing ?? LabHosts.Missing) is not null, Browser.Missing ?? LabHosts.Missing ?? "");
         var data = Directory.CreateTempSubdirectory("clusterpanel-e2e-");
         var disk = data.CreateSubdirectory("packages").FullName;

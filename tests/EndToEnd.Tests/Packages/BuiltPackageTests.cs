@@ -5,6 +5,7 @@ using static ClusterPanel.EndToEnd.Tests.Fixtures.FaultyProxy.Fault;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Builds from the real servers of <c>lab/upstream</c>.</summary>
+[Slow]
 public sealed class BuiltPackageTests
 {
     private const string ReadWithSkopeo = """
@@ -16,7 +17,6 @@ public sealed class BuiltPackageTests
     [Fact]
     public async Task Build_FromNginxAndARegistry_MakesAClusterWhosePodsRun()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34", "--containerd-2"));
         var folder = upstream.Folder;
         var package = await PanelProcess.RunCommandAsync([
@@ -37,7 +37,6 @@ public sealed class BuiltPackageTests
     [Fact]
     public async Task Faults_BeforeRealServers_AreNamedOrChangeNoByte()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34"));
         await using var proxy = new FaultyProxy(upstream);
         var options = await proxy.StartAsync();
@@ -66,8 +65,6 @@ public sealed class BuiltPackageTests
     [Fact]
     public async Task UpgradePage_OnPostgresWithoutANewerPackage_BuildsOneAndUpgrades()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-
         // That page builds with the default versions.
         await using var upstream = await LabUpstream.UpAsync(
             await RealPackage.OfAsync("1.34", "--containerd-2"),

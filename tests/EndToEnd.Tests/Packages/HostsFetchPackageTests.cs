@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Hosts that download the package themselves, from a server in the lab's network.</summary>
+[Slow]
 public sealed class HostsFetchPackageTests
 {
     private const string Path = "/kube1.20.2.tar.gz";
@@ -15,7 +16,6 @@ public sealed class HostsFetchPackageTests
     [Fact]
     public async Task Create_PackageWithAnAddress_HostsDownloadItOrReceiveItOverSsh()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var own = Own(scenario);
         await using var server = await ServeAsync(own);
@@ -40,7 +40,6 @@ public sealed class HostsFetchPackageTests
     [Fact]
     public async Task Create_HttpsServerWithPanelKilledAndAFullDisk_EveryHostHasThePackageInTheEnd()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         using var certificate = Certificate(Own(scenario));
         await using var server = await ServeAsync(Own(scenario), certificate);

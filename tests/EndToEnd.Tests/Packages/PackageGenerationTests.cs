@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Packages of all generations of Sealos 3 from real parts: from those with Docker to the last bundles with containerd.</summary>
+[Slow]
 public sealed class PackageGenerationTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -14,7 +15,6 @@ public sealed class PackageGenerationTests
     [Fact]
     public async Task Life_SimulatorWithDocker_WorksAndRestoresTheHosts()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var life = await Life.BeginAsync(scenario, "h2", await LabPackage.SimulatorAsync("1.16.0"), 12 * Minute);
 
@@ -30,7 +30,6 @@ public sealed class PackageGenerationTests
     [Fact]
     public async Task Life_DockerOfThePackageAndOfAnOwner_WorksAndKeepsTheOwners()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.WithDockerAsync("1.18");
         await using var scenario = await Scenario.BeginAsync(4);
         await OwnersDocker.InstallAsync(scenario.Lab, "h4", package);
@@ -55,7 +54,6 @@ public sealed class PackageGenerationTests
     [InlineData("late")]
     public async Task Life_ContainerdOfEachGeneration_PodsReachEachOther(string generation)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var life = await Life.BeginAsync(

@@ -6,6 +6,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Packages that reach the panel while its process is killed. Needs no lab hosts.</summary>
+[Slow]
 public sealed class PackageSourcesTests : IAsyncDisposable
 {
     private const int PieceSize = 8 * 1024 * 1024;
@@ -23,7 +24,6 @@ public sealed class PackageSourcesTests : IAsyncDisposable
     [Fact]
     public async Task Upload_ConnectionCutPanelKilledAndPageClosed_Continues()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var file = Path.Combine(_data, Name);
         await File.WriteAllBytesAsync(file, _package, Stop);
@@ -63,7 +63,6 @@ public sealed class PackageSourcesTests : IAsyncDisposable
     [Fact]
     public async Task Download_PanelKilledInTheMiddle_ContinuesAtItsNextStart()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var server = await FileServer.StartAsync(Stop);
         server.Files["/" + Name] = _package;

@@ -48,10 +48,10 @@ public sealed class ChangeInBrowserTests
     }
 
     [Fact]
+    [Slow]
     public async Task Cluster_AddReplaceAndRemoveNodesInTheBrowser_Works()
     {
         // RealClusterTests and, with the API, ApiDocumentTests make such changes every day.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await BeginAsync(6);
         await using var browser = await scenario.BrowseAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());

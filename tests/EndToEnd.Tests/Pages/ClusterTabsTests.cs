@@ -6,6 +6,7 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+[Slow]
 public sealed class ClusterTabsTests
 {
     private readonly List<string> _faults = [];
@@ -13,7 +14,7 @@ public sealed class ClusterTabsTests
     [Fact]
     public async Task Tabs_HostsAddedByAddress_ShowAndChangeTheirNodesByOneName()
     {
-        var missing = Scenario.NotFull ?? Browser.Missing;
+        var missing = Browser.Missing;
         Assert.SkipWhen(missing is not null, missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var added = await scenario.Backend.Hosts.AddAsync(

@@ -7,6 +7,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+[Slow]
 public sealed class DeploymentInBrowserTests
 {
     private const string Marked = ".log-line[aria-current]";
@@ -24,7 +25,7 @@ public sealed class DeploymentInBrowserTests
     [Fact]
     public async Task Creation_FailsAndIsRetried_IsReadInTwoLanguages()
     {
-        Assert.SkipWhen((Scenario.NotFull ?? Browser.Missing) is not null, Scenario.NotFull ?? Browser.Missing ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", "init: print=30000");

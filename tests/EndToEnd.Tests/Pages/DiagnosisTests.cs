@@ -6,6 +6,7 @@ using static Microsoft.Playwright.Assertions;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>An operator finds the causes of a crashing system pod, a stopped kubelet and a dead API, without SSH.</summary>
+[Slow]
 public sealed class DiagnosisTests
 {
     // The first container is fine, and the second pod fits on no node.
@@ -39,7 +40,6 @@ public sealed class DiagnosisTests
 
     private static async Task RunAsync(Func<Task<string>> makePackage)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await makePackage();
         await using var scenario = await Scenario.BeginAsync(2);
         using var api = await scenario.ApiAsync();

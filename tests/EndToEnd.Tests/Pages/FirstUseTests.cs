@@ -26,9 +26,9 @@ public sealed class FirstUseTests
     }
 
     [Fact]
+    [Slow]
     public async Task RealKubernetes_WithinTwelveClicks_RunsPods()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.AnyAsync();
         await using var scenario = await Scenario.BeginAsync(5);
@@ -43,9 +43,9 @@ public sealed class FirstUseTests
     }
 
     [Fact]
+    [Slow]
     public async Task Keyboard_WithAWrongPasswordAtFirst_CreatesAClusterAndPlansANewNode()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         await using var browser = await scenario.BrowseAsync();

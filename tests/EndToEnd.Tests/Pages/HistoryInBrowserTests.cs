@@ -8,6 +8,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The pages of health on a laptop and a phone, while two panels write one history.</summary>
+[Slow]
 public sealed class HistoryInBrowserTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(8);
@@ -18,7 +19,7 @@ public sealed class HistoryInBrowserTests
     [Fact]
     public async Task History_PanelAndThenTwoMastersDie_HasEachChangeOnce()
     {
-        var missing = Scenario.NotFull ?? Browser.Missing ?? (PostgresServer.Programs is null ? "needs PostgreSQL" : null);
+        var missing = Browser.Missing ?? (PostgresServer.Programs is null ? "needs PostgreSQL" : null);
         Assert.SkipWhen(missing is not null, missing ?? "");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(4, postgres.ConnectionString);

@@ -4,12 +4,12 @@ using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
+[Slow]
 public sealed class ImportInBrowserTests
 {
     [Fact]
     public async Task FilesOfOtherInstallers_ChosenAndPasted_FillInTheWizard()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         await using var browser = await scenario.BrowseAsync();

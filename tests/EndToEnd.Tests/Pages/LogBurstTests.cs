@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A host that prints far more than anybody can read.</summary>
+[Slow]
 public sealed class LogBurstTests
 {
     private const int Lines = 1_000_000;
@@ -14,7 +15,6 @@ public sealed class LogBurstTests
     [Fact]
     public async Task Create_MillionLinesInABurst_LimitsTheLogAndSaysWhatIsMissing()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.Lab.SetFaultAsync("h1", $"init: print={Lines}");

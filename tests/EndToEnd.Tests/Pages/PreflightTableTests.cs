@@ -7,6 +7,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The preflight table with few and with many hosts. Needs no lab hosts, because the panel gets descriptions of them.</summary>
+[Slow]
 public sealed class PreflightTableTests : IAsyncDisposable
 {
     private const int Most = 300;
@@ -25,7 +26,6 @@ public sealed class PreflightTableTests : IAsyncDisposable
     [Fact]
     public async Task Preflight_Of3And30And300Hosts_ShowsThemInBothThemes()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(
             Scenario.Simulator is null,

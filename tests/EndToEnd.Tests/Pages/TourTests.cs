@@ -7,6 +7,7 @@ using static Microsoft.Playwright.Assertions;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Pictures of every page with a real cluster, for people to look at. <c>build/pictures</c> takes the README's from here.</summary>
+[Slow]
 public sealed class TourTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -15,7 +16,6 @@ public sealed class TourTests
     [Fact]
     public async Task Pages_EachLanguageThemeAndWidth_FitAndAreAccessible()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         var package = await RealPackage.AnyAsync();
@@ -78,7 +78,6 @@ public sealed class TourTests
     [InlineData("zh-Hans")]
     public async Task EmptyPanel_WizardTakesHosts_FitsAndIsAccessible(string language)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         await scenario.Backend.Packages.RegisterAsync(Scenario.Simulator!, None);

@@ -87,9 +87,9 @@ public sealed class NotificationsTests
     }
 
     [Fact]
+    [Slow]
     public async Task Alarm_TwoPanelsAreKilledWhileTheySend_IsNeitherLostNorDoubled()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);

@@ -4,13 +4,13 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The complete creation with PostgreSQL as the panel's database.</summary>
+[Slow]
 public sealed class PostgresTests
 {
     [Fact]
     public async Task Create_OnPostgres_ThreeMastersTwoWorkersAreVerified()
     {
         // TwoPanelsTests and the crash matrix use PostgreSQL every day.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(5, postgres.ConnectionString);

@@ -13,10 +13,10 @@ public sealed class TwoPanelsTests
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(12);
 
     [Fact]
+    [Slow]
     public async Task Create_WorkingPanelIsKilled_TheOtherFinishes()
     {
         // The test below tests every day that the other panel takes over from a suspended one.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var postgres = await BeginPostgresAsync();
         await using var scenario = await Scenario.BeginAsync(2, postgres.ConnectionString);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());

@@ -12,6 +12,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// An attacker controls one master of an honest cluster. The panel keeps running with little memory, shows and changes the other hosts as
 /// before, explains the problem in that host's row, and reveals no secret.
 /// </summary>
+[Slow]
 public sealed class LyingHostTests
 {
     private const string Liar = "h2";
@@ -55,7 +56,6 @@ public sealed class LyingHostTests
     public async Task Host_ReturnsFalseOutput_DoesNotAffectOthers()
     {
         // HostAnswerFuzzTests, LoginShellTests and SnapshotArchiveTests test each kind of output every day, without hosts.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3, ownKeys: true);
         using var api = await scenario.ApiAsync();

@@ -7,6 +7,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The command while a panel runs, and a backup with which another process continues. Needs no lab.</summary>
+[Slow]
 public sealed partial class RotateMasterKeyTests
 {
     private const string Password = "correct horse battery";
@@ -17,7 +18,6 @@ public sealed partial class RotateMasterKeyTests
     public async Task Rotate_KilledWhileAPanelRuns_NextRunFinishesAndABackupWorks()
     {
         // RotationTests tests the parts of a rotation every day on both databases, without panels.
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var data = Directory.CreateTempSubdirectory("clusterpanel-e2e-").FullName;
         var key = Path.Combine(data, "master.key");
         await using var panel = new PanelProcess(data, null);

@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Changes of the control plane's settings in a real Kubernetes.</summary>
+[Slow]
 public sealed class ControlPlaneSettingsTests
 {
     private const string Head = "apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\n";
@@ -30,7 +31,6 @@ public sealed class ControlPlaneSettingsTests
     [Fact]
     public async Task ThreeMasters_AllComponentsChangeAndOneIsRefused_NoRequestFails()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(4);
         var id = await UpgradeLab.CreateAsync(scenario, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 3, package);
@@ -57,7 +57,6 @@ public sealed class ControlPlaneSettingsTests
     [InlineData(true)]
     public async Task OneMaster_SettingsAreSetRefusedAndRemoved_EndsAsItBegan(bool withDocker)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await (withDocker ? RealPackage.WithDockerAsync("1.17") : RealPackage.OfAsync("1.34"));
         await using var scenario = await Scenario.BeginAsync(1);
         var id = await UpgradeLab.CreateAsync(scenario, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 1, package);

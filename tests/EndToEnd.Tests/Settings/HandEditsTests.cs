@@ -8,6 +8,7 @@ using static ClusterPanel.EndToEnd.Tests.Fixtures.OwnersEdits;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Edits by hand in a real Kubernetes: they are found, kept or reverted, and outlast an upgrade and reach a new master.</summary>
+[Slow]
 public sealed class HandEditsTests
 {
     private const string Scheduler = "/etc/kubernetes/manifests/kube-scheduler.yaml";
@@ -54,7 +55,6 @@ public sealed class HandEditsTests
     [MemberData(nameof(Minors))]
     public async Task Untouched_EachVersion_HasNoEdits(int minor)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var package = await (minor < 20 ? RealPackage.WithDockerAsync($"1.{minor}") : RealPackage.OfAsync($"1.{minor}"));
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
@@ -64,7 +64,6 @@ public sealed class HandEditsTests
 
     private static async Task RunAsync(int count, string from, string to, params string[] options)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var (first, second) = (await RealPackage.OfAsync(from), await RealPackage.OfAsync(to, options));
         await using var scenario = await Scenario.BeginAsync(count + 2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());

@@ -4,6 +4,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>The pages for settings and edits by hand, with a real Kubernetes.</summary>
+[Slow]
 public sealed class SettingsInBrowserTests
 {
     private const string KubeletFile = "/var/lib/kubelet/config.yaml";
@@ -14,7 +15,7 @@ public sealed class SettingsInBrowserTests
     [Fact]
     public async Task OneMaster_SettingsChangeAndEditsAreKeptOrReverted_HostAgrees()
     {
-        Assert.SkipWhen((Scenario.NotFull ?? Browser.Missing) is not null, Scenario.NotFull ?? Browser.Missing ?? "");
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(1);
         var id = await UpgradeLab.CreateAsync(scenario, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), 1, package);

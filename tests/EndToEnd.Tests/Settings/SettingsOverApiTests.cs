@@ -9,6 +9,7 @@ using static ClusterPanel.EndToEnd.Tests.Fixtures.OwnersEdits;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Settings and edits by hand as a script sees them, across an upgrade to another format of kubeadm.</summary>
+[Slow]
 public sealed class SettingsOverApiTests
 {
     private const string Scheduler = "/etc/kubernetes/manifests/kube-scheduler.yaml";
@@ -41,7 +42,6 @@ public sealed class SettingsOverApiTests
     [Fact]
     public async Task SettingsAndEdits_RepairRenewalAndUpgrade_KeepAllButImages()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         var (first, second) = (await RealPackage.OfAsync("1.30"), await RealPackage.OfAsync("1.31"));
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());

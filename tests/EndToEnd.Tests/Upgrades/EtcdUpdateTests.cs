@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Upgrades to 1.34 from an etcd that is too old for it.</summary>
+[Slow]
 public sealed class EtcdUpdateTests
 {
     private const string Patch = "registry.k8s.io/etcd:3.5.32-0";
@@ -14,8 +15,6 @@ public sealed class EtcdUpdateTests
 
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
-
-    public EtcdUpdateTests() => Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
 
     [Fact]
     public async Task RealEtcd_PatchDoesNotStartAtFirst_GoesBackAndIsInstalledByTheRetry()

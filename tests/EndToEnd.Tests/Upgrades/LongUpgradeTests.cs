@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Upgrades that take too long for every day.</summary>
+[Slow]
 public sealed class LongUpgradeTests
 {
     private const string Policy = """
@@ -20,7 +21,6 @@ public sealed class LongUpgradeTests
     [Fact]
     public async Task Upgrade_OverAllMinorVersions_IsOneDeployment()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(2)], 1, Scenario.Simulator!);

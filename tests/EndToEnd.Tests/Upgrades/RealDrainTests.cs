@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>What owners run that stops a drain or an upgrade, on a real Kubernetes with one master and one worker.</summary>
+[Slow]
 public sealed class RealDrainTests
 {
     private const string Kubectl = Life.Kubectl;
@@ -35,7 +36,6 @@ public sealed class RealDrainTests
     [Fact]
     public async Task UpgradeAndRemoval_WorkloadsInTheWay_AreNamedAndRespected()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.OfAsync("1.33"));

@@ -5,10 +5,9 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Upgrades of a real Kubernetes. conda-forge has no build of 1.26 to 1.28.</summary>
+[Slow]
 public sealed class RealUpgradeTests
 {
-    public RealUpgradeTests() => Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
-
     [Fact]
     public Task ThreeMasters_PanelKilled_ClientsAndPodsNoticeNothing() => UpgradeWithClients.RunAsync(real: true);
 

@@ -6,6 +6,7 @@ using Microsoft.Playwright;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Upgrade checks that only hosts can make fail.</summary>
+[Slow]
 public sealed class UpgradeChecksTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -14,7 +15,6 @@ public sealed class UpgradeChecksTests
     [Fact]
     public async Task Checks_ObstaclesOnHosts_AreNamedUntilTheyAreRemoved()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await LabPackage.SimulatorAsync("1.33.0"));

@@ -6,6 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>kubeadm upgrades the add-ons with the last master, which never gets its turn here.</summary>
+[Slow]
 public sealed class UpgradeCompletionTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
@@ -13,7 +14,6 @@ public sealed class UpgradeCompletionTests
     [Fact]
     public async Task RealKubernetes_PodOfARemovedMasterIsLeft_WaitsForItsEnd()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(1);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.OfAsync("1.33"));
@@ -49,7 +49,6 @@ public sealed class UpgradeCompletionTests
     [Fact]
     public async Task Upgrade_LastMasterIsRemovedInstead_UpgradesTheAddOnsTheNextTime()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 2, await LabPackage.SimulatorAsync("1.30.0"));

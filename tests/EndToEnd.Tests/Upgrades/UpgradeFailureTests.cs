@@ -7,6 +7,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>An upgrade fails on a master, which goes back by itself. The simulator exists of all versions.</summary>
 [Trait(nameof(Load), Load.Waiting)]
+[Slow]
 public sealed class UpgradeFailureTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
@@ -16,7 +17,6 @@ public sealed class UpgradeFailureTests
     [Fact]
     public async Task Upgrade_StaticPodDoesNotStart_GoesBackAndCanBeRetried()
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(6);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await Task.WhenAll(

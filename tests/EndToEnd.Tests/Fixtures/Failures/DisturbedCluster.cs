@@ -30,7 +30,6 @@ internal sealed class DisturbedCluster(Scenario scenario, CrashRun run, IReadOnl
     /// <summary>Creates it, and makes both changes.</summary>
     public static async Task RunAsync(CrashFault fault, FaultMoment when)
     {
-        Assert.SkipWhen(Scenario.NotFull is not null, Scenario.NotFull ?? "");
         Assert.SkipUnless(Scenario.Faults is not { } chosen || chosen.Contains($"{fault}-{when}"), "not among CLUSTERPANEL_TEST_FAULTS");
         // The small disks of PrepareAsync are in memory, so these hosts cannot restart.
         var restarts = fault != CrashFault.DiskFull;

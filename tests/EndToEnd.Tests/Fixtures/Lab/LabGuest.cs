@@ -14,7 +14,7 @@ internal sealed class LabGuest : IAsyncDisposable
     }
 
     /// <summary>Why no guest can start, or null.</summary>
-    public static string? Missing => Scenario.NotFull ?? LabHosts.Missing;
+    public static string? Missing => LabHosts.Missing;
 
     public string Name { get; }
 

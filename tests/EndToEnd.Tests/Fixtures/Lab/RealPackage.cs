@@ -9,9 +9,6 @@ internal static class RealPackage
     /// <summary>Why there is no real package at all, or null.</summary>
     public static string? Missing => Own is null ? NotMade : null;
 
-    /// <summary>Why a simulated scenario is skipped that <see cref="RealClusterTests"/> covers every day, or null.</summary>
-    public static string? Covers => Missing is null ? Scenario.NotFull : null;
-
     private static string? NotMade =>
         LabHosts.Missing
         ?? (
