@@ -26,7 +26,7 @@ internal sealed class LocalPanels(
             IsAway = true,
         };
 
-    /// <summary>The token of the panel with this program's settings, or else of the installed one. Null if this user can read none.</summary>
+    /// <summary>The token of the panel with this program's settings, or else of the installed one, or null.</summary>
     public TokenFile.Content? FindRunning() =>
         TokenOf(AppContext.BaseDirectory)
         ?? (IsInstalled && Directory.Exists(InstalledSettings.Program) ? TokenOf(InstalledSettings.Program) : null);
