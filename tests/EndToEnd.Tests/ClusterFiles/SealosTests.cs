@@ -41,6 +41,17 @@ public sealed class SealosTests
               containers: [{name: shop, image: "lab/hostgw:1.0", command: [sleep, "100000"]}]
         """;
 
+    private const string RestoreOfThePanelsHost = """
+        panel=$(systemctl show --property=MainPID clusterpanel)
+        kubectl create configmap kept
+        clusterpanel backups new-key --yes > /dev/null
+        clusterpanel backups create --yes
+        kubectl delete configmap kept
+        clusterpanel backups restore "$(clusterpanel get backups | awk 'NR == 2 { print $1 }')" --yes
+        kubectl get configmap kept
+        test "$(systemctl show --property=MainPID clusterpanel)" = "$panel"
+        """;
+
     private static readonly string Tool = Path.Combine(Repository.Root, "lab", "hosts");
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
@@ -82,6 +93,7 @@ public sealed class SealosTests
         Assert.Equal("h1 h4", await ReadyAsync());
         Assert.Matches(@"(?s)Setup code: .*default +Ready", await TypeAsync(lab, blocks[7], questions: 0));
         Assert.Equal(8, blocks.Count);
+        await TypeAsync(lab, RestoreOfThePanelsHost, questions: 0);
         Assert.Equal(containers, await Task.WhenAll(lab.Hosts.Select(h => OwnersDocker.RunsSinceAsync(lab, h.Name))));
 
         async Task<string> ReadyAsync() =>
