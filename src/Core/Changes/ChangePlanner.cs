@@ -11,9 +11,6 @@ internal abstract class ChangePlanner
     /// <summary>Name of the action in the audit log.</summary>
     public abstract string Action { get; }
 
-    /// <summary>True if Operators may neither plan nor start it.</summary>
-    public virtual bool NeedsAdministrator => false;
-
     /// <summary>The action for which the user must enter the password again, or null if this is not necessary.</summary>
     public virtual Message? Confirms => null;
 

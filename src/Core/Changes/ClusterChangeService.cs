@@ -174,7 +174,8 @@ public sealed class ClusterChangeService
     private async Task<Actor> RequireAsync(ClusterChange change, CancellationToken cancellationToken)
     {
         var actor = await _access.RequireAsync(Role.Operator, cancellationToken);
-        return change.NewPlanner(_services).NeedsAdministrator ? await _access.RequireAsync(Role.Administrator, cancellationToken) : actor;
+        var role = change.NewPlanner(_services).Kind.NeededRole();
+        return role > Role.Operator ? await _access.RequireAsync(role, cancellationToken) : actor;
     }
 
     private async Task<(Cluster Cluster, PlanPreview Preview)> PlanAsync(ClusterChange change, CancellationToken cancellationToken)

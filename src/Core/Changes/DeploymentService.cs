@@ -108,7 +108,7 @@ public sealed class DeploymentService(
     /// <exception cref="ConflictException">The deployment cannot be resumed, or nothing has failed on the host.</exception>
     public async Task RetryAsync(Guid id, Guid? hostId, CancellationToken cancellationToken)
     {
-        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        var actor = await RequireRoleOfStartAsync(id, cancellationToken);
         var failed = Attempt
             .Last(await store.ListAttemptsAsync(id, cancellationToken))
             .Where(a => a.Status == StepStatus.Failed && (hostId is null || a.HostId == hostId))
@@ -133,7 +133,7 @@ public sealed class DeploymentService(
     /// <exception cref="ConflictException">The host is a master that the cluster needs, or the deployment cannot be resumed.</exception>
     public async Task SkipAsync(Guid id, Guid hostId, CancellationToken cancellationToken)
     {
-        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        var actor = await RequireRoleOfStartAsync(id, cancellationToken);
         var plan = await store.ReadPlanAsync(id, cancellationToken);
         var member = plan.Members().FirstOrDefault(m => m.HostId == hostId) ?? throw new ConflictException(ChangesMessages.HostNotInPlan);
         var last = Attempt
@@ -234,13 +234,21 @@ public sealed class DeploymentService(
     /// <exception cref="ConflictException">It has no maintenance window.</exception>
     public async Task StartNowAsync(Guid id, CancellationToken cancellationToken)
     {
-        await access.RequireAsync(Role.Operator, cancellationToken);
+        await RequireRoleOfStartAsync(id, cancellationToken);
         if (await FindToStartAsync(id, s => s.Window is not null, cancellationToken) is null)
         {
             throw new ConflictException(ChangesMessages.NoWindowToSkip);
         }
 
         await RequestAsync(id, RequestKind.StartNow, "deployment.start-now", cancellationToken);
+    }
+
+    private async Task<Actor> RequireRoleOfStartAsync(Guid id, CancellationToken cancellationToken)
+    {
+        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        return (await store.FindAsync(id, cancellationToken))?.Kind.NeededRole() is { } role and > Role.Operator
+            ? await access.RequireAsync(role, cancellationToken)
+            : actor;
     }
 
     // The deployment, if it has not ended and its start has such a condition.

@@ -31,6 +31,10 @@ internal static class BackupChangeMessages
 
     public static Message TakeOver(Message hosts) => Texts.Get([hosts]);
 
+    public static Message UnknownMastersRun(IEnumerable<string> members) => Texts.Get([string.Join(", ", members)]);
+
+    public static Message UpgradeWithoutBackup => Texts.Get();
+
     public static Message AcceptTakeOver(string name) => Texts.Get([name]);
 
     public static Message NoMasterLeft => Texts.Get();

@@ -15,8 +15,6 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     /// <summary>The risk that users accept to take nodes over from another panel.</summary>
     public const string TakeOver = "take-over";
 
-    public override bool NeedsAdministrator => true;
-
     public override Message? Confirms => BackupChangeMessages.Restoring;
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken)
@@ -40,6 +38,13 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 ? BackUpClusterPlanner.WithQuorum(present, [.. health.Etcd.Select(e => e.Member)])
                 : null,
         };
+
+        // A panel that knows the cluster only from a backup lacks the masters that have joined since.
+        if (health.StrangeMembers(present).Where(m => m.Healthy).ToList() is [_, ..] unknown)
+        {
+            throw new ConflictException(BackupChangeMessages.UnknownMastersRun(unknown.Select(m => $"{m.Name} ({m.PeerUrl})")));
+        }
+
         await ThrowUnlessLostAsync(health, nodes.Stopped, cancellationToken);
 
         // Workers that do not respond can neither be cleaned nor join again.

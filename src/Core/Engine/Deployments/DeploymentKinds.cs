@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Access;
+
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>What each kind of deployment is called, and what it means for the cluster's other deployments.</summary>
@@ -8,6 +10,9 @@ public static class DeploymentKinds
     /// <param name="cluster">Name of the cluster, or null.</param>
     public static Message Text(this DeploymentKind kind, string? cluster = null) =>
         cluster is null ? EngineMessages.Title(kind) : EngineMessages.TitleWithCluster(kind, cluster);
+
+    /// <summary>The role that starts it, and that resumes it, retries it or skips one of its hosts.</summary>
+    public static Role NeededRole(this DeploymentKind kind) => kind == DeploymentKind.Restore ? Role.Administrator : Role.Operator;
 
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>
