@@ -119,7 +119,8 @@ internal static partial class TargetRules
     {
         try
         {
-            return CertificateBundle.Read(text).Count > 0;
+            // Viewers can read the text.
+            return CertificateBundle.Read(text).Count > 0 && !text.Contains("PRIVATE KEY", StringComparison.Ordinal);
         }
         catch (FormatException)
         {
