@@ -19,10 +19,10 @@ public sealed record Backup(Guid Id, Guid ClusterId, string Name, BackupOrigin O
     /// <summary>Name of the file.</summary>
     public string FileName { get; init; } = "";
 
-    /// <summary>The moment whose state it has.</summary>
+    /// <summary>The moment whose state it has. Retention counts from here.</summary>
     public DateTimeOffset TakenAt { get; init; }
 
-    /// <summary>When this panel made or imported it. Retention counts from here.</summary>
+    /// <summary>When this panel made or imported it.</summary>
     public DateTimeOffset AddedAt { get; init; }
 
     /// <summary>Size of the file in bytes. Null until it is complete.</summary>

@@ -16,6 +16,6 @@ public enum BackupOrigin
     /// <summary>A restore began with it, and it undoes that restore.</summary>
     BeforeRestore,
 
-    /// <summary>An administrator gave the panel its file.</summary>
+    /// <summary>An administrator gave the panel its file, which never expires.</summary>
     Imported,
 }

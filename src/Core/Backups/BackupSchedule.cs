@@ -24,7 +24,7 @@ public sealed record BackupSchedule(Guid ClusterId)
     /// <summary>The target of all new backups.</summary>
     public Guid TargetId { get; init; } = BackupTarget.Disk.Id;
 
-    /// <summary>How many verified backups are kept.</summary>
+    /// <summary>How many of the newest verified backups are kept, and of how many days the last one is kept too.</summary>
     public int KeepCount { get; init; } = 14;
 
     /// <summary>After how many days a backup is deleted.</summary>
@@ -42,20 +42,20 @@ public sealed record BackupSchedule(Guid ClusterId)
             ? null
             : CronExpression.Parse(Cron).GetNextOccurrence(after, TimeZoneInfo.FindSystemTimeZoneById(TimeZone))?.ToUniversalTime();
 
-    /// <summary>Those of the cluster's backups that are no longer kept. The last verified one is never among them.</summary>
+    /// <summary>Those of the cluster's backups that are no longer kept, newest first. Its last good one is never among them.</summary>
     public IEnumerable<Backup> Expired(IEnumerable<Backup> backups, DateTimeOffset now)
     {
-        var newerVerified = 0;
-        foreach (var backup in backups.OrderByDescending(b => b.AddedAt))
-        {
-            var isLastVerified = backup.VerifiedAt is not null && newerVerified == 0;
-            if (!isLastVerified && (newerVerified >= KeepCount || now - backup.AddedAt > TimeSpan.FromDays(KeepDays)))
-            {
-                yield return backup;
-            }
+        // Another panel may still need an imported file. Those from a clock that was ahead must not displace the newer ones.
+        var own = backups.Where(b => b.Origin != BackupOrigin.Imported && b.TakenAt <= now).OrderByDescending(b => b.TakenAt).ToList();
+        var verified = own.FindAll(b => b.VerifiedAt is not null);
+        var lastGood = verified.FirstOrDefault() ?? own.Find(b => b.Size is not null);
 
-            newerVerified += backup.VerifiedAt is null ? 0 : 1;
-        }
+        // Operators choose how often backups run, which must not shorten the history. They choose the time zone too, so days are in UTC.
+        var lastOfDays = verified.DistinctBy(b => b.TakenAt.UtcDateTime.Date).Take(KeepCount).ToList();
+        var oldestCounted = verified.ElementAtOrDefault(KeepCount - 1);
+        var newest = oldestCounted is null ? own : own.Take(own.IndexOf(oldestCounted) + 1);
+        var kept = newest.Concat(lastOfDays).Where(b => now - b.TakenAt <= TimeSpan.FromDays(KeepDays));
+        return own.Except(kept).Where(b => b != lastGood);
     }
 
     internal IEnumerable<FieldError> Check(DateTimeOffset now)

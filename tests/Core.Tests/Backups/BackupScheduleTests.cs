@@ -106,6 +106,7 @@ public sealed class BackupScheduleTests
         new(Guid.NewGuid(), Samples.ClusterId, "blue", BackupOrigin.Scheduled)
         {
             FileName = $"{days}",
+            TakenAt = Samples.Now.AddDays(-days),
             AddedAt = Samples.Now.AddDays(-days),
             VerifiedAt = isVerified ? Samples.Now : null,
         };

@@ -8,6 +8,7 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Changes;
+using ClusterPanel.Core.Tests.Steps;
 
 namespace ClusterPanel.Core.Tests.Backups;
 
@@ -67,6 +68,18 @@ public sealed class RestoreTests
             StringComparison.Ordinal
         );
         Assert.Distinct(plan.Stages.Select(s => s.Key));
+    }
+
+    [Fact]
+    public async Task InPlace_MasterThatThePanelDoesNotKnow_IsRefusedUntilItStops()
+    {
+        var restore = await RestoreOfAsync();
+        _bench.Etcd = Etcdctl.Members("h1", "h2", "h3", "h9");
+
+        Assert.Matches("h9.*second cluster", (await RefusalAsync(restore)).Reason.English);
+
+        _bench.Etcd = Etcdctl.Members("h1", "h2", "h3", "h9!");
+        Assert.Equal("h1 h2 h3", On(await _bench.PlanAsync(restore), "start-restored"));
     }
 
     // The next join or upgrade would bring back those of the backup.
@@ -210,6 +223,23 @@ public sealed class RestoreTests
         Assert.Equal([1, 2, 3], cluster.Spec.EncryptionKey!.Content!);
         Assert.Equal(known.Id, cluster.Spec.Workers.First().HostId);
         Assert.Equal(Samples.Host(1).TrustedKey, (await hosts.FindAsync(Samples.HostId(1), stop))!.TrustedKey);
+    }
+
+    [Theory]
+    [InlineData(false, BackupOrigin.Requested)]
+    [InlineData(true, BackupOrigin.Imported)]
+    public async Task Import_KnownBackup_IsLeftToItsOwnerOnlyAsAnotherFile(bool isCopy, BackupOrigin origin)
+    {
+        var known = await _bench.Vault.SaveAsync(SampleBackup.Archive(Samples.Spec(), SampleBackup.Files()));
+        var stop = TestContext.Current.CancellationToken;
+        await _bench.Backups.SaveAsync(known with { Origin = BackupOrigin.Requested }, SampleBackup.Key, null, stop);
+        _bench.Folder.Files["copy.gpg"] = _bench.Folder.Files[known.FileName];
+        var clusters = new FakeClusterStore { Clusters = { Samples.Cluster() } };
+        var import = new BackupImport(new FakeAccess(), _bench.Vault, clusters, new FakeCredentialStore(Samples.CredentialId));
+
+        var imported = await import.ImportAsync(known.TargetId, isCopy ? "copy.gpg" : known.FileName, SampleBackup.Key, null, stop);
+
+        Assert.Equal((known.Id, origin), (imported.Id, imported.Origin));
     }
 
     [Fact]

@@ -73,9 +73,11 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
             await vault.Store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
         }
 
-        // Another copy of a known backup takes its place in the list.
-        var backup = (await vault.FindAsync(id, cancellationToken) ?? new(id, clusterId, spec.Name, BackupOrigin.Imported)) with
+        // Another copy of a known backup takes its place in the list, but is not this panel's to delete.
+        var listed = await vault.FindAsync(id, cancellationToken) ?? new(id, clusterId, spec.Name, BackupOrigin.Imported);
+        var backup = listed with
         {
+            Origin = (listed.TargetId, listed.FileName) == (targetId, file) ? listed.Origin : BackupOrigin.Imported,
             TargetId = targetId,
             FileName = file,
             TakenAt = takenAt,
