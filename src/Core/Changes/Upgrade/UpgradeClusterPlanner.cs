@@ -28,6 +28,7 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var found = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
         var repositories = await services.Upgrades.ListRepositoriesAsync(cancellationToken);
         var edits = await found.ForUpgradeAsync(change, packages[^1].Manifest.Version, repositories, cancellationToken);
+        var lacksKey = !await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken);
         return UpgradeClusterPlan.Build(
             cluster.Id,
             edits.Spec with
@@ -40,11 +41,12 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
             WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable),
             drain,
             edits,
-            backsUp: !spec.IsSimulator && await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken)
+            backsUp: !spec.IsSimulator && !lacksKey
         ) with
         {
             Warning = ChangesMessages.Together(
                 spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
+                !spec.IsSimulator && lacksKey ? BackupChangeMessages.UpgradeWithoutBackup : null,
                 KubernetesReleases.Notice(packages[^1].Manifest.Version),
                 AddOnRules.MissingImages(spec, packages[^1]),
                 edits.Notice
