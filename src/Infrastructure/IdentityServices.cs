@@ -24,6 +24,7 @@ public static class IdentityServices
         // The default of 30 minutes would keep a removed role valid for that long.
         services.Configure<SecurityStampValidatorOptions>(options => options.ValidationInterval = TimeSpan.Zero);
         services.AddSingleton<SetupCode>();
+        services.AddSingleton<LostPassword>();
         services.AddSingleton<IRights, Rights>();
         services.AddSingleton<IAccountStore, AccountStore>();
         services.AddSingleton<IExternalAccounts, ExternalAccounts>();

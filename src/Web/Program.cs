@@ -180,6 +180,12 @@ static async Task<int> RunAsync(PanelCommand command)
                 ?? throw new StartRefusedException("There is an administrator already. Sign in, or ask them for an account.");
             await StartMessage.WriteSetupCodeAsync(code, ListenAddresses.Read(builder.Configuration));
             break;
+        case PanelCommand.ResetPassword:
+            await services.StartDatabaseAsync(stop);
+            var actor = TokenFile.Actor with { Token = null };
+            var password = await services.GetRequiredService<LostPassword>().ResetAsync(command.Argument, actor, stop);
+            await Console.Out.WriteLineAsync($"New password: {password}\nSign in with it, and then choose your own.");
+            break;
         case PanelCommand.Listen:
             InstalledSettings.Listen(command.Argument, builder.Configuration, AppContext.BaseDirectory);
             break;

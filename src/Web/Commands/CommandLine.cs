@@ -50,6 +50,7 @@ internal static class CommandLine
         var root = new Command("clusterpanel", About)
         {
             Panel(PanelCommand.SetupCode, "Print a new setup code for the first administrator", _ => ""),
+            With("ACCOUNT", PanelCommand.ResetPassword, "Print a new password for an account, and end its sessions and tokens"),
             With("ADDRESS", PanelCommand.Listen, "Serve the panel at this address: 0.0.0.0, 192.0.2.5:443, http://localhost:8080"),
             With("FILE", PanelCommand.BackUp, "Save the database, without the master key; \"-\" is standard output"),
             With("FILE", PanelCommand.Restore, "Replace the database with a backup; \"-\" is standard input"),

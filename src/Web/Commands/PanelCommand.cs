@@ -7,6 +7,7 @@ namespace ClusterPanel.Web.Commands;
 internal sealed record PanelCommand(string Name, string Argument, string[] Settings)
 {
     public const string SetupCode = "setup-code";
+    public const string ResetPassword = "reset-password";
     public const string BackUp = "backup";
     public const string Restore = "restore";
     public const string Listen = "listen";
@@ -15,5 +16,5 @@ internal sealed record PanelCommand(string Name, string Argument, string[] Setti
     /// <summary>The option of <see cref="RotateMasterKey"/> that only prepares the key file.</summary>
     public const string Prepare = "--prepare";
 
-    public static readonly string[] Names = [SetupCode, BackUp, Restore, Listen, RotateMasterKey];
+    public static readonly string[] Names = [SetupCode, ResetPassword, BackUp, Restore, Listen, RotateMasterKey];
 }

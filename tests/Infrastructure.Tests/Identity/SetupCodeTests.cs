@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Access;
 using ClusterPanel.Infrastructure.Identity;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Tests.Persistence;
@@ -31,6 +32,24 @@ public abstract class SetupCodeTests(IDatabases databases) : DatabaseTests(datab
         Assert.False(await Setup.IsNeededAsync(Stop));
         Assert.Null(await Setup.EnsureAsync(Stop));
         await Assert.ThrowsAsync<InvalidInputException>(() => Setup.CreateAdministratorAsync(code, "second", Password, null, Stop));
+    }
+
+    [Fact]
+    public async Task ResetPassword_OfTheOnlyAdministrator_ReplacesItAndIsAudited()
+    {
+        await Setup.CreateAdministratorAsync((await Setup.EnsureAsync(Stop))!, "admin", Password, null, Stop);
+        var lost = Panel.Get<LostPassword>();
+
+        var unknown = await Assert.ThrowsAsync<StartRefusedException>(() => lost.ResetAsync("root", Actor.Panel, Stop));
+        var password = await lost.ResetAsync("Admin", Actor.Panel, Stop);
+
+        Assert.EndsWith("The administrators are: admin", unknown.Message, StringComparison.Ordinal);
+        using var scope = Panel.CreateScope();
+        var users = scope.ServiceProvider.GetRequiredService<UserManager<AppUser>>();
+        var user = (await users.FindByNameAsync("admin"))!;
+        Assert.Equal((false, true), (await users.CheckPasswordAsync(user, Password), await users.CheckPasswordAsync(user, password)));
+        var entry = Assert.Single(await Panel.Get<IAuditStore>().ReadAsync(new(10), Stop), e => e.Action == "account.password");
+        Assert.Equal(("account admin", "reset on the panel's server"), (entry.Target, entry.After));
     }
 
     [Theory]
