@@ -11,6 +11,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// the creation, after renewals during which the panel is killed, with other names, on nodes that joined later, and after kubeadm's own
 /// renewal.
 /// </summary>
+[Slow]
 public sealed class CertificatesTests
 {
     private const string Added = "k8s.example.org";

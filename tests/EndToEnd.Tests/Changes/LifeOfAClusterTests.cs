@@ -11,6 +11,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// A cluster from its first master to its reset: it grows, loses masters and workers, is repaired and shrinks, while clients on a worker
 /// constantly use its API. Hosts that leave return to their original state.
 /// </summary>
+[Slow]
 public sealed class LifeOfAClusterTests
 {
     private const string Kubectl = Life.Kubectl;
@@ -24,7 +25,6 @@ public sealed class LifeOfAClusterTests
     public async Task Life_GrowsLosesNodesAndShrinks_StaysReachableAndLeavesNothing(bool real)
     {
         Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        Assert.SkipWhen(real && Scenario.NotFull is not null, Scenario.NotFull ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
         var life = await Life.BeginAsync(scenario, Client, await RealPackage.OrSimulatorAsync(real), TimeSpan.FromMinutes(real ? 15 : 12));
         // Their measurements with the simulator do not count.
