@@ -61,8 +61,16 @@ public static class DeploymentServices
         services.AddScoped<PackageService>();
         services.AddScoped<PreflightService>();
         services.AddScoped<HostFixService>();
+        services.AddSingleton<SharedReadings>();
         services.AddScoped<DiagnosisService>();
         services.AddScoped<ClusterService>();
+        services.AddScoped<AdminKubeconfigService>();
+        services.AddScoped<PersonalKubeconfigService>();
+        services.AddSingleton<KubeconfigBindings>();
+        services.AddSingleton(provider => new KubeconfigPolicy(
+            provider.GetRequiredService<IOptions<PanelOptions>>().Value.ReserveAdminKubeconfig ? Role.Administrator : Role.Operator
+        ));
+        services.AddHostedService<KubeconfigRevocation>();
         services.AddScoped<HealthHistoryService>();
         services.AddScoped<AuditService>();
         services.AddScoped<Delegation>();

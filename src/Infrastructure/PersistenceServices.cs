@@ -59,6 +59,7 @@ public static class PersistenceServices
         services.AddSingleton<ICredentialStore, CredentialStore>();
         services.AddSingleton<IPackageStore, PackageStore>();
         services.AddSingleton<IClusterStore, ClusterStore>();
+        services.AddSingleton<IKubeconfigStore, KubeconfigStore>();
         services.AddSingleton<IHealthHistoryStore, HealthHistoryStore>();
         services.AddSingleton<IDeploymentStore, DeploymentStore>();
         services.AddSingleton<SharedWrites>();

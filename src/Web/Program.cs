@@ -194,6 +194,11 @@ static async Task<int> RunAsync(PanelCommand command)
             break;
         case PanelCommand.Restore:
             await BackupFile.ReadAsync(command.Argument, input => services.RestoreDatabaseAsync(input, stop));
+            await Console.Error.WriteLineAsync(
+                "Warning: the panel again has the recovery key, the accounts and the tokens that it had at the time of this backup. If you "
+                    + "have replaced the key since, new backups would need the old one. Test your copy, or replace the key, "
+                    + "on the page Backups."
+            );
             break;
         case PanelCommand.RotateMasterKey:
             await Console.Out.WriteLineAsync(await services.RotateMasterKeyAsync(command.Argument == PanelCommand.Prepare, stop));

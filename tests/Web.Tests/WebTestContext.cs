@@ -78,7 +78,9 @@ public abstract class WebTestContext : BunitContext
         Services.AddSingleton<ClusterViews>().AddSingleton(new WorkScope()).AddSingleton<ClusterWatch>().AddLogging();
         Services.AddSingleton<HostContacts>().AddTransient<NodeConnections>();
         Services.AddSingleton<IHealthHistoryStore>(History).AddScoped<HealthHistoryService>();
-        Services.AddSingleton<DeploymentFeed>();
+        Services.AddSingleton<DeploymentFeed>().AddSingleton<SharedReadings>().AddSingleton(new Core.Pki.RsaKeys());
+        Services.AddSingleton<IKubeconfigStore>(new FakeKubeconfigStore()).AddSingleton(new KubeconfigPolicy(Role.Operator));
+        Services.AddScoped<KubeconfigBindings>().AddScoped<PersonalKubeconfigService>();
         Services.AddSingleton<IApplyStore, NoApplies>().AddScoped<FileComparer>().AddScoped<FilePlanner>();
         Services.AddScoped<ClusterFileService>().AddScoped<ApplyService>();
         Authorization = AddAuthorization();

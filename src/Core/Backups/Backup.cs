@@ -1,4 +1,5 @@
 using System.Collections.ObjectModel;
+using System.Text.Json.Serialization;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Backups;
@@ -33,6 +34,10 @@ public sealed record Backup(Guid Id, Guid ClusterId, string Name, BackupOrigin O
 
     /// <summary>What that restore contained: the number of objects by resource, such as <c>pods</c>.</summary>
     public IReadOnlyDictionary<string, int> Objects { get; init; } = ReadOnlyDictionary<string, int>.Empty;
+
+    /// <summary>The fingerprint of its recovery key. Only lists have it.</summary>
+    [JsonIgnore]
+    public string? KeyFingerprint { get; init; }
 
     /// <summary>The cluster's version. Null for the panel.</summary>
     public KubernetesVersion? Version { get; init; }

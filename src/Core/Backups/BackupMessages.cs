@@ -75,4 +75,8 @@ internal static class BackupMessages
     public static Message HostKeyInvalid => Texts.Get();
 
     public static Message FileReplaced(string file) => Texts.Get([file]);
+
+    public static Message FilesMissing(string master, string paths) => Texts.Get([master, paths]);
+
+    public static Message EncryptionOverridden(string master) => Texts.Get([master]);
 }

@@ -42,6 +42,16 @@ public sealed record BackupSchedule(Guid ClusterId)
             ? null
             : CronExpression.Parse(Cron).GetNextOccurrence(after, TimeZoneInfo.FindSystemTimeZoneById(TimeZone))?.ToUniversalTime();
 
+    /// <summary>The times after a moment. Empty if there are none, or if the expression or the time zone is invalid.</summary>
+    public IEnumerable<DateTimeOffset> Upcoming(DateTimeOffset after)
+    {
+        var next = Check(after).Any(e => e.Field is "cron" or "timeZone") ? null : Next(after);
+        for (; next is { } time; next = Next(time))
+        {
+            yield return time;
+        }
+    }
+
     /// <summary>Those of the cluster's backups that are no longer kept, newest first. Its last good one is never among them.</summary>
     public IEnumerable<Backup> Expired(IEnumerable<Backup> backups, DateTimeOffset now)
     {

@@ -13,6 +13,9 @@ public interface IBackupStore
     /// <summary>True if there is such a key. Does not decrypt it.</summary>
     Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken);
 
+    /// <summary>Its fingerprint and date, or null.</summary>
+    Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken);
+
     /// <summary>Replaces that key. Existing backups keep theirs.</summary>
     Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken);
 

@@ -285,4 +285,6 @@ internal static class ChangesMessages
     /// <summary>The warnings that are not null as <see cref="Message.Lines"/>, or null if all are.</summary>
     public static Message? Together(params Message?[] sentences) =>
         sentences.Any(s => s is not null) ? Message.Join("\n", sentences.OfType<Message>()) : null;
+
+    public static Message ResumingDeployment => Texts.Get();
 }

@@ -117,7 +117,10 @@ public sealed class ClusterChangeService
             actor,
             cluster,
             planner.Kind,
-            plan,
+            plan with
+            {
+                NeedsPassword = planner.WhatToConfirm(change) is not null,
+            },
             planner.Action,
             planner.AuditedCommand(change),
             id,

@@ -108,7 +108,7 @@ public sealed class DeploymentService(
     /// <exception cref="ConflictException">The deployment cannot be resumed, or nothing has failed on the host.</exception>
     public async Task RetryAsync(Guid id, Guid? hostId, CancellationToken cancellationToken)
     {
-        var actor = await RequireRoleOfStartAsync(id, cancellationToken);
+        var actor = await RequireAsForStartAsync(id, cancellationToken);
         var failed = Attempt
             .Last(await store.ListAttemptsAsync(id, cancellationToken))
             .Where(a => a.Status == StepStatus.Failed && (hostId is null || a.HostId == hostId))
@@ -133,7 +133,7 @@ public sealed class DeploymentService(
     /// <exception cref="ConflictException">The host is a master that the cluster needs, or the deployment cannot be resumed.</exception>
     public async Task SkipAsync(Guid id, Guid hostId, CancellationToken cancellationToken)
     {
-        var actor = await RequireRoleOfStartAsync(id, cancellationToken);
+        var actor = await RequireAsForStartAsync(id, cancellationToken);
         var plan = await store.ReadPlanAsync(id, cancellationToken);
         var member = plan.Members().FirstOrDefault(m => m.HostId == hostId) ?? throw new ConflictException(ChangesMessages.HostNotInPlan);
         var last = Attempt
@@ -234,7 +234,7 @@ public sealed class DeploymentService(
     /// <exception cref="ConflictException">It has no maintenance window.</exception>
     public async Task StartNowAsync(Guid id, CancellationToken cancellationToken)
     {
-        await RequireRoleOfStartAsync(id, cancellationToken);
+        await RequireAsForStartAsync(id, cancellationToken);
         if (await FindToStartAsync(id, s => s.Window is not null, cancellationToken) is null)
         {
             throw new ConflictException(ChangesMessages.NoWindowToSkip);
@@ -243,12 +243,25 @@ public sealed class DeploymentService(
         await RequestAsync(id, RequestKind.StartNow, "deployment.start-now", cancellationToken);
     }
 
-    private async Task<Actor> RequireRoleOfStartAsync(Guid id, CancellationToken cancellationToken)
+    private async Task<Actor> RequireAsForStartAsync(Guid id, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        return (await store.FindAsync(id, cancellationToken))?.Kind.NeededRole() is { } role and > Role.Operator
-            ? await access.RequireAsync(role, cancellationToken)
-            : actor;
+        if (await store.FindAsync(id, cancellationToken) is not { } deployment)
+        {
+            return actor;
+        }
+
+        if (deployment.Kind.NeededRole() is var role and > Role.Operator)
+        {
+            await access.RequireAsync(role, cancellationToken);
+        }
+
+        if ((await store.ReadPlanAsync(id, cancellationToken)).NeedsPassword)
+        {
+            await access.ConfirmAsync(actor, ChangesMessages.ResumingDeployment, cancellationToken);
+        }
+
+        return actor;
     }
 
     // The deployment, if it has not ended and its start has such a condition.
@@ -282,6 +295,11 @@ public sealed class DeploymentService(
         CancellationToken cancellationToken
     )
     {
+        if (await store.FindAsync(id, cancellationToken) is { } deployment && await store.IsOutdatedAsync(deployment, cancellationToken))
+        {
+            throw new ConflictException(BackupChangeMessages.RestoreOutdated);
+        }
+
         var entry = await EntryAsync(actor, action, id, hostId, cancellationToken);
         if (requests.Count == 0 || !await store.TryRequestAsync(id, requests, entry, cancellationToken))
         {

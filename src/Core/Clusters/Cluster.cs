@@ -42,11 +42,10 @@ public sealed class Cluster
             .DistinctBy(m => m.HostId)
             .ToDictionary(m => m.HostId, m => m.Cluster);
 
-    /// <summary>Sets the state that the cluster has until a change succeeds. New members belong to it from now on.</summary>
+    /// <summary>Sets the state that the cluster has from a deployment's first change on. New members belong to it from now on.</summary>
     /// <param name="spec">The spec after the change. A change that leaves no member is a reset.</param>
     /// <param name="neededPackageId">ID of the package that the change sends to hosts first, or null.</param>
-    /// <returns>The new members.</returns>
-    public IReadOnlyList<ClusterMember> Begin(ClusterSpec spec, Guid? neededPackageId)
+    public void Begin(ClusterSpec spec, Guid? neededPackageId)
     {
         // A later change replaces a stopped one. An incomplete creation still needs its package.
         if (neededPackageId is not null || !IsIncomplete)
@@ -64,21 +63,13 @@ public sealed class Cluster
         Spec = Spec with { HasKeptMasters = spec.HasKeptMasters };
         // In an upgrade, new ones are kept edits by hand. It can stop at a moment when only its plan has them.
         Spec = neededPackageId is null ? Spec : Spec with { Patches = spec.Patches, Files = spec.Files };
-        var added = spec.Members.Where(m => Spec.Members.All(o => o.HostId != m.HostId)).ToList();
-        if (added.Count > 0)
+        if (spec.Members.Any(m => Spec.Members.All(o => o.HostId != m.HostId)))
         {
-            // Leaving members stay until the change succeeds: users may clean hosts of the list NotCleaned at any time.
-            Spec = spec with
-            {
-                Members = [.. spec.Members, .. Spec.Members.Where(m => spec.Members.All(n => n.HostId != m.HostId))],
-                NotCleaned = Spec.NotCleaned,
-                // Until kubeadm's ConfigMaps have the kept edits, they would look as if somebody had removed them.
-                KubeadmConfiguration = Spec.KubeadmConfiguration,
-            };
+            // Until kubeadm's ConfigMaps have the kept edits, they would look as if somebody had removed them.
+            Spec = spec.WithLeavingOf(Spec) with { KubeadmConfiguration = Spec.KubeadmConfiguration };
         }
 
         Version++;
-        return added;
     }
 
     /// <summary>Sets the state that the cluster has reached while a change continues.</summary>

@@ -123,6 +123,18 @@ public sealed record ClusterSpec : ClusterSettings
     public string? ArchitectureIn(IEnumerable<Host> inventory) =>
         inventory.Where(h => Members.Any(m => m.HostId == h.Id)).Select(h => h.Facts?.Architecture).FirstOrDefault(a => a is not null);
 
+    /// <summary>
+    /// This spec while the change that leads to it runs. Leaving members stay until it succeeds, because users may clean hosts of the list
+    /// <see cref="NotCleaned"/> at any time.
+    /// </summary>
+    /// <param name="before">The spec before the change.</param>
+    public ClusterSpec WithLeavingOf(ClusterSpec before) =>
+        this with
+        {
+            Members = [.. Members, .. before.Members.Where(m => Members.All(n => n.HostId != m.HostId))],
+            NotCleaned = before.NotCleaned,
+        };
+
     /// <summary>This spec after a change that has skipped hosts. Those that leave the cluster have not been cleaned.</summary>
     /// <param name="skipped">The skipped hosts.</param>
     /// <param name="remaining">Those of them that leave, but still have a Node. They stay members.</param>

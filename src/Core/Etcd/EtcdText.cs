@@ -35,9 +35,12 @@ internal static class EtcdText
     /// <summary>Saves a snapshot, then removes the member whose ID it reads.</summary>
     public static string RemoveMember { get; } = ShellScript.Text("remove-etcd-member", ("SNAPSHOT", Snapshot("before-removal")));
 
-    /// <summary>Writes the quota to etcd's manifest, upon which kubelet restarts etcd.</summary>
+    /// <summary>Restarts etcd with another quota, or rolls back if it does not start.</summary>
     /// <param name="argument">The argument of etcd.</param>
-    public static string SetQuota(string argument) => ShellScript.Text("set-etcd-quota", ("ARGUMENT", argument));
+    /// <param name="address">The master's address.</param>
+    /// <param name="port">The port of its API server.</param>
+    public static string SetQuota(string argument, string address, int port) =>
+        ShellScript.Text("set-etcd-quota", ("ARGUMENT", argument), ("ADDRESS", address), ("PORT", port));
 
     /// <summary>
     /// Prints "strict" if kubelet restarts this master's etcd while an alarm is active, otherwise "relaxed". The ID of etcd's container
@@ -45,13 +48,14 @@ internal static class EtcdText
     /// </summary>
     public static string Probes { get; } = ShellScript.Text("etcd-probes");
 
-    /// <summary>Makes the probes in etcd's manifest ignore alarms, upon which kubelet restarts etcd.</summary>
+    /// <summary>Restarts etcd with probes that ignore alarms, or rolls back if it does not start.</summary>
     /// <remarks>
     /// Newer versions of kubeadm add parameters to <c>/health</c> (https://github.com/kubernetes/kubernetes/pull/110744). The etcd of older
     /// ones ignores them: <c>exclude</c> works since 3.4.19 and 3.5.2, <c>serializable</c> since 3.5.3, and Kubernetes 1.19 to 1.21 use
     /// 3.4.13. Every etcd serves <c>/metrics</c> on the same port, also during an alarm and without a quorum.
     /// </remarks>
-    public static string RelaxProbes { get; } = ShellScript.Text("relax-etcd-probes");
+    public static string RelaxProbes(string address, int port) =>
+        ShellScript.Text("relax-etcd-probes", ("ADDRESS", address), ("PORT", port));
 
     /// <summary>
     /// The shell function <c>rewrite</c>, which sets the quota in kubeadm's ClusterConfiguration. It removes the argument wherever it is,

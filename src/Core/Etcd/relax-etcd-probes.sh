@@ -1,7 +1,4 @@
-. hand-over-etcd.sh
-manifest=/etc/kubernetes/manifests/etcd.yaml
-# kubelet reads every file in the directory of the manifests.
-new=/etc/kubernetes/etcd.yaml.new
-cp -p "$manifest" "$new"
-sed 's|^\( *path: \)/health.*|\1/metrics|' "$manifest" > "$new"
-mv -f "$new" "$manifest"
+. edit-etcd-functions.sh
+# The quorum can be lost until other members have these probes too.
+has_started() { listens 2380; }
+edit_etcd '/^ *path: \/health/ { sub(/\/health.*/, "/metrics") } { print }' has_started

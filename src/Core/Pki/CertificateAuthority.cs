@@ -99,7 +99,11 @@ public sealed class CertificateAuthority : IDisposable
     /// <param name="now">The current time.</param>
     /// <param name="years">Requested validity in years.</param>
     /// <param name="keys">The source of new keys.</param>
-    public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, int years, RsaKeys keys)
+    public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, int years, RsaKeys keys) =>
+        Issue(profile, now, Validity.End(now, years), keys);
+
+    /// <summary>The same, with the moment at which the certificate is to expire.</summary>
+    public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, DateTimeOffset until, RsaKeys keys)
     {
         using var key = keys.Take();
         var request = Request(profile, key);
@@ -110,7 +114,7 @@ public sealed class CertificateAuthority : IDisposable
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension(Usages(profile.Usage), false));
         request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(_certificate, true, false));
         var begin = Later(now - ClockTolerance, _certificate.NotBefore.ToUniversalTime());
-        var end = Earlier(Validity.End(now, years), End);
+        var end = Earlier(until, End);
         var signer = _key is RSA rsa
             ? X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1)
             : X509SignatureGenerator.CreateForECDsa((ECDsa)_key);

@@ -7,6 +7,9 @@ namespace ClusterPanel.Core.Pki;
 /// <summary>Kubeconfigs in kubeadm's form: cluster <c>kubernetes</c> and context <c>USER@kubernetes</c>.</summary>
 public static class KubeconfigText
 {
+    /// <summary>kubeadm's name of the cluster.</summary>
+    public const string Cluster = "kubernetes";
+
     private const string CertificateField = "client-certificate-data";
     private const string KeyField = "client-key-data";
 
@@ -15,43 +18,70 @@ public static class KubeconfigText
     /// <param name="authority">Certificate of the cluster's CA in PEM.</param>
     /// <param name="client">Certificate and key of the user.</param>
     public static string Of(KubeconfigProfile profile, string authority, CertificateAndKey client) =>
-        Of(profile, authority, (CertificateField, Base64(client.Certificate)), (KeyField, Base64(client.Key)));
+        Of(profile.User, [(Cluster, profile.Server)], authority, client);
 
     /// <summary>Creates a kubeconfig for a program that renews its certificate itself, as kubelet does.</summary>
     /// <param name="profile">User and API server.</param>
     /// <param name="authority">Certificate of the cluster's CA in PEM.</param>
     /// <param name="clientFile">The file with certificate and key of the user.</param>
     public static string Of(KubeconfigProfile profile, string authority, string clientFile) =>
-        Of(profile, authority, ("client-certificate", clientFile), ("client-key", clientFile));
+        Of(profile.User, [(Cluster, profile.Server)], authority, ("client-certificate", clientFile), ("client-key", clientFile));
+
+    /// <summary>Creates a kubeconfig for a person, with a context for each address of the API. The first is the current one.</summary>
+    /// <param name="user">Name of the user in the file.</param>
+    /// <param name="servers">The URLs, each with the name of its cluster in the file.</param>
+    /// <param name="authority">Certificate of the cluster's CA in PEM.</param>
+    /// <param name="client">Certificate and key of the user.</param>
+    public static string Of(string user, IReadOnlyList<(string Name, string Url)> servers, string authority, CertificateAndKey client) =>
+        Of(user, servers, authority, (CertificateField, Base64(client.Certificate)), (KeyField, Base64(client.Key)));
 
     private static string Of(
-        KubeconfigProfile profile,
+        string user,
+        IReadOnlyList<(string Name, string Url)> servers,
         string authority,
         (string Field, string Value) certificate,
         (string Field, string Value) key
-    ) =>
-        $"""
+    )
+    {
+        var clusters = servers.Select(s =>
+            $"""
+                - cluster:
+                    certificate-authority-data: {Base64(authority)}
+                    server: {s.Url}
+                  name: {Name(s.Name)}
+                """
+        );
+        var contexts = servers.Select(s =>
+            $"""
+                - context:
+                    cluster: {Name(s.Name)}
+                    user: {Name(user)}
+                  name: {Name($"{user}@{s.Name}")}
+                """
+        );
+        return $"""
             apiVersion: v1
             clusters:
-            - cluster:
-                certificate-authority-data: {Base64(authority)}
-                server: {profile.Server}
-              name: kubernetes
+            {string.Join('\n', clusters)}
             contexts:
-            - context:
-                cluster: kubernetes
-                user: {profile.User}
-              name: {profile.User}@kubernetes
-            current-context: {profile.User}@kubernetes
+            {string.Join('\n', contexts)}
+            current-context: {Name($"{user}@{servers[0].Name}")}
             kind: Config
             preferences: {"{}"}
             users:
-            - name: {profile.User}
+            - name: {Name(user)}
               user:
                 {certificate.Field}: {certificate.Value}
                 {key.Field}: {key.Value}
 
             """;
+    }
+
+    // kubeadm's own names stay as it writes them. YAML would read a cluster called "no" or "1" as something else.
+    private static string Name(string name) =>
+        name.StartsWith("kubernetes", StringComparison.Ordinal) || name.StartsWith("system:", StringComparison.Ordinal)
+            ? name
+            : $"'{name.Replace("'", "''", StringComparison.Ordinal)}'";
 
     /// <summary>
     /// The client certificate in a kubeconfig as PEM, if <see cref="With(string, CertificateAndKey)"/> can replace it together with its

@@ -67,15 +67,17 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         }
 
         // Additional nodes get the configuration of their cluster, which was checked when it was created.
-        IReadOnlyList<string> mounted = package?.Manifest.Version is { } version
-            ?
-            [
-                .. ComponentPaths.NeededWithVolumes(
-                    FilesCheck.SettingsOf(request, version, request.Members.Count == 0 ? errors : []),
-                    version
-                ),
-            ]
-            : [];
+        // A cluster without masters is being restored. Its plan checks the files, most of which the backup brings.
+        IReadOnlyList<string> mounted =
+            package?.Manifest.Version is { } version && request.Existing?.ControlPlane.Any() != false
+                ?
+                [
+                    .. ComponentPaths.NeededWithVolumes(
+                        FilesCheck.SettingsOf(request, version, request.Members.Count == 0 ? errors : []),
+                        version
+                    ),
+                ]
+                : [];
 
         var registries = package is null ? null : RegistriesCommand(request, package, errors);
 

@@ -2,7 +2,6 @@ using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Backups;
@@ -15,9 +14,9 @@ internal sealed class BackupWorker(
     ClusterViews views,
     TimeProvider time,
     ILogger<BackupWorker> logger
-) : BackgroundService
+) : PeriodicService(Interval, time)
 {
-    // Schedules often share their time, and the backups share the panel's cores and network.
+    // Schedules often share their Time, and the backups share the panel's cores and network.
     private const int StartsAtOnce = 2;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
@@ -31,7 +30,7 @@ internal sealed class BackupWorker(
     /// <returns>The work that this has begun.</returns>
     public async Task<Task> TickAsync(CancellationToken stop)
     {
-        var (before, now) = (_states, time.GetUtcNow());
+        var (before, now) = (_states, Time.GetUtcNow());
         _states = (await store.ListStatesAsync(stop)).ToDictionary(s => s.Schedule.ClusterId);
         foreach (var (id, state) in _states.Where(s => s.Key != Backup.OfPanel && s.Value != before.GetValueOrDefault(s.Key)))
         {
@@ -65,21 +64,9 @@ internal sealed class BackupWorker(
         return Task.WhenAll(due.Select(s => _starts[s.ClusterId].Work).Append(_deleting.Work));
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        do
-        {
-            try
-            {
-                await TickAsync(stoppingToken);
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                Log.Failed(logger, e);
-            }
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
-    }
+    protected override Task RunOnceAsync(CancellationToken stop) => TickAsync(stop);
+
+    protected override void LogFailure(Exception e) => Log.Failed(logger, e);
 
     private async Task DeleteExpiredAsync(BackupScheduler scheduler, CancellationToken stop)
     {
@@ -89,17 +76,14 @@ internal sealed class BackupWorker(
         }
     }
 
-    private async Task RunAsync(Func<BackupScheduler, Task> work, CancellationToken stop)
-    {
-        await Task.Yield();
-        try
-        {
-            await using var scope = scopes.CreateAsyncScope();
-            await work(scope.ServiceProvider.GetRequiredService<BackupScheduler>());
-        }
-        catch (Exception e) when (!stop.IsCancellationRequested)
-        {
-            Log.Failed(logger, e);
-        }
-    }
+    private Task RunAsync(Func<BackupScheduler, Task> work, CancellationToken stop) =>
+        LoggedAsync(
+            async () =>
+            {
+                await Task.Yield();
+                await using var scope = scopes.CreateAsyncScope();
+                await work(scope.ServiceProvider.GetRequiredService<BackupScheduler>());
+            },
+            stop
+        );
 }

@@ -31,6 +31,7 @@ internal sealed class ClusterApi(
     public static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(5);
 
     private const string Nodes = "/api/v1/nodes";
+    private const string Bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
 
     private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(5);
@@ -74,28 +75,37 @@ internal sealed class ClusterApi(
                 cancellationToken
             );
 
-    public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken) =>
-        RequestAsync(
+    public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)
+    {
+        // Without the mark of a stopped maintenance, the next one does not uncordon a node that a user has cordoned.
+        var patch = schedulable
+            ? """{"spec":{"unschedulable":null}}"""
+            : $$$"""{"metadata":{"annotations":{"{{{MaintenanceLimits.CordonMark}}}":null}},"spec":{"unschedulable":true}}""";
+        var path = $"{Nodes}/{Uri.EscapeDataString(node)}";
+        return RequestAsync(
             cluster,
-            async (connection, stop) =>
-            {
-                try
-                {
-                    // Without the mark of a stopped maintenance, the next one does not uncordon a node that a user has cordoned.
-                    var patch = schedulable
-                        ? """{"spec":{"unschedulable":null}}"""
-                        : $$$"""{"metadata":{"annotations":{"{{{MaintenanceLimits.CordonMark}}}":null}},"spec":{"unschedulable":true}}""";
-                    await connection.Client.PatchAsync($"{Nodes}/{Uri.EscapeDataString(node)}", patch, stop);
-                }
-                catch (HttpRequestException e) when (e.StatusCode == HttpStatusCode.NotFound)
-                {
-                    return false;
-                }
-
-                return true;
-            },
+            (connection, stop) => connection.Client.SendAsync(HttpMethod.Patch, path, patch, HttpStatusCode.NotFound, stop),
             cancellationToken
         );
+    }
+
+    // A master that has not answered in time can have created it.
+    public Task BindAsync(Cluster cluster, PersonalKubeconfig kubeconfig, CancellationToken cancellationToken) =>
+        RequestAsync(
+            cluster,
+            (connection, stop) =>
+                connection.Client.SendAsync(HttpMethod.Post, Bindings, kubeconfig.Binding(), HttpStatusCode.Conflict, stop),
+            cancellationToken
+        );
+
+    public async Task UnbindAsync(Cluster cluster, IReadOnlyList<Guid> ids, CancellationToken cancellationToken)
+    {
+        foreach (var some in ids.Chunk(50))
+        {
+            var path = $"{Bindings}?labelSelector={Uri.EscapeDataString($"{PersonalKubeconfig.Label} in ({string.Join(',', some)})")}";
+            await RequestAsync(cluster, (c, stop) => c.Client.SendAsync(HttpMethod.Delete, path, null, null, stop), cancellationToken);
+        }
+    }
 
     public async ValueTask DisposeAsync()
     {

@@ -1,7 +1,6 @@
 using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Core.Engine;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Deployments;
@@ -13,35 +12,32 @@ internal sealed class ApplyWorker(
     WorkScope scope,
     TimeProvider time,
     ILogger<ApplyWorker> logger
-) : BackgroundService
+) : PeriodicService(Busy, time)
 {
     // Users start the first change themselves, so an idle panel can look seldom.
     private static readonly TimeSpan Idle = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan Busy = TimeSpan.FromSeconds(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        Dictionary<Guid, Task> work = [];
-        using var timer = new PeriodicTimer(Busy, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                work = work.Where(w => !w.Value.IsCompleted).ToDictionary();
-                var open = await store.ListOpenAsync(stoppingToken);
-                foreach (var apply in open.Where(a => scope.Includes(a.ClusterId) && !work.ContainsKey(a.Id)))
-                {
-                    work[apply.Id] = AdvanceAsync(apply, stoppingToken);
-                }
+    private Dictionary<Guid, Task> _work = [];
+    private bool _isBusy = true;
 
-                timer.Period = open.Any(a => a is { Status: ApplyStatus.Running, Reason: null }) ? Busy : Idle;
-            }
-            catch (Exception e) when (!stoppingToken.IsCancellationRequested)
-            {
-                Log.NotApplied(logger, e);
-            }
+    protected override bool BeginsAtOnce => false;
+
+    protected override TimeSpan Period => _isBusy ? Busy : Idle;
+
+    protected override async Task RunOnceAsync(CancellationToken stop)
+    {
+        _work = _work.Where(w => !w.Value.IsCompleted).ToDictionary();
+        var open = await store.ListOpenAsync(stop);
+        foreach (var apply in open.Where(a => scope.Includes(a.ClusterId) && !_work.ContainsKey(a.Id)))
+        {
+            _work[apply.Id] = AdvanceAsync(apply, stop);
         }
+
+        _isBusy = open.Any(a => a is { Status: ApplyStatus.Running, Reason: null });
     }
+
+    protected override void LogFailure(Exception e) => Log.NotApplied(logger, e);
 
     private async Task AdvanceAsync(Apply apply, CancellationToken stop)
     {
@@ -54,7 +50,7 @@ internal sealed class ApplyWorker(
         catch (Exception e) when (!stop.IsCancellationRequested)
         {
             Log.NotApplied(logger, e);
-            await Task.Delay(Idle, time, stop);
+            await Task.Delay(Idle, Time, stop);
         }
     }
 }

@@ -1,5 +1,4 @@
 using ClusterPanel.Infrastructure.Persistence;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -7,32 +6,18 @@ namespace ClusterPanel.Infrastructure.Deployments;
 
 /// <summary>Removes old logs of deployments, every hour.</summary>
 internal sealed class LogRetention(LogLineStore log, IOptions<LogOptions> options, TimeProvider time, ILogger<LogRetention> logger)
-    : BackgroundService
+    : PeriodicService(Interval, time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    protected override async Task RunOnceAsync(CancellationToken stop)
     {
-        while (options.Value.KeepDays > 0)
+        var days = options.Value.KeepDays;
+        if (days > 0 && await log.RemoveOldAsync(Time.GetUtcNow().AddDays(-days), days, stop) is > 0 and var removed)
         {
-            try
-            {
-                var removed = await log.RemoveOldAsync(
-                    time.GetUtcNow().AddDays(-options.Value.KeepDays),
-                    options.Value.KeepDays,
-                    stoppingToken
-                );
-                if (removed > 0)
-                {
-                    Log.LogsRemoved(logger, removed, options.Value.KeepDays);
-                }
-            }
-            catch (Exception e) when (e is not OperationCanceledException)
-            {
-                Log.LogsNotRemoved(logger, e);
-            }
-
-            await Task.Delay(Interval, time, stoppingToken);
+            Log.LogsRemoved(logger, removed, days);
         }
     }
+
+    protected override void LogFailure(Exception e) => Log.LogsNotRemoved(logger, e);
 }

@@ -1,29 +1,20 @@
 using ClusterPanel.Core.Engine;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Deployments;
 
 /// <summary>Checks the deployments that wait for an approval or their maintenance window, every two seconds.</summary>
 public sealed class WaitingDeploymentsCheck(WaitingDeployments waiting, TimeProvider time, ILogger<WaitingDeploymentsCheck> logger)
-    : BackgroundService
+    : PeriodicService(Interval, time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await waiting.CheckAsync(stoppingToken);
-            }
-            catch (Exception e) when (e is not OperationCanceledException)
-            {
-                Log.WaitingNotChecked(logger, e);
-            }
-        }
-    }
+    protected override bool BeginsAtOnce => false;
+
+    /// <inheritdoc/>
+    protected override Task RunOnceAsync(CancellationToken stop) => waiting.CheckAsync(stop);
+
+    /// <inheritdoc/>
+    protected override void LogFailure(Exception e) => Log.WaitingNotChecked(logger, e);
 }

@@ -51,7 +51,13 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
             async (db, users) =>
             {
                 var user = await FindAsync(users, id);
-                Check(await users.RemoveFromRolesAsync(user, await users.GetRolesAsync(user)));
+                var before = await users.GetRolesAsync(user);
+                if (blocked || role < Roles.Highest(before))
+                {
+                    await KubeconfigStore.RevokeAllAsync(db, id, time, cancellationToken);
+                }
+
+                Check(await users.RemoveFromRolesAsync(user, before));
                 Check(await users.AddToRoleAsync(user, role.ToString()));
                 user.Blocked = blocked;
                 Check(await users.UpdateSecurityStampAsync(user));
@@ -79,8 +85,9 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
 
                 if (revokeTokens)
                 {
-                    // Anybody who knew the old password may have created tokens.
+                    // Anybody who knew the old password may have created tokens and kubeconfigs.
                     await db.ApiTokens.Where(t => t.UserId == id).ExecuteDeleteAsync(cancellationToken);
+                    await KubeconfigStore.RevokeAllAsync(db, id, time, cancellationToken);
                 }
             },
             cancellationToken
@@ -93,6 +100,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
             {
                 Check(await users.UpdateSecurityStampAsync(await FindAsync(users, id)));
                 await db.ApiTokens.Where(t => t.UserId == id).ExecuteDeleteAsync(cancellationToken);
+                await KubeconfigStore.RevokeAllAsync(db, id, time, cancellationToken);
             },
             cancellationToken
         );
@@ -103,6 +111,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
             async (db, users) =>
             {
                 Check(await users.DeleteAsync(await FindAsync(users, id)));
+                await KubeconfigStore.RevokeAllAsync(db, id, time, cancellationToken);
                 await RequireAdministratorAsync(db, cancellationToken);
             },
             cancellationToken

@@ -42,11 +42,17 @@ internal sealed class ExternalAccounts(IServiceScopeFactory scopes, IAuditStore 
                         .ExecuteUpdateAsync(r => r.SetProperty(x => x.ConcurrencyStamp, Guid.NewGuid().ToString()), token);
                     var user = await users.FindByLoginAsync(identity.Issuer, identity.Subject);
                     var outcome = await DecideAsync(users, user, identity, role);
+                    if (user is not null && (role is null || role < Roles.Highest(await users.GetRolesAsync(user))))
+                    {
+                        await KubeconfigStore.RevokeAllAsync(db, user.Id, time, token);
+                    }
+
                     if (outcome == ExternalSignInOutcome.SignedIn)
                     {
                         user = await SaveAsync(db, users, user, identity, role!.Value, from);
-                        await db.SaveChangesAsync(token);
                     }
+
+                    await db.SaveChangesAsync(token);
 
                     await transaction.CommitAsync(CancellationToken.None);
                     return (outcome, user);

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Notifications;
 using ClusterPanel.Infrastructure.Persistence;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Notifications;
@@ -13,7 +12,7 @@ internal sealed class NotificationWorker(
     INotificationSender sender,
     TimeProvider time,
     ILogger<NotificationWorker> logger
-) : BackgroundService
+) : PeriodicService(Interval, time)
 {
     // A receiver that fails now and then must get its messages, and in order: ten minutes, and more than an hour.
     private const int FaultsBeforeOvertaking = 7;
@@ -52,7 +51,7 @@ internal sealed class NotificationWorker(
                 ];
             }
 
-            await deliveries.FinishAsync(attempted, claim, time.GetUtcNow() + Pause(result, delivery.Attempts), CancellationToken.None);
+            await deliveries.FinishAsync(attempted, claim, Time.GetUtcNow() + Pause(result, delivery.Attempts), CancellationToken.None);
         }
     }
 
@@ -66,10 +65,10 @@ internal sealed class NotificationWorker(
             return;
         }
 
-        if (time.GetUtcNow() - _expiredAt > TimeSpan.FromHours(1))
+        if (Time.GetUtcNow() - _expiredAt > TimeSpan.FromHours(1))
         {
             await deliveries.ExpireAsync(stop);
-            _expiredAt = time.GetUtcNow();
+            _expiredAt = Time.GetUtcNow();
         }
 
         try
@@ -79,25 +78,17 @@ internal sealed class NotificationWorker(
         finally
         {
             _sending.RemoveAll(task => task.IsCompleted);
-            _sending.AddRange(due.Where(c => c.Value).Select(c => LoggedAsync(SendAsync(c.Key, stop), stop)));
+            _sending.AddRange(due.Where(c => c.Value).Select(c => LoggedAsync(() => SendAsync(c.Key, stop), stop)));
         }
     }
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Interval, time);
-        try
-        {
-            while (await timer.WaitForNextTickAsync(stoppingToken))
-            {
-                await LoggedAsync(TickAsync(stoppingToken), stoppingToken);
-            }
-        }
-        finally
-        {
-            await Sending;
-        }
-    }
+    protected override bool BeginsAtOnce => false;
+
+    protected override Task RunOnceAsync(CancellationToken stop) => TickAsync(stop);
+
+    protected override Task AfterLastAsync() => Sending;
+
+    protected override void LogFailure(Exception e) => Log.NotProcessed(logger, e);
 
     private async Task<(Delivery, SendResult)> AttemptAsync(NotificationChannel channel, ChannelSecrets secrets, Delivery delivery)
     {
@@ -109,7 +100,7 @@ internal sealed class NotificationWorker(
         }
 
         var status = result.Status == DeliveryStatus.Delivered ? result.Status : DeliveryStatus.Pending;
-        return (delivery.After(result with { Status = status }, time.GetUtcNow()), result);
+        return (delivery.After(result with { Status = status }, Time.GetUtcNow()), result);
     }
 
     // From 5 seconds to 5 minutes after a failure. A receiver can ask for up to an hour.
@@ -117,17 +108,5 @@ internal sealed class NotificationWorker(
     {
         var least = result.Status != DeliveryStatus.Delivered ? Math.Min(5 * Math.Pow(2, earlierAttempts), 300) : 0;
         return TimeSpan.FromSeconds(Math.Clamp(result.RetryAfter.TotalSeconds, least, 3600));
-    }
-
-    private async Task LoggedAsync(Task work, CancellationToken stop)
-    {
-        try
-        {
-            await work;
-        }
-        catch (Exception e) when (!stop.IsCancellationRequested)
-        {
-            Log.NotProcessed(logger, e);
-        }
     }
 }

@@ -6,6 +6,7 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Notifications;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.AspNetCore.DataProtection.EntityFrameworkCore;
 using Microsoft.AspNetCore.Identity;
@@ -36,6 +37,8 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
     internal DbSet<ClusterSecretRow> ClusterSecrets => Set<ClusterSecretRow>();
 
     internal DbSet<SettingSecretRow> SettingSecrets => Set<SettingSecretRow>();
+
+    internal DbSet<PersonalKubeconfig> PersonalKubeconfigs => Set<PersonalKubeconfig>();
 
     internal DbSet<ClusterLeaseRow> ClusterLeases => Set<ClusterLeaseRow>();
 

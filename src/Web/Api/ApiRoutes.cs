@@ -34,6 +34,7 @@ internal static class ApiRoutes
         var clusters = api.MapGroup("/clusters").WithTags("Clusters");
         ClustersApi.Map(clusters);
         ClusterStateApi.Map(clusters);
+        KubeconfigsApi.Map(clusters);
         var cluster = api.MapGroup("/clusters/{id:guid}").WithTags("Nodes");
         NodesApi.Map(cluster);
         foreach (var change in typeof(ChangeApi).Assembly.GetTypes().Where(t => t.IsSubclassOf(typeof(ChangeApi)) && !t.IsAbstract))

@@ -1,16 +1,14 @@
-using System.Text;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Web.Api.Contracts;
-using Microsoft.AspNetCore.Http.HttpResults;
 using ClusterStatus = ClusterPanel.Core.Clusters.ClusterStatus;
 using Role = ClusterPanel.Core.Access.Role;
 
 namespace ClusterPanel.Web.Api;
 
-/// <summary>What a cluster's API and its hosts report, and its kubeconfig.</summary>
+/// <summary>What a cluster's API and its hosts report.</summary>
 internal static class ClusterStateApi
 {
     public static void Map(RouteGroupBuilder group)
@@ -25,15 +23,6 @@ internal static class ClusterStateApi
             .MapGet("/{id:guid}/leftovers", LeftoversAsync)
             .WithSummary("Read what a reset or a cleanup would undo on each host")
             .WithMetadata(new NeedsRole(Role.Operator));
-        group
-            .MapGet("/{id:guid}/kubeconfig", KubeconfigAsync)
-            .WithSummary("Get the admin kubeconfig for an address of the API server")
-            .Produces<string>(StatusCodes.Status200OK, "application/yaml")
-            .WithMetadata(new NeedsRole(Role.Operator));
-        group
-            .MapDelete("/{id:guid}/kubeconfig", DeleteKubeconfigAsync)
-            .WithSummary("Discard the stored CA after it was replaced on purpose; renew admin.conf afterwards")
-            .WithMetadata(new NeedsRole(Role.Administrator));
     }
 
     private static async Task<StateAnswer> StateAsync(Guid id, ClusterService clusters, TimeProvider time, CancellationToken stop)
@@ -124,37 +113,5 @@ internal static class ClusterStateApi
             ?? throw new ConflictException(
                 cluster.Status == ClusterStatus.Ready ? ApiMessages.HostsNotReadYet : ApiMessages.ClusterNotReady
             );
-    }
-
-    private static async Task<IResult> KubeconfigAsync(
-        Guid id,
-        string? server,
-        ClusterService clusters,
-        HttpContext context,
-        CancellationToken stop
-    )
-    {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        context.Response.Headers.CacheControl = "no-store";
-        return Results.Text(
-            await clusters.KubeconfigAsync(
-                cluster,
-                server
-                    ?? (
-                        ClusterService.KubeconfigServers(cluster) is [var first, ..]
-                            ? first
-                            : throw new ConflictException(ApiMessages.ClusterReset(cluster.Name))
-                    ),
-                stop
-            ),
-            "application/yaml",
-            Encoding.UTF8
-        );
-    }
-
-    private static async Task<NoContent> DeleteKubeconfigAsync(Guid id, ClusterService clusters, CancellationToken stop)
-    {
-        await clusters.ForgetKubeconfigAsync((await ClustersApi.RequireAsync(id, clusters, stop)).Id, stop);
-        return TypedResults.NoContent();
     }
 }

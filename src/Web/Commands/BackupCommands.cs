@@ -37,6 +37,13 @@ internal sealed class BackupCommands(ClientCommands commands)
                 "backups restore ID --master 10.0.0.31-10.0.0.33"
             ),
             commands.New("new-key", "Print a new recovery key, which all later backups need", [_flags.Yes], NewKeyAsync, "backups new-key"),
+            commands.New(
+                "test-key",
+                "Read your copy of the recovery key from standard input; exit with 1 unless new backups need it",
+                [],
+                TestKeyAsync,
+                "backups test-key < recovery-key.txt"
+            ),
         };
 
     private static async Task CreateAsync(Session session) =>
@@ -50,6 +57,24 @@ internal sealed class BackupCommands(ClientCommands commands)
         }
 
         Terminal.Print((await session.Api.PostAsync<RecoveryKeyAnswer>("/backups/recovery-key")).RecoveryKey);
+    }
+
+    private static async Task TestKeyAsync(Session session)
+    {
+        if (!Console.IsInputRedirected)
+        {
+            Terminal.Say("Enter the recovery key:");
+        }
+
+        var test = await session.Api.PostAsync<RecoveryKeyTest>("/backups/recovery-key/test", new RecoveryKeyBody(Console.ReadLine()));
+        Terminal.Print($"The key {test.Fingerprint} opens {test.Opens} of {test.Backups} backups.");
+        if (!test.Current)
+        {
+            throw new CommandException(
+                "New backups need another key. To replace it: clusterpanel backups new-key",
+                CommandException.Failed
+            );
+        }
     }
 
     private async Task RestoreAsync(Session session)

@@ -17,12 +17,6 @@ internal sealed class ClusterCommands(ClientCommands commands)
     };
     private readonly Option<bool> _follow = Flags.Switch("--follow", "Follow it to its end; exit with 1 unless it succeeds", "-f");
     private readonly Option<string> _host = Flags.New<string>("--host", "NAME", "Only the lines of this host");
-    private readonly Option<string> _server = Flags.New<string>(
-        "--server",
-        "ADDRESS",
-        "The API server's address [default: the first master's]"
-    );
-    private readonly Option<string> _output = Flags.New<string>("--output", "FILE", "Write a new file that only you can read", "-o");
 
     public IEnumerable<Command> Create() =>
         [
@@ -41,13 +35,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
                 ResumeAsync,
                 "resume"
             ),
-            commands.New(
-                "kubeconfig",
-                "Print the kubeconfig of a cluster's administrator",
-                [_server, _output, _flags.Cluster],
-                KubeconfigAsync,
-                "kubeconfig -o prod.kubeconfig"
-            ),
+            new KubeconfigCommand(commands).Create(),
             commands.New(
                 "upgrade",
                 "Upgrade Kubernetes",
@@ -108,23 +96,16 @@ internal sealed class ClusterCommands(ClientCommands commands)
         );
     }
 
-    private async Task KubeconfigAsync(Session session)
-    {
-        var query = session.Line.GetValue(_server) is { } server ? $"?server={Uri.EscapeDataString(server)}" : "";
-        await SaveAsync(
-            session.Api,
-            $"/clusters/{(await session.ClusterAsync()).Id}/kubeconfig{query}",
-            session.Line.GetValue(_output) ?? "-"
-        );
-    }
-
     /// <summary>Downloads into a new private file, or with "-" to standard output. It overwrites nothing, and leaves no part.</summary>
-    public static async Task SaveAsync(PanelClient api, string route, string path)
+    public static Task SaveAsync(PanelClient api, string route, string path) => SaveAsync(path, to => api.DownloadAsync(route, to));
+
+    /// <summary>The same for any content. The file is created first, so that nothing is requested for one that cannot be.</summary>
+    public static async Task SaveAsync(string path, Func<Stream, Task> write)
     {
         await using var output = path == "-" ? Console.OpenStandardOutput() : PrivateFile.Create(path);
         try
         {
-            await api.DownloadAsync(route, output);
+            await write(output);
         }
         catch when (path != "-")
         {

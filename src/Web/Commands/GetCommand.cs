@@ -14,7 +14,8 @@ internal sealed class GetCommand(ClientCommands commands)
         "hosts",
         "packages",
         "deployments",
-        "backups"
+        "backups",
+        "kubeconfigs"
     );
     private readonly Option<string> _output = new Option<string>("--output", "-o")
     {
@@ -24,7 +25,7 @@ internal sealed class GetCommand(ClientCommands commands)
     public Command Create() =>
         commands.New(
             "get",
-            "List clusters, nodes, hosts, packages, deployments or backups",
+            "List clusters, nodes, hosts, packages, deployments, backups or personal kubeconfigs",
             [_what, _output, commands.Flags.Cluster],
             RunAsync,
             "get clusters",
@@ -34,7 +35,10 @@ internal sealed class GetCommand(ClientCommands commands)
     private async Task RunAsync(Session session)
     {
         var (api, what) = (session.Api, session.Line.GetRequiredValue(_what));
-        var cluster = what == "nodes" || session.Line.GetValue(commands.Flags.Cluster) is not null ? await session.ClusterAsync() : null;
+        var cluster =
+            what is "nodes" or "kubeconfigs" || session.Line.GetValue(commands.Flags.Cluster) is not null
+                ? await session.ClusterAsync()
+                : null;
         switch (what)
         {
             case "clusters":
@@ -65,9 +69,20 @@ internal sealed class GetCommand(ClientCommands commands)
                     [d.Id, d.Cluster, d.Kind, d.Status, d.CreatedAt, d.CreatedBy]
                 );
                 break;
+            case "kubeconfigs":
+                Print(await api.ListAsync<KubeconfigAnswer>($"/clusters/{cluster!.Id}/kubeconfigs"), "ID USER ROLE EXPIRES STATUS", k => [
+                        k.Id,
+                        k.User,
+                        k.Role,
+                        k.ExpiresAt,
+                        k.Pending ? "revoking"
+                        : k.RevokedAt is null ? "valid"
+                        : "revoked",
+                    ]);
+                break;
             default:
-                Print(await api.ListAsync<BackupAnswer>("/backups", Filter("clusterId")), "ID CLUSTER TAKEN VERSION KIB VERIFIED", b =>
-                    [b.Id, b.Name, b.TakenAt, b.Version, b.Size >> 10, b.VerifiedAt]
+                Print(await api.ListAsync<BackupAnswer>("/backups", Filter("clusterId")), "ID CLUSTER TAKEN VERSION KIB VERIFIED KEY", b =>
+                    [b.Id, b.Name, b.TakenAt, b.Version, b.Size >> 10, b.VerifiedAt, b.KeyFingerprint]
                 );
                 break;
         }

@@ -15,6 +15,7 @@ internal static partial class KubeconfigDownload
         Guid id,
         string? server,
         ClusterService clusters,
+        AdminKubeconfigService kubeconfigs,
         ILoggerFactory loggers,
         HttpContext context
     )
@@ -28,7 +29,7 @@ internal static partial class KubeconfigDownload
 
         try
         {
-            var text = await clusters.KubeconfigAsync(cluster, server ?? "", context.RequestAborted);
+            var text = await kubeconfigs.DownloadAsync(cluster, server ?? "", context.RequestAborted);
             LogDownloaded(loggers.CreateLogger(typeof(KubeconfigDownload)), context.User.Identity?.Name, cluster.Name);
             return Results.File(Encoding.UTF8.GetBytes(text), "application/yaml", $"{cluster.Name}.kubeconfig");
         }

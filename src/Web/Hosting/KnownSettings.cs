@@ -6,6 +6,8 @@ namespace ClusterPanel.Web.Hosting;
 /// <summary>The panel's own settings. Another name is probably misspelled and would be ignored silently.</summary>
 internal static class KnownSettings
 {
+    private const string Switch = "Panel:ReserveAdminKubeconfig";
+
     private static readonly string[] Names =
     [
         "Panel:Listen",
@@ -15,6 +17,7 @@ internal static class KnownSettings
         "Panel:PackageDirectory",
         "Panel:LocalPackageServers",
         "Panel:TrustedProxies",
+        Switch,
         "Database:ConnectionString",
         "Database:PasswordFile",
         "Log:MaxMebibytesPerCommand",
@@ -34,6 +37,11 @@ internal static class KnownSettings
         if (set.FirstOrDefault(s => !names.Contains(s.Path, StringComparer.OrdinalIgnoreCase)) is { } unknown)
         {
             throw new WrongSettingException($"Unknown setting {unknown.Path}. Known settings: {string.Join(", ", names)}.");
+        }
+
+        if (configuration[Switch] is { } state && !bool.TryParse(state, out _))
+        {
+            throw new WrongSettingException($"The setting {Switch} must be true or false, not \"{state}\".");
         }
 
         if (

@@ -8,12 +8,14 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Changes;
+using ClusterPanel.Core.Tests.Kubeadm;
 using ClusterPanel.Core.Tests.Steps;
 
 namespace ClusterPanel.Core.Tests.Backups;
 
 public sealed class RestoreTests
 {
+    private const string Own = "/etc/kubernetes/own.yaml";
     private const int Week = 7 * 24 * 3600;
 
     private readonly ClusterChangeBench _bench = new();
@@ -34,8 +36,8 @@ public sealed class RestoreTests
         var plan = await _bench.PlanAsync(await RestoreOfAsync());
 
         Assert.Equal(
-            "save-backup verify-backup prepare-restored-data stop-for-restore start-restored lists-of-restored restart-kubelet "
-                + "renew-pod-addresses reconcile-restored store-settings verify-restored",
+            "save-backup verify-backup prepare-restored-data stop-for-restore start-restored bind-kubeconfigs lists-of-restored "
+                + "restart-kubelet renew-pod-addresses reconcile-restored store-settings verify-restored bind-kubeconfigs-again",
             string.Join(' ', plan.Stages.Select(s => s.Key))
         );
         Assert.Equal(("h1 h2 h3", 3), (On(plan, "start-restored"), plan.Stages.Single(s => s.Key == "start-restored").Width));
@@ -173,20 +175,62 @@ public sealed class RestoreTests
         Assert.Empty(_bench.Sessions.Ran);
     }
 
-    [Theory]
-    [InlineData(false, "BackupChange.KeyOfBackupMissing")]
-    [InlineData(true, "BackupChange.EncryptionNotInSettings")]
-    public async Task Restore_MastersCouldNotReadItsSecrets_IsRefused(bool ontoOthers, string code)
+    [Fact]
+    public async Task InPlace_MastersCouldNotReadItsSecrets_IsRefused() =>
+        Assert.Equal("BackupChange.KeyOfBackupMissing", (await RefusalAsync(await EncryptedByHandAsync("a"))).Reason.Code);
+
+    [Fact]
+    public async Task InPlace_StoppedMastersLackAnOlderKey_IsARiskThatCanBeAccepted()
     {
-        const string Path = "/etc/kubernetes/own.yaml";
-        var files = SampleBackup.Files();
-        files[BackupArchive.NameOnMaster(Path)] = Encoding.UTF8.GetBytes(EncryptionSettings.Text("a2V5", encrypts: true));
-        var archive = SampleBackup.Archive(files: files);
-        var backup = await _bench.Vault.SaveAsync(archive with { Manifest = archive.Manifest with { EncryptionFile = Path } });
+        var restore = await EncryptedByHandAsync("b a");
+        Answer(EncryptionManifest.Script, $"spec: {{containers: [{{command: [--encryption-provider-config={Own}]}}]}}");
+        Answer($"cat -- {ShellText.Quote(Own)}", FileSamples.Keys("b"));
 
-        var restore = new RestoreCluster(Samples.ClusterId, backup.Id) { MasterHostIds = ontoOthers ? [Samples.HostId(6)] : [] };
+        var risk = Assert.Single((await RefusalAsync(restore)).Risks);
 
-        Assert.Equal(code, (await RefusalAsync(restore)).Reason.Code);
+        Assert.Contains(":a.", risk.What.English, StringComparison.Ordinal);
+        Assert.Equal("h1 h2 h3", On(await _bench.PlanAsync(restore with { Accepted = [risk.Name] }), "start-restored"));
+    }
+
+    [Fact]
+    public async Task OntoOtherHosts_EncryptedByHand_GivesTheMastersFlagMountAndFile()
+    {
+        var plan = await _bench.PlanAsync(await EncryptedByHandAsync("a") with { MasterHostIds = [Samples.HostId(6), Samples.HostId(7)] });
+
+        Assert.All(plan.Spec.ControlPlane, m => Assert.Equal(Own, EncryptionSettings.PathOn(m, plan.Spec)));
+        Assert.Empty(ComponentPaths.Unseen(plan.Spec, plan.Spec.Version));
+        Assert.Equal("h6 h7", On(plan, "files-of-backup"));
+        Assert.Contains($"from the backup: {Own}.", plan.Warning!.English, StringComparison.Ordinal);
+        Assert.Contains("=/var/lib/etcd-before-restore-", Script(plan, "stop-for-restore", "stop"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task OntoOtherHosts_EarlierBackupLacksAFileThatTheHostLacksToo_IsRefusedBeforeAnythingStops()
+    {
+        const string Policy = "/etc/kubernetes/pki/policy.yaml";
+        var configuration = $"kind: ClusterConfiguration\napiServer: {{extraArgs: [{{name: audit-policy-file, value: {Policy}}}]}}";
+        var restore = await RestoreOfAsync(Samples.Spec() with { KubeadmConfiguration = configuration });
+        Answer(Core.Preflight.MountedPathsScript.For([Policy]).Script, Policy + "\n");
+
+        var refusal = await RefusalAsync(restore with { MasterHostIds = [Samples.HostId(6)] });
+
+        Assert.Contains($"needs {Policy}. The backup does not contain it, and h6", refusal.Reason.English, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(1000, 1, false)]
+    [InlineData(2000, Week, true)]
+    public async Task InPlace_BackupKnowsTheJoins_CleansANodeByItsIdentityAndNotByItsAge(int joined, int age, bool isCleaned)
+    {
+        var archive = SampleBackup.Archive();
+        var joins = new Dictionary<string, long> { ["h4"] = 1000 };
+        var backup = await _bench.Vault.SaveAsync(archive with { Manifest = archive.Manifest with { Joins = joins } });
+        _nodes["h4"] = Node(age: age) + $"joined {joined}\n";
+
+        var plan = await _bench.PlanAsync(new RestoreCluster(Samples.ClusterId, backup.Id));
+
+        var own = plan.Stages.Where(s => s.Step is "set-owner-files-aside" or "clean-host" or "put-owner-files-back");
+        Assert.Equal(isCleaned ? ["h4", "h4", "h4"] : [], own.Select(s => On(plan, s.Key)));
     }
 
     [Fact]
@@ -260,6 +304,23 @@ public sealed class RestoreTests
 
     private static string Script(Plan plan, string stage, string command) =>
         plan.Stages.Single(s => s.Key == stage).Hosts[0].Commands.Single(c => c.Key == command).Script;
+
+    private void Answer(string script, string output)
+    {
+        var others = _bench.Sessions.Respond;
+        _bench.Sessions.Respond = (host, command, stop) =>
+            command.Script == script ? Task.FromResult(FakeSessions.Ok(output)) : others(host, command, stop);
+    }
+
+    // No setting names the file.
+    private async Task<RestoreCluster> EncryptedByHandAsync(string keys)
+    {
+        var files = SampleBackup.Files();
+        files[BackupArchive.NameOnMaster(Own)] = Encoding.UTF8.GetBytes(FileSamples.Keys(keys));
+        var archive = SampleBackup.Archive(files: files);
+        var backup = await _bench.Vault.SaveAsync(archive with { Manifest = archive.Manifest with { EncryptionFile = Own } });
+        return new(Samples.ClusterId, backup.Id);
+    }
 
     private void SwitchOff(params string[] names) =>
         _bench.Sessions.OnOpen = host => _ = names.Contains(host.Name) ? throw new HostUnreachableException(host.Name, "no route") : 0;

@@ -13,7 +13,7 @@ public sealed class ClusterTests
         var replacement = old with { HostId = Samples.HostId(6), HostName = "h6" };
         var spec = _cluster.Spec with { Members = [replacement, .. _cluster.Spec.Members.Skip(1)], NotCleaned = [old] };
 
-        Assert.Equal([replacement], _cluster.Begin(spec, spec.PackageId));
+        _cluster.Begin(spec, spec.PackageId);
 
         Assert.Equal([.. spec.Members, old], _cluster.Spec.Members);
         Assert.Empty(_cluster.Spec.NotCleaned);
@@ -36,7 +36,7 @@ public sealed class ClusterTests
     {
         var members = _cluster.Spec.Members;
 
-        Assert.Empty(_cluster.Begin(_cluster.Spec with { Members = [] }, neededPackageId: null));
+        _cluster.Begin(_cluster.Spec with { Members = [] }, neededPackageId: null);
 
         Assert.Equal(ClusterStatus.Resetting, _cluster.Status);
         Assert.Same(members, _cluster.Spec.Members);

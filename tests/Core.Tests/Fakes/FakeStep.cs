@@ -14,6 +14,8 @@ internal sealed class FakeStep(string key, Func<StepContext, CancellationToken, 
 
     public Message Title => $"Title of {key}";
 
+    public StepImpact Impact { get; init; }
+
     public string? ReliesOn => key == "overwrite" ? "check" : null;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

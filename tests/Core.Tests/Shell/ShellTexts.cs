@@ -38,7 +38,7 @@ internal static class ShellTexts
             ["health-etcd"] = EtcdHealthScript.Text,
             ["health-encryption"] = Core.Kubeadm.EncryptionManifest.Script,
             ["health-node-since"] = Core.Changes.NodeSince.Script,
-            ["health-owner-files"] = Core.Changes.OwnerFiles.Script,
+            ["health-owner-files"] = Core.Changes.OwnerFiles.Script(rejoins: false),
             ["health-lost-masters"] = EtcdText.Responding(["10.0.0.12", "10.0.0.13"]),
             ["health-master"] = HostsHealthScript.Node(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
             ["probe-master"] = ProbeScript.Own(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),

@@ -55,6 +55,10 @@ internal sealed class StepBench
 
     public FakeClusterStore Clusters { get; } = new();
 
+    public Core.Backups.BackupVault Vault { get; } = Backups.SampleBackup.Vault();
+
+    public FakeKubeconfigStore Kubeconfigs { get; } = new();
+
     public FakeSessions Sessions { get; } = new();
 
     /// <summary>The hosts that the plan adds to the cluster.</summary>
@@ -151,7 +155,8 @@ internal sealed class StepBench
                 Fence = Samples.Fence,
                 Leases = Store,
                 Clusters = Clusters,
-                Backups = Backups.SampleBackup.Vault(),
+                Backups = Vault,
+                Kubeconfigs = Kubeconfigs,
                 Log = log,
                 Sessions = pool,
                 Requests = requests,

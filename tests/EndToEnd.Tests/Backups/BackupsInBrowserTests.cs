@@ -98,7 +98,8 @@ public sealed class BackupsInBrowserTests
     private static async Task ScheduleAsync(Browser browser, string cron)
     {
         var form = browser.Page.GetByRole(AriaRole.Region, new() { Name = "Schedule and retention" });
-        await form.GetByRole(AriaRole.Textbox, new() { Name = "Schedule" }).FillAsync(cron);
+        await form.GetByRole(AriaRole.Combobox, new() { Name = "Schedule" }).SelectOptionAsync("cron");
+        await form.GetByRole(AriaRole.Textbox, new() { Name = "Cron expression" }).FillAsync(cron);
         await form.GetByLabel("Target").SelectOptionAsync(new SelectOptionValue { Label = "second site" });
         await browser.Button("Save schedule").ClickAsync();
         await Assertions.Expect(form).ToContainTextAsync("Saved. Next backup");

@@ -37,7 +37,7 @@ public sealed class RealRestoreTests
         Assert.False(await scenario.Lab.TryAsync("h1", $"{Life.Kubectl} get node h5"));
 
         await Task.WhenAll(scenario.Lab.DoAsync("kill", "h2"), scenario.Lab.DoAsync("kill", "h3"));
-        await Poll.UntilAsync(() => CanPlanAsync(scenario, restore), "the load balancer to miss the masters", TimeSpan.FromMinutes(2));
+        await UntilItCanBePlannedAsync(scenario, restore);
         await RestoreAsync(cluster, restore, revision);
         await scenario.Lab.RunAsync("h1", "test -s /var/lib/etcd-before-restore-*/member/snap/db");
 
@@ -115,6 +115,9 @@ public sealed class RealRestoreTests
         await OwnersEdits.AreNoneAsync(scenario, id);
     }
 
+    internal static Task UntilItCanBePlannedAsync(Scenario scenario, RestoreCluster restore) =>
+        Poll.UntilAsync(() => CanPlanAsync(scenario, restore), "the load balancer to miss the masters", TimeSpan.FromMinutes(2));
+
     private static Task<Scenario> BeginAsync(int hosts)
     {
         return Scenario.BeginAsync(hosts);
@@ -135,7 +138,7 @@ public sealed class RealRestoreTests
         {
             MasterHostIds = [.. cluster.Hosts.Skip(4).Take(3).Select(h => h.Id)],
         };
-        await Poll.UntilAsync(() => CanPlanAsync(scenario, restore), "the load balancer to miss the masters", TimeSpan.FromMinutes(2));
+        await UntilItCanBePlannedAsync(scenario, restore);
         await scenario.DoAsync(restore, Limit);
 
         await cluster.IsRestoredAsync("h7", ["h4", "h5", "h6", "h7"]);

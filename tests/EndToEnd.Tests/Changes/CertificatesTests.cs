@@ -126,7 +126,7 @@ public sealed class CertificatesTests
             ).Trim();
             Assert.Contains(
                 inside,
-                await scenario.Backend.Clusters.KubeconfigAsync((await ClusterAsync())!, hosts[0].Address, None),
+                await scenario.Backend.AdminKubeconfig.DownloadAsync((await ClusterAsync())!, hosts[0].Address, None),
                 StringComparison.Ordinal
             );
         }

@@ -22,8 +22,11 @@ public sealed partial class RealClusterTests
         await browser.StartCreationAsync("first", ["h1"], ["h2"]);
         await browser.FinishedAsync();
         await AssertLogIsWholeAsync(browser.Page, scenario.Password);
+        await Assertions.Expect(browser.Button("Create the recovery key")).ToBeVisibleAsync();
+        await browser.ShootAsync("created");
         await browser.OpenClusterWhenFinishedAsync();
         await browser.ShowsReadyAsync(2);
+        await UseAndRevokeKubeconfigAsync(browser, scenario);
 
         var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
         await OwnersEdits.AreNoneAsync(scenario, id);
@@ -144,11 +147,12 @@ public sealed partial class RealClusterTests
     {
         await browser.Link("View backups").ClickAsync();
         await Assertions.Expect(browser.Page.GetByText("Next backup:")).ToBeVisibleAsync();
+        await browser.ShootAsync("backups-without-key", whole: true);
 
         // A test that runs at 02:00 would meet a scheduled backup.
-        await browser.Page.GetByRole(AriaRole.Textbox, new() { Name = "Schedule" }).FillAsync("");
+        await browser.Page.GetByRole(AriaRole.Combobox, new() { Name = "Schedule" }).SelectOptionAsync("never");
         await browser.Button("Save schedule").ClickAsync();
-        await Assertions.Expect(browser.Page.GetByText("No schedule")).ToBeVisibleAsync();
+        await Assertions.Expect(browser.Page.GetByText("Saved. No schedule")).ToBeVisibleAsync();
         await browser.Button("Create the recovery key").ClickAsync();
         await browser.Button("I have saved it").ClickAsync();
         await browser.OpenTabAsync("Overview");
@@ -243,11 +247,25 @@ public sealed partial class RealClusterTests
         await browser.OpenClusterWhenFinishedAsync();
     }
 
+    private static async Task UseAndRevokeKubeconfigAsync(Browser browser, Scenario scenario)
+    {
+        const string Ask = "kubectl --kubeconfig /dev/stdin get nodes 2>&1 || :";
+        var kubeconfig = await File.ReadAllTextAsync(await DownloadKubeconfigAsync(browser, scenario.DataDirectory));
+        Assert.Matches(Ready(), await scenario.Lab.RunAsync("h2", Ask, kubeconfig));
+        await browser.OpenTabAsync("Access");
+        await browser.Page.GetByRole(AriaRole.Button, new() { Name = "Revoke clusterpanel:" }).ClickAsync();
+        await browser.Button("Revoke kubeconfig").ClickAsync();
+        await Assertions.Expect(browser.Page.GetByText("Revoked on")).ToBeVisibleAsync();
+        await browser.ShootAsync("access");
+        Assert.Contains("Forbidden", await scenario.Lab.RunAsync("h2", Ask, kubeconfig), StringComparison.Ordinal);
+        await browser.OpenTabAsync("Overview");
+    }
+
     private static async Task<string> DownloadKubeconfigAsync(Browser browser, string folder)
     {
         await browser.Button("Download kubeconfig").ClickAsync();
         await browser.ShootAsync("kubeconfig");
-        var download = await browser.Page.RunAndWaitForDownloadAsync(() => browser.Link("Download").ClickAsync());
+        var download = await browser.Page.RunAndWaitForDownloadAsync(() => browser.Button("Download").ClickAsync());
         var path = Path.Combine(folder, "downloaded.kubeconfig");
         await download.SaveAsAsync(path);
         Assert.DoesNotContain("apiserver.cluster.local:6443", await File.ReadAllTextAsync(path), StringComparison.Ordinal);

@@ -20,12 +20,17 @@ public sealed class FakeBackupStore(FakeClusterStore? clusters = null) : IBackup
 
     public Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken) => Task.FromResult(RecoveryKey);
 
+    public Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(RecoveryKey is null ? null : new RecoveryKeyFacts(Core.Backups.RecoveryKey.Fingerprint(RecoveryKey), null));
+
     public Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken) =>
         Task.FromResult(RecoveryKey = key);
 
     public Task<IReadOnlyList<Backup>> ListAsync(Guid? clusterId, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<Backup>>([
-            .. Backups.Values.Select(b => b.Backup).Where(b => clusterId is null || b.ClusterId == clusterId),
+            .. Backups
+                .Values.Select(b => b.Backup with { KeyFingerprint = Core.Backups.RecoveryKey.Fingerprint(b.Key) })
+                .Where(b => clusterId is null || b.ClusterId == clusterId),
         ]);
 
     public Task<(Backup Backup, string Key)?> OpenAsync(Guid id, CancellationToken cancellationToken) =>

@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Tests.Fakes;
 
@@ -90,6 +91,21 @@ public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi
         _ = schedulable ? Cordoned.Remove(node) : Cordoned.Add(node);
         Changes.Add($"{node} {(schedulable ? "schedulable" : "cordoned")}");
         return Task.CompletedTask;
+    }
+
+    /// <summary>The personal kubeconfigs that have a binding.</summary>
+    public ConcurrentDictionary<Guid, PersonalKubeconfig> Bindings { get; } = new();
+
+    public Task BindAsync(Cluster cluster, PersonalKubeconfig kubeconfig, CancellationToken cancellationToken)
+    {
+        Answer(cluster);
+        return Task.FromResult(Bindings[kubeconfig.Id] = kubeconfig);
+    }
+
+    public Task UnbindAsync(Cluster cluster, IReadOnlyList<Guid> ids, CancellationToken cancellationToken)
+    {
+        Answer(cluster);
+        return Task.FromResult(ids.Count(id => Bindings.TryRemove(id, out _)));
     }
 
     public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken) =>

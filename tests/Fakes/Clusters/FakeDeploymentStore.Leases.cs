@@ -24,6 +24,13 @@ public sealed partial class FakeDeploymentStore
         return Task.CompletedTask;
     }
 
+    public Task BeginAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken)
+    {
+        Require(lease);
+        clusters?.Clusters.Find(c => c.Id == lease.ClusterId)?.Begin(spec, neededPackageId);
+        return Task.CompletedTask;
+    }
+
     public Task ReachAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken)
     {
         Require(lease);

@@ -1,9 +1,14 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Infrastructure.Clusters;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Tests.Persistence;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
 
 namespace ClusterPanel.Infrastructure.Tests.Identity;
 
@@ -266,6 +271,64 @@ public abstract class AccessTests(IDatabases databases) : DatabaseTests(database
         );
         await requests.ForgetAsync(igor.Id, "k", Stop);
         Assert.Null(await requests.BeginAsync(igor.Id, "k", "other", Stop));
+    }
+
+    [Theory]
+    [InlineData("block", true)]
+    [InlineData("demote", true)]
+    [InlineData("delete", true)]
+    [InlineData("password", true)]
+    [InlineData("sign-out", true)]
+    [InlineData("promote", false)]
+    public async Task Kubeconfigs_AfterEachChangeOfTheirAccount_LoseTheirBindingsOnceTheClusterResponds(string change, bool areRevoked)
+    {
+        var (root, igor) = (await AddAsync("root", Role.Administrator), await AddAsync("igor", Role.Operator));
+        var (cluster, _) = await Panel.AddClusterAsync();
+        var (store, api, time) = (Panel.Get<IKubeconfigStore>(), new FakeClusterApi(), new FakeTimeProvider(DateTimeOffset.UtcNow));
+        foreach (var (account, days) in new[] { (root, 1), (igor, 1), (root, -1) })
+        {
+            var kubeconfig = new PersonalKubeconfig
+            {
+                ClusterId = cluster.Id,
+                UserId = account.Id,
+                UserName = account.Name,
+                Role = KubernetesRole.Edit,
+                ExpiresAt = time.GetUtcNow().AddDays(days),
+            };
+            await api.BindAsync(cluster, kubeconfig, Stop);
+            await store.AddAsync(kubeconfig, TestPanel.Seeded, Stop);
+        }
+
+        using var worker = new KubeconfigRevocation(
+            store,
+            new(store, Panel.Clusters, api),
+            time,
+            NullLogger<KubeconfigRevocation>.Instance
+        );
+        await (
+            change switch
+            {
+                "block" => Accounts.ChangeAsync(igor.Id, Role.Operator, true, TestPanel.Seeded, Stop),
+                "demote" => Accounts.ChangeAsync(igor.Id, Role.Viewer, false, TestPanel.Seeded, Stop),
+                "promote" => Accounts.ChangeAsync(igor.Id, Role.Administrator, false, TestPanel.Seeded, Stop),
+                "password" => Accounts.SetPasswordAsync(igor.Id, "another long password", revokeTokens: true, TestPanel.Seeded, Stop),
+                "sign-out" => Accounts.SignOutEverywhereAsync(igor.Id, TestPanel.Seeded, Stop),
+                _ => Accounts.DeleteAsync(igor.Id, TestPanel.Seeded, Stop),
+            }
+        );
+
+        (var running, api.Running) = (api.Running, null);
+        await await worker.TickAsync(Stop);
+        Assert.Equal(
+            areRevoked ? 1 : 0,
+            (await store.ListAsync(cluster.Id, Stop)).Count(k => k is { RevokedAt: not null, UnboundAt: null })
+        );
+
+        api.Running = running;
+        time.Advance(TimeSpan.FromSeconds(10));
+        await await worker.TickAsync(Stop);
+        Assert.Equal(areRevoked ? ["root"] : ["igor", "root"], api.Bindings.Values.Select(k => k.UserName).Order());
+        Assert.Equal([false, areRevoked], (await store.ListAsync(cluster.Id, Stop)).Select(k => k.UnboundAt is not null).Order());
     }
 
     private async Task<UserAccount> AddAsync(string name, Role role)

@@ -138,6 +138,11 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["DELETE /backups/{id:guid}"] = Role.Administrator,
         ["POST /backups/import"] = Role.Administrator,
         ["POST /backups/recovery-key"] = Role.Administrator,
+        ["GET /backups/recovery-key"] = Role.Viewer,
+        ["POST /backups/recovery-key/test"] = Role.Administrator,
+        ["GET /clusters/{id:guid}/kubeconfigs"] = Role.Viewer,
+        ["POST /clusters/{id:guid}/kubeconfigs"] = Role.Operator,
+        ["DELETE /clusters/{id:guid}/kubeconfigs/{kubeconfigId:guid}"] = Role.Operator,
         ["GET /backups/schedule"] = Role.Viewer,
         ["PUT /backups/schedule"] = Role.Administrator,
         ["GET /backups/targets"] = Role.Viewer,
@@ -203,6 +208,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
                     .Replace("{id:guid}", Id, StringComparison.Ordinal)
                     .Replace("{id}", Id, StringComparison.Ordinal)
                     .Replace("{packageId:guid}", Id, StringComparison.Ordinal)
+                    .Replace("{kubeconfigId:guid}", Id, StringComparison.Ordinal)
                     .Replace("{name}", "h1", StringComparison.Ordinal);
                 var body = words[0] is "POST" or "PUT" ? new { } : null;
 

@@ -60,6 +60,11 @@ internal static class BadBackups
             .. Each(Import, "file", "null", "'../master.key'", "'/etc/passwd'", "'.hidden'"),
             .. Each(Import, "recoveryKey", "null", "'canary'"),
             .. Each(ApiRequest.Post("/clusters/{prod}/restore?dryRun=true"), "backup", "null", "'{package}'"),
+            .. Each(ApiRequest.Post("/backups/recovery-key/test"), "recoveryKey", "''", "'a canary'"),
+            .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "role", "'admin'", "''"),
+            .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "days", "0", "3651"),
+            .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "server", "'evil.example'"),
+            new ApiRequest("DELETE", "/clusters/{prod}/kubeconfigs/{package}").Refused("revoke: no such kubeconfig", 404),
             ApiRequest.Get("/backups/{package}/file").Refused("download: no such backup", 404),
         ];
 

@@ -26,6 +26,8 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
         WriteIndented = true,
     };
 
+    public MasterInBackup Master => new(Files);
+
     public static string NameOf(ClusterSecret secret) => $"secrets/{secret.Id}";
 
     public static string NameOnMaster(string path) => $"master/{path.TrimStart('/')}";

@@ -19,6 +19,12 @@ internal sealed record BackupManifest(Guid Id, Guid ClusterId, DateTimeOffset Ta
     /// <summary>The master's file with the keys that encrypt Secrets, or null.</summary>
     public string? EncryptionFile { get; init; }
 
+    /// <summary>
+    /// When each node that has responded had joined, by its name and its own clock. A node with the same value has not joined again since.
+    /// Null in backups of earlier versions, which have only those of the owner's files that lie in kubeadm's folders.
+    /// </summary>
+    public IReadOnlyDictionary<string, long>? Joins { get; init; }
+
     /// <summary>The spec with the IDs and names that its hosts have in an inventory, which can be that of another panel.</summary>
     public ClusterSpec SpecIn(IReadOnlyList<Host> inventory) =>
         Spec with

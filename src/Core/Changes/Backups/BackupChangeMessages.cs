@@ -62,4 +62,16 @@ internal static class BackupChangeMessages
     public static Message WorkersUnreached(Message workers) => Texts.Get([workers]);
 
     public static Message PackageNeeded(IEnumerable<string> clusters, string version) => Texts.Get([clusters, version]);
+
+    public static Message RestoreOutdated => Texts.Get();
+
+    public static Message DataStays(Message masters) => Texts.Get([masters, Steps.StopForRestore.OnlyCopy]);
+
+    public static Message FilesOfBackup(IEnumerable<string> paths) => Texts.Get([string.Join(", ", paths)]);
+
+    public static Message PathMissing(string master, string path) => Texts.Get([master, path]);
+
+    public static Message OlderKeyMissing(string master, string key) => Texts.Get([master, key]);
+
+    public static Message AcceptMissingKey(string name) => Texts.Get([name]);
 }

@@ -41,7 +41,7 @@ public sealed class BackupScheduler(BackupVault vault, IDeploymentStore deployme
         foreach (var own in (await vault.Store.ListAsync(null, cancellationToken)).GroupBy(b => b.ClusterId))
         {
             var expired = (await vault.Store.GetScheduleAsync(own.Key, cancellationToken)).Expired(own, vault.Time.GetUtcNow()).ToList();
-            if (expired.Count == 0 || await IsRestoringAsync(deployments, own.Key, cancellationToken))
+            if (expired.Count == 0 || await deployments.IsRestoringAsync(own.Key, cancellationToken))
             {
                 continue;
             }
@@ -61,9 +61,4 @@ public sealed class BackupScheduler(BackupVault vault, IDeploymentStore deployme
 
         return failed.Values;
     }
-
-    /// <summary>True while a restore runs or can be resumed. It needs its backup, and so does whoever wants to undo it.</summary>
-    internal static async Task<bool> IsRestoringAsync(IDeploymentStore deployments, Guid clusterId, CancellationToken cancellationToken) =>
-        await deployments.FindCurrentAsync(clusterId, cancellationToken)
-            is { Kind: DeploymentKind.Restore, Status: not DeploymentStatus.Succeeded };
 }

@@ -22,6 +22,27 @@ public sealed class BackupService(
         return await vault.Store.HasRecoveryKeyAsync(cancellationToken);
     }
 
+    /// <summary>The fingerprint and date of the recovery key, or null if there is none.</summary>
+    public async Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        return await vault.Store.DescribeRecoveryKeyAsync(cancellationToken);
+    }
+
+    /// <summary>Tests somebody's copy of a recovery key: whether new backups need it, and how many of the existing ones it opens.</summary>
+    /// <exception cref="InvalidInputException">The text is no recovery key.</exception>
+    public async Task<(string Fingerprint, bool IsCurrent, int Opened, int Backups)> TestRecoveryKeyAsync(
+        string? typed,
+        CancellationToken cancellationToken
+    )
+    {
+        await access.RequireAsync(Role.Administrator, cancellationToken);
+        var key = RecoveryKey.Read(typed) ?? throw new InvalidInputException("recoveryKey", BackupMessages.RecoveryKeyInvalid);
+        var (fingerprint, backups) = (RecoveryKey.Fingerprint(key), await ListAsync(null, cancellationToken));
+        var isCurrent = key == await vault.Store.OpenRecoveryKeyAsync(cancellationToken);
+        return (fingerprint, isCurrent, backups.Count(b => b.KeyFingerprint == fingerprint), backups.Count);
+    }
+
     /// <summary>Creates the key of all future backups. It cannot be read again.</summary>
     public async Task<string> CreateRecoveryKeyAsync(CancellationToken cancellationToken)
     {
@@ -83,7 +104,7 @@ public sealed class BackupService(
             return;
         }
 
-        if (await BackupScheduler.IsRestoringAsync(deployments, backup.ClusterId, cancellationToken))
+        if (await deployments.IsRestoringAsync(backup.ClusterId, cancellationToken))
         {
             throw new ConflictException(BackupChangeMessages.NeededByRestore(backup.Name));
         }

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Backups;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 
@@ -6,10 +8,19 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>What a restore must know about a host to tell whether a backup knows it as it is.</summary>
 /// <param name="Owner">The panel and the cluster in its mark, or nothing.</param>
 /// <param name="Kubelet">The version of its kubelet. Null if the host is no node.</param>
+/// <param name="Join">What <see cref="BackupManifest.Joins"/> has for it, unless it has joined again since.</param>
 /// <param name="Age">How long it has been a node.</param>
-internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion? Kubelet, TimeSpan Age)
+internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion? Kubelet, long Join, TimeSpan Age)
 {
     public static string Script { get; } = ShellScript.Text("node-since");
+
+    /// <summary>True if it is the very node that a backup knows. Its age decides only if the backup has not seen it.</summary>
+    /// <param name="backup">The backup.</param>
+    /// <param name="node">The node.</param>
+    /// <param name="before">A moment before the host was read.</param>
+    public bool IsIn(BackupManifest backup, ClusterMember node, DateTimeOffset before) =>
+        Kubelet == backup.Spec.Version
+        && (backup.Joins is { } joins && joins.TryGetValue(node.NodeName, out var join) ? join == Join : Age >= before - backup.TakenAt);
 
     public static NodeSince Parse(string output)
     {
@@ -17,6 +28,7 @@ internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion?
         return new(
             HostAnswer.Text("owner", lines["owner"].FirstOrDefault("").Trim(), 100).Split(' ', StringSplitOptions.RemoveEmptyEntries),
             KubernetesVersion.TryParse(lines["kubelet"].FirstOrDefault(""), out var version) ? version : null,
+            HostAnswer.Number("joined", lines["joined"].FirstOrDefault("0"), 0, long.MaxValue),
             TimeSpan.FromSeconds(HostAnswer.Number("age", lines["age"].FirstOrDefault("0"), 0, uint.MaxValue))
         );
     }

@@ -15,6 +15,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     /// <summary>The risk that users accept to take nodes over from another panel.</summary>
     public const string TakeOver = "take-over";
 
+    private const int MostNamed = 50;
+
     public override Message? Confirms => BackupChangeMessages.Restoring;
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken)
@@ -30,9 +32,10 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var archive = await services.Backups.ReadArchiveAsync(backup.Id, null, cancellationToken);
         var (present, then) = (cluster.Spec, archive.Manifest.SpecIn(await services.Backups.Hosts.ListAsync(cancellationToken)));
         var reading = services.Health.ReadAsync(cluster, null, cancellationToken);
+        var before = services.Backups.Time.GetUtcNow();
         var found = await ReadNodesAsync(present, cancellationToken);
         var health = await reading;
-        var nodes = Sort(cluster, change, found, then, services.Backups.Time.GetUtcNow() - backup.TakenAt) with
+        var nodes = Sort(cluster, change, found, n => IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
         {
             WithQuorum = health is { HasQuorum: true, ForeignEtcd: null }
                 ? BackUpClusterPlanner.WithQuorum(present, [.. health.Etcd.Select(e => e.Member)])
@@ -54,31 +57,48 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             )
             .ToList();
         var leaving = change.MasterHostIds.Count > 0 ? present.ControlPlane.Union(lost).ToList() : lost;
-        if (nodes.Kept.Masters().Count > 0)
+        var builds = nodes.Kept.Masters().Count == 0;
+        if (!builds || nodes.WithQuorum is not null)
         {
-            present = await BackUpClusterPlanner.WithEditsAsync(
-                services,
-                change,
-                present with
-                {
-                    Version = then.Version,
-                },
-                cancellationToken
-            );
+            // Kept masters have the backup's version, whatever the record says. The backup that undoes the restore needs the edits too.
+            var running = builds ? present : present with { Version = then.Version };
+            present = await BackUpClusterPlanner.WithEditsAsync(services, change, running, cancellationToken);
         }
 
         var remaining = LeavingMembers.Without(present, leaving, [.. lost.Select(m => m.HostId)]);
         var input = await InputAsync(
             change,
-            await SettingsAsync(remaining, archive, then, nodes, cancellationToken),
+            await SettingsAsync(change, remaining, archive, then, nodes, cancellationToken),
             nodes,
             cancellationToken
         );
         nodes = nodes with { Added = [.. input.Spec.Members.Except(present.Members)] };
+        await ThrowIfPathMissingAsync(input.Spec, nodes, builds ? archive.Master : null, cancellationToken);
+        var files = archive.Master.OwnerFiles.Select(f => f.Path).Except(SettingFiles.Paths(input.Spec)).ToList();
         return RestorePlan.Build(input, present, backup, then, nodes) with
         {
-            Warning = RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
+            Warning = ChangesMessages.Together(
+                RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
+                builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MostNamed)) : null
+            ),
         };
+    }
+
+    // A host that joins again keeps its files. Earlier backups lack those outside of kubeadm's folders, and none has a socket.
+    private async Task ThrowIfPathMissingAsync(ClusterSpec spec, RestoredNodes nodes, MasterInBackup? backup, CancellationToken stop)
+    {
+        var needed = spec
+            .ControlPlane.Except(nodes.Kept)
+            .ToDictionary(
+                m => m,
+                m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).Where(p => backup?.Brings(p) != true).ToList()
+            );
+        if (await NewPaths.FindMissingAsync(needed, services.Health, stop) is [_, ..] missing)
+        {
+            throw new ConflictException(
+                Message.Join(" ", missing.Select(m => BackupChangeMessages.PathMissing(m.Master.HostName, m.Path)))
+            );
+        }
     }
 
     private static bool IsIn(ClusterSpec then, ClusterMember node) =>
@@ -101,8 +121,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         Cluster cluster,
         RestoreCluster change,
         Dictionary<ClusterMember, NodeSince> found,
-        ClusterSpec then,
-        TimeSpan age
+        Func<ClusterMember, bool> isUnchanged
     )
     {
         if (found.FirstOrDefault(f => f.Value.Owner is [_, var other] && other != cluster.Id.ToString()).Key is { } taken)
@@ -117,10 +136,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             throw new ConflictException(risk.What + " " + BackupChangeMessages.AcceptTakeOver(TakeOver)) { Risks = [risk] };
         }
 
-        var kept = found
-            .Keys.Where(n => IsIn(then, n) && found[n].Kubelet == then.Version && found[n].Age > age)
-            .Where(n => n.Role == NodeRole.Worker || change.MasterHostIds.Count == 0)
-            .ToList();
+        var kept = found.Keys.Where(isUnchanged).Where(n => n.Role == NodeRole.Worker || change.MasterHostIds.Count == 0).ToList();
         return new()
         {
             Kept = kept,
@@ -146,6 +162,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
 
     // Kept masters have the present settings in their files. Built ones get those of the backup, which suit its version and its Secrets.
     private async Task<ClusterSpec> SettingsAsync(
+        RestoreCluster change,
         ClusterSpec present,
         BackupArchive archive,
         ClusterSpec then,
@@ -156,15 +173,16 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var (path, kept) = (archive.Manifest.EncryptionFile, nodes.Kept.Masters());
         if (kept.Count > 0)
         {
-            await services.Encryption.ThrowUnlessReadableAsync(kept, path is null ? null : archive.OnMaster(path), cancellationToken);
+            await services.Encryption.ThrowUnlessReadableAsync(
+                kept,
+                path is null ? null : archive.OnMaster(path),
+                change,
+                cancellationToken
+            );
             return present with { Members = [.. kept, .. present.Members.Except(kept)], HasKeptMasters = false };
         }
 
-        if (path is not null && then.ControlPlane.All(m => EncryptionSettings.PathOn(m, then) != path))
-        {
-            throw new ConflictException(BackupChangeMessages.EncryptionNotInSettings(path));
-        }
-
+        then = MasterInBackup.Settings(then, path) ?? throw new ConflictException(BackupChangeMessages.EncryptionNotInSettings(path!));
         return archive.WithSecrets(then) with
         {
             Members = present.Members,

@@ -18,6 +18,7 @@ internal static class RestoreWarnings
         ChangesMessages.Together(
             BackupChangeMessages.LaterWritesLost(backup.TakenAt.ToUniversalTime()),
             nodes.WithQuorum is not null ? BackupChangeMessages.UndoneByBackup : About(nodes.Stopped, BackupChangeMessages.UndoneByHand),
+            nodes is { WithQuorum: not null, KeepsDataApart: true } ? About(nodes.Stopped, BackupChangeMessages.DataStays) : null,
             backup.VerifiedAt is null ? BackupChangeMessages.NotVerified : null,
             after.Version == before.Version
                 ? null

@@ -17,9 +17,6 @@ public sealed class ClusterService(
     TimeProvider time
 )
 {
-    /// <summary>The action for which the password must be entered again.</summary>
-    public static Message KubeconfigAct => ChangesMessages.DownloadingKubeconfig;
-
     // Longer than the 30 s after which a read over SSH stops.
     private static readonly TimeSpan FirstReadTimeout = TimeSpan.FromSeconds(40);
 
@@ -164,45 +161,6 @@ public sealed class ClusterService(
         }
 
         await store.GiveUpHostAsync(id, hostId, actor.Did("host.give-up", ChangesMessages.AuditedHost(host, cluster)), cancellationToken);
-    }
-
-    /// <summary>
-    /// The addresses that a kubeconfig can use. The API server's certificate contains them, and users can reach them without an entry in a
-    /// hosts file. Masters in the order in which they joined, then additional names.
-    /// </summary>
-    public static IReadOnlyList<string> KubeconfigServers(Cluster cluster) =>
-        [.. cluster.Spec.ControlPlane.Select(m => m.Address), .. cluster.Spec.ExtraSans];
-
-    /// <summary>The admin kubeconfig for one of the <see cref="KubeconfigServers"/>.</summary>
-    /// <exception cref="InvalidInputException">The address is not one of them.</exception>
-    /// <exception cref="ConflictException">The cluster has no kubeconfig yet, or one that cannot be used.</exception>
-    public async Task<string> KubeconfigAsync(Cluster cluster, string server, CancellationToken cancellationToken)
-    {
-        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (!KubeconfigServers(cluster).Contains(server))
-        {
-            throw new InvalidInputException("server", ChangesMessages.ServerNotInCertificate(server, KubeconfigServers(cluster)));
-        }
-
-        var kubeconfig = await store.OpenKubeconfigAsync(cluster.Id, cancellationToken)
-            ?? throw new ConflictException(ChangesMessages.KubeconfigMissing(cluster));
-        await access.ConfirmAsync(actor, KubeconfigAct, cancellationToken);
-        await audit.AddAsync(actor.Did("kubeconfig.download", ChangesMessages.AuditedCluster(cluster), null, server), cancellationToken);
-        return kubeconfig.Text(server, cluster.Spec.ApiServerPort);
-    }
-
-    /// <summary>
-    /// Discards the stored admin kubeconfig after the cluster's CA was replaced on purpose. Its CA is the one that masters must have. The
-    /// next renewal of <c>admin.conf</c> stores the new one. Until then the panel cannot use the cluster's API.
-    /// </summary>
-    /// <exception cref="ConflictException">The cluster no longer exists or is not ready.</exception>
-    public async Task ForgetKubeconfigAsync(Guid id, CancellationToken cancellationToken)
-    {
-        var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        var cluster = await store.RequireAsync(id, cancellationToken);
-        cluster.ThrowUnlessReady();
-        await audit.AddAsync(actor.Did("kubeconfig.forget", ChangesMessages.AuditedCluster(cluster)), cancellationToken);
-        await store.DropKubeconfigAsync(id, cancellationToken);
     }
 
     /// <summary>Removes a cluster from the panel. Its hosts stay as they are.</summary>

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -11,13 +12,20 @@ internal static class OwnerFiles
     private const int MostNamed = 50;
     private const int LongestPath = 300;
 
-    public static string Script { get; } = ShellScript.Text("owner-files", ("MOST", 1000));
+    public static string Script(bool rejoins) => ShellScript.Text("owner-files", ("REJOINS", rejoins ? "yes" : "''"));
 
     /// <summary>A warning that names these files, or null if there are none.</summary>
     public static async Task<Message?> WarningAsync(Plan plan, HostsHealthService health, CancellationToken cancellationToken)
     {
         var cleaned = plan.Stages.Where(s => s.Effect == StageEffect.CleansHost).SelectMany(s => s.Hosts).Select(h => h.Member);
-        var hosts = await health.RunAsync(cleaned, OwnerFilesMessages.ListOwnerFiles, _ => Script, Parse, cancellationToken);
+        var carrying = plan.Stages.Where(s => s.Step == new SetOwnerFilesAside().Key).ToList();
+        var hosts = await health.RunAsync(
+            cleaned,
+            OwnerFilesMessages.ListOwnerFiles,
+            host => Script(carrying.Exists(s => s.Includes(host))),
+            Parse,
+            cancellationToken
+        );
         var unread = hosts.Where(h => h.Answer is null).Select(h => h.Member).ToList();
         return ChangesMessages.Together([
             .. Sentences("deleted", OwnerFilesMessages.OwnerFilesDeleted),

@@ -14,6 +14,9 @@ namespace ClusterPanel.Core.Changes;
 /// </summary>
 internal sealed class EncryptionGuard(HostsHealthService health, SettingSecrets secrets)
 {
+    /// <summary>The risk that users accept to restore data whose older encryption key is gone.</summary>
+    public const string OlderKey = "older-encryption-key";
+
     /// <summary>Adds what leads from the masters' present encryption to the wanted one, wherever an earlier change has stopped.</summary>
     public async Task<SettingsChange> CompleteAsync(Guid clusterId, SettingsChange change, CancellationToken cancellationToken)
     {
@@ -92,18 +95,31 @@ internal sealed class EncryptionGuard(HostsHealthService health, SettingSecrets 
     }
 
     /// <summary>Checks that masters can read what was written with an earlier encryption configuration.</summary>
-    /// <param name="masters">The masters. One that a restore has stopped was checked by that restore.</param>
+    /// <param name="masters">The masters.</param>
     /// <param name="earlier">The earlier configuration, or null if there was none.</param>
+    /// <param name="change">The request, which can accept the loss of older keys.</param>
     /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">A master lacks a key.</exception>
-    public async Task ThrowUnlessReadableAsync(IReadOnlyList<ClusterMember> masters, string? earlier, CancellationToken cancellationToken)
+    public async Task ThrowUnlessReadableAsync(
+        IReadOnlyList<ClusterMember> masters,
+        string? earlier,
+        ClusterChange change,
+        CancellationToken cancellationToken
+    )
     {
         var needed = EncryptionKeys.Read(earlier ?? "") ?? EncryptionKeys.None;
         foreach (var (master, path) in (await ReadPathsAsync(masters, cancellationToken)).Paths)
         {
-            if (Keys(master, path, await ReadFileAsync(master, path, cancellationToken)).FirstMissing(needed) is { } key)
+            var keys = Keys(master, path, await ReadFileAsync(master, path, cancellationToken));
+            if (keys.FirstMissing(needed) is { } key)
             {
                 throw new ConflictException(BackupChangeMessages.KeyOfBackupMissing(master.HostName, InputText.Shown(key)));
+            }
+
+            if (!change.Accepted.Contains(OlderKey) && keys.FirstMissing(needed, withOlder: true) is { } older)
+            {
+                var risk = new Risk(OlderKey, BackupChangeMessages.OlderKeyMissing(master.HostName, InputText.Shown(older)));
+                throw new ConflictException(risk.What + " " + BackupChangeMessages.AcceptMissingKey(OlderKey)) { Risks = [risk] };
             }
         }
     }

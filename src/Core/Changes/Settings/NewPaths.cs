@@ -16,6 +16,19 @@ internal static class NewPaths
             .Unseen(after, after.Version)
             .ExceptBy(ComponentPaths.Unseen(before, before.Version).Select(m => m.English), m => m.English);
         var needed = after.ControlPlane.ToDictionary(m => m, m => Needed(after, m).Except(Needed(before, m)).ToList());
+        var missing = (await FindMissingAsync(needed, health, cancellationToken)).Select(m =>
+            FileMessages.PathMissing(m.Master.HostName, m.Path)
+        );
+        InvalidInputException.ThrowIfAny([.. unseen.Concat(missing).Select(m => new FieldError(OwnConfiguration.Field, m))]);
+    }
+
+    /// <summary>Those of each master's paths that it does not have, as far as it responds.</summary>
+    public static async Task<List<(ClusterMember Master, string Path)>> FindMissingAsync(
+        Dictionary<ClusterMember, List<string>> needed,
+        HostsHealthService health,
+        CancellationToken cancellationToken
+    )
+    {
         var answers = await health.RunAsync(
             needed.Keys.Where(m => needed[m].Count > 0),
             PreflightMessages.FindMountedPaths,
@@ -23,8 +36,7 @@ internal static class NewPaths
             (master, result) => MountedPathsScript.Parse(needed[master], result),
             cancellationToken
         );
-        var missing = answers.SelectMany(a => a.Answer ?? [], (a, path) => FileMessages.PathMissing(a.Member.HostName, path));
-        InvalidInputException.ThrowIfAny([.. unseen.Concat(missing).Select(m => new FieldError(OwnConfiguration.Field, m))]);
+        return [.. answers.SelectMany(a => a.Answer ?? [], (a, path) => (a.Member, path))];
     }
 
     private static IEnumerable<string> Needed(ClusterSpec spec, ClusterMember master) =>

@@ -33,6 +33,11 @@ public interface IDeploymentLeases
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
     Task UpdateAttemptAsync(Lease lease, Attempt attempt, CancellationToken cancellationToken);
 
+    /// <summary>Stores that the deployment begins to change its cluster (<see cref="Cluster.Begin"/>).</summary>
+    /// <exception cref="ConflictException">A new member or the package has become unavailable while the deployment was stopped.</exception>
+    /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
+    Task BeginAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken);
+
     /// <summary>Stores a state that the cluster has reached while the deployment continues.</summary>
     /// <param name="lease">The lease.</param>
     /// <param name="spec">The cluster's current spec.</param>

@@ -17,6 +17,9 @@ public interface IStep
     /// <summary>How the step affects the host's membership.</summary>
     StageEffect Effect => StageEffect.None;
 
+    /// <summary>What the step means for the record of the cluster.</summary>
+    StepImpact Impact => StepImpact.Changes;
+
     /// <summary>
     /// Key of a check that this step relies on, or null. Hosts can change during a failure, stop or pause, so the host's last stage with
     /// that check then runs again first.

@@ -54,6 +54,10 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public DeploymentStart? Start { get; init; }
 
+    /// <summary>True if its start has needed the user's password. Whoever resumes it needs one too.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NeedsPassword { get; init; }
+
     /// <summary>The states that the cluster reaches before <see cref="Spec"/>, in order. Null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Milestone>? Milestones { get; init; }
@@ -65,13 +69,15 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     public Plan Accepting(IReadOnlyList<string> warnings) => this with { AcceptedWarnings = warnings.Count > 0 ? warnings : null };
 
     /// <summary>
-    /// SHA-256 of the plan in lowercase hexadecimal, without <see cref="AcceptedWarnings"/> and <see cref="Start"/>. It covers the keys and
+    /// SHA-256 of the plan in lowercase hexadecimal, without what only its start adds, such as <see cref="Start"/>. It covers the keys and
     /// arguments of messages, and not their wording.
     /// </summary>
     public string Hash() =>
         EarlierHash
         ?? Convert.ToHexStringLower(
-            SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(this with { AcceptedWarnings = null, Start = null }, HashOptions))
+            SHA256.HashData(
+                JsonSerializer.SerializeToUtf8Bytes(this with { AcceptedWarnings = null, Start = null, NeedsPassword = false }, HashOptions)
+            )
         );
 
     /// <summary>The secrets that are stored together with the plan, unless the cluster already has their IDs.</summary>

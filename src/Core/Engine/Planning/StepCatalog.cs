@@ -21,6 +21,9 @@ public sealed class StepCatalog(IEnumerable<IStep> steps, Func<Plan, Plan>? conv
     /// <summary>How the step with this key affects the membership of hosts. None if this version of the panel does not know it.</summary>
     public StageEffect EffectOf(string key) => _steps.GetValueOrDefault(key)?.Effect ?? StageEffect.None;
 
+    /// <summary>The <see cref="IStep.Impact"/> of a stage's step, also if this version of the panel does not know it.</summary>
+    public StepImpact ImpactOf(Stage stage) => _steps.GetValueOrDefault(stage.Step)?.Impact ?? StepImpact.Changes;
+
     /// <summary>The <see cref="IStep.ReliesOn"/> of the step with this key. Null if this version of the panel does not know it.</summary>
     public string? CheckOf(string key) => _steps.GetValueOrDefault(key)?.ReliesOn;
 

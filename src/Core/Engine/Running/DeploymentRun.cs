@@ -44,6 +44,8 @@ internal sealed class DeploymentRun
 
     public required BackupVault Backups { get; init; }
 
+    public required IKubeconfigStore Kubeconfigs { get; init; }
+
     public DateTimeOffset RequestedAt { get; init; }
 
     public required DeploymentLog Log { get; init; }

@@ -24,7 +24,8 @@ public sealed class DeploymentRunner(
     LogLimits logLimits,
     TimeProvider time,
     RsaKeys keys,
-    BackupVault backups
+    BackupVault backups,
+    IKubeconfigStore kubeconfigs
 )
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
@@ -111,6 +112,7 @@ public sealed class DeploymentRunner(
             Leases = leases,
             Clusters = clusters,
             Backups = backups,
+            Kubeconfigs = kubeconfigs,
             RequestedAt = (await store.FindAsync(lease.DeploymentId, stop))?.CreatedAt ?? default,
             Log = log,
             Sessions = pool,
@@ -137,7 +139,7 @@ public sealed class DeploymentRunner(
         }
 
         RepeatUndone(plan, run);
-        var reason = await RunStagesAsync(run, plan, reached, stop);
+        var reason = await RunStagesAsync(run, plan, new(run, plan, cluster.Spec, steps), reached, stop);
         if (requests.CanceledBy is { } by)
         {
             await EndAsync(lease, log, DeploymentStatus.Canceled, EngineMessages.DeploymentStopped(by, run.NotStopped), stop);
@@ -180,7 +182,7 @@ public sealed class DeploymentRunner(
     }
 
     // Returns the reason for a failure. Null if all stages succeeded, a user stopped the deployment, or it pauses.
-    private async Task<Message?> RunStagesAsync(DeploymentRun run, Plan plan, int reached, CancellationToken stop)
+    private async Task<Message?> RunStagesAsync(DeploymentRun run, Plan plan, RecordKeeper record, int reached, CancellationToken stop)
     {
         using var work = CancellationTokenSource.CreateLinkedTokenSource(stop);
         using var watched = CancellationTokenSource.CreateLinkedTokenSource(stop);
@@ -192,7 +194,9 @@ public sealed class DeploymentRunner(
                 foreach (var group in Groups(stages))
                 {
                     run.WhyPaused = WhyPauseBefore(group, plan, run);
-                    var reason = run.WhyPaused is null ? await new GroupRun(run, group, steps).RunAsync(work) : null;
+                    var reason = run.WhyPaused is null
+                        ? await record.BeforeAsync(group, stop) ?? await new GroupRun(run, group, steps).RunAsync(work)
+                        : null;
                     if (reason is not null || run.Requests.CanceledBy is not null)
                     {
                         await UndoAsync(run, plan, group[0], work);

@@ -94,6 +94,10 @@ public sealed class StepContext
         return content;
     }
 
+    /// <summary>The cluster's personal kubeconfigs that are valid now.</summary>
+    public async Task<IReadOnlyList<Pki.PersonalKubeconfig>> ListKubeconfigsAsync() =>
+        [.. (await _scope.Run.Kubeconfigs.ListAsync(_scope.Run.Lease.ClusterId, Stopped)).Where(k => k.IsValid(Time.GetUtcNow()))];
+
     /// <summary>Writes a message of the panel to the log.</summary>
     public ValueTask SayAsync(Message text) => _scope.SayAsync(text, Stopped);
 

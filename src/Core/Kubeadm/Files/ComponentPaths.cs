@@ -8,6 +8,8 @@ namespace ClusterPanel.Core.Kubeadm;
 /// <remarks>The settings' kubeadm configuration must have the form of <see cref="OwnConfiguration.Text"/>.</remarks>
 internal static partial class ComponentPaths
 {
+    private const int MostFollowed = 200;
+
     private static readonly string[] Certificates =
     [
         "/etc/kubernetes/pki",
@@ -19,7 +21,7 @@ internal static partial class ComponentPaths
         "/usr/local/share/ca-certificates",
     ];
 
-    private static IEnumerable<string> Components => ChangedComponents.All.Select(c => c.Name);
+    public static IEnumerable<string> Components => ChangedComponents.All.Select(c => c.Name);
 
     /// <summary>What kubeadm and the owner give a component: on one master, or with the patches of all.</summary>
     public static PodPaths Of(ClusterSettings settings, string component, ClusterMember? master = null)
@@ -71,12 +73,30 @@ internal static partial class ComponentPaths
 
     /// <summary>The master's files that flags name, and that neither kubeadm nor the settings bring.</summary>
     public static IEnumerable<string> Needed(ClusterSettings settings, ClusterMember? master = null) =>
-        Components
-            .Select(c => Of(settings, c, master))
-            .SelectMany(pod => Inputs(pod).Select(f => pod.OnHost(f.Path)))
-            .OfType<string>()
-            .Where(p => !IsBrought(settings, p))
-            .Distinct();
+        Components.SelectMany(c => ReadBy(Of(settings, c, master))).Where(p => !IsBrought(settings, p)).Distinct();
+
+    /// <summary>The master's files that the flags of a pod name.</summary>
+    public static IEnumerable<string> ReadBy(PodPaths pod) => Inputs(pod).Select(f => pod.OnHost(f.Path)).OfType<string>();
+
+    /// <summary>The master's paths that those files name in turn, as a webhook's kubeconfig does. Some can be no paths at all.</summary>
+    /// <param name="pod">The pod.</param>
+    /// <param name="read">Returns the text of a master's file, or null.</param>
+    public static IEnumerable<string> NamedInFilesOf(PodPaths pod, Func<string, string?> read)
+    {
+        List<string> paths = [.. Inputs(pod).Select(f => f.Path).Distinct()];
+        for (var i = 0; i < Math.Min(paths.Count, MostFollowed); i++)
+        {
+            var text = pod.OnHost(paths[i]) is { } path && !MasterFileRules.IsKubeadms(path) ? read(path) : null;
+            var named =
+                from node in PodPaths.Descendants(text is null ? null : FileDocument.Read(text))
+                from field in node.Fields ?? []
+                where PathField().IsMatch(field.Key) && field.Value.Value is { Length: > 0 and < 256 } value && InputText.IsPlain(value)
+                select Path.GetFullPath(field.Value.Value!, Path.GetDirectoryName(paths[i])!);
+            paths.AddRange([.. named.Except(paths)]);
+        }
+
+        return paths.Take(MostFollowed).Select(pod.OnHost).OfType<string>();
+    }
 
     /// <summary>The same, and the volumes that must exist.</summary>
     public static IEnumerable<string> NeededWithVolumes(
@@ -110,4 +130,7 @@ internal static partial class ComponentPaths
     // Other flags name what the component creates itself, or no file at all, as --etcd-prefix does.
     [GeneratedRegex(@"(?:(?<!^log.)file|filepath-\w+|config|key|certificate|authority)\z", RegexOptions.CultureInvariant)]
     private static partial Regex InputFlag();
+
+    [GeneratedRegex(@"(?:path|file|authority|cert|certificate|client-?key|bundle|kubeconfig)\z", RegexOptions.IgnoreCase)]
+    private static partial Regex PathField();
 }

@@ -49,12 +49,14 @@ internal sealed class EncryptionKeys
         return null;
     }
 
-    /// <summary>The name of a key that another server wrote with, and that this one cannot read with. Null if there is none.</summary>
-    public string? FirstMissing(EncryptionKeys writer) =>
+    /// <summary>The name of a key of another server that this one cannot read with. Null if there is none.</summary>
+    /// <param name="writer">The other server.</param>
+    /// <param name="withOlder">True to include the keys that it only read with. Some of its data can still have them.</param>
+    public string? FirstMissing(EncryptionKeys writer, bool withOlder = false) =>
         writer
             ._keys.Concat(_keys)
             .Select(k => k.Key)
-            .SelectMany(r => writer.For(r).Take(1).Except(For(r)))
+            .SelectMany(r => writer.For(r).Take(withOlder ? int.MaxValue : 1).Except(For(r)))
             .Select(k => k.Name)
             .FirstOrDefault();
 

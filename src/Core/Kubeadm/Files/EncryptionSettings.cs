@@ -45,6 +45,29 @@ internal static class EncryptionSettings
             ComponentPaths.Of(spec with { KubeadmConfiguration = EffectiveConfiguration.Of(spec) }, ChangedComponents.ApiServer, master)
         );
 
+    /// <summary>The spec whose API servers encrypt with this file of their master, unless a patch says otherwise.</summary>
+    public static ClusterSpec Using(ClusterSpec spec, string path)
+    {
+        if (spec.EncryptionKey is not null && path is Encrypting or Decrypting)
+        {
+            return spec with { EncryptsSecrets = path == Encrypting };
+        }
+
+        var documents = ConfigurationText.Read(spec.KubeadmConfiguration ?? "").ConvertAll(ConfigurationText.Quoted);
+        var cluster = EffectiveConfiguration.ClusterIn(documents);
+        cluster.Find("apiServer.extraArgs")?.Items?.RemoveAll(a => a.Find("name")?.Value == Flag);
+        EffectiveConfiguration.AddFlag(cluster, Flag, path);
+        if (ComponentPaths.Of(spec, ChangedComponents.ApiServer).OnHost(path) != path)
+        {
+            EffectiveConfiguration.Add(cluster, "apiServer", "extraVolumes", EffectiveConfiguration.FileVolume(path));
+        }
+
+        return spec with
+        {
+            KubeadmConfiguration = ConfigurationText.Write(documents),
+        };
+    }
+
     public static IEnumerable<FieldError> Check(ClusterSpec spec)
     {
         var paths = spec.ControlPlane.Select(m => PathOn(m, spec)).Distinct().ToList();

@@ -45,6 +45,6 @@ internal sealed record PodPaths(IReadOnlyList<(string Name, string Value)> Flags
 
     public bool Sees(string hostPath) => Mounts.Any(m => IsIn(hostPath, m.Host));
 
-    private static IEnumerable<ConfigurationNode> Descendants(ConfigurationNode? node) =>
+    public static IEnumerable<ConfigurationNode> Descendants(ConfigurationNode? node) =>
         node is null ? [] : (node.Fields?.Values.ToList() ?? node.Items ?? []).SelectMany(Descendants).Prepend(node);
 }

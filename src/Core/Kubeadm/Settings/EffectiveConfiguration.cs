@@ -16,17 +16,12 @@ internal static class EffectiveConfiguration
         }
 
         var documents = ConfigurationText.Read(spec.KubeadmConfiguration ?? "").ConvertAll(ConfigurationText.Quoted);
-        if (documents.Find(d => d.Find("kind")?.Value == ConfigurationFields.Cluster) is not { } cluster)
-        {
-            cluster = Map(("apiVersion", Text("kubeadm.k8s.io/v1beta4")), ("kind", Text(ConfigurationFields.Cluster)));
-            documents.Add(cluster);
-        }
-
+        var cluster = ClusterIn(documents);
         cluster.Add(Map(disabled.Select(a => (a.Field, Map(("disabled", Literal("true")))))));
         var own = cluster.Find("apiServer.extraArgs")?.Pairs.Select(f => f.Name).ToList() ?? [];
         foreach (var (name, value) in AuditSettings.Flags(spec.AuditLog).Concat(EncryptionSettings.Flags(spec)).ExceptBy(own, f => f.Name))
         {
-            cluster.Add(Map(("apiServer", Map(("extraArgs", List(Map(("name", Text(name)), ("value", Text(value)))))))));
+            AddFlag(cluster, name, value);
         }
 
         foreach (var (component, field) in ChangedComponents.All)
@@ -35,12 +30,33 @@ internal static class EffectiveConfiguration
             var taken = ComponentPaths.Of(spec, component).Mounts.Select(m => m.Inside.TrimEnd('/'));
             foreach (var volume in Volumes(spec, component).ExceptBy(taken, v => v.Find("mountPath")!.Value))
             {
-                cluster.Add(Map((field, Map(("extraVolumes", List(volume))))));
+                Add(cluster, field, "extraVolumes", volume);
             }
         }
 
         return ConfigurationText.Write(documents);
     }
+
+    /// <summary>The <c>ClusterConfiguration</c> among documents. It is added if they have none.</summary>
+    public static ConfigurationNode ClusterIn(List<ConfigurationNode> documents)
+    {
+        if (documents.Find(d => d.Find("kind")?.Value == ConfigurationFields.Cluster) is not { } cluster)
+        {
+            cluster = Map(("apiVersion", Text("kubeadm.k8s.io/v1beta4")), ("kind", Text(ConfigurationFields.Cluster)));
+            documents.Add(cluster);
+        }
+
+        return cluster;
+    }
+
+    /// <summary>Adds a flag of the API server.</summary>
+    public static void AddFlag(ConfigurationNode cluster, string name, string value) =>
+        Add(cluster, "apiServer", "extraArgs", Map(("name", Text(name)), ("value", Text(value))));
+
+    public static void Add(ConfigurationNode cluster, string component, string list, ConfigurationNode item) =>
+        cluster.Add(Map((component, Map((list, List(item))))));
+
+    public static ConfigurationNode FileVolume(string path) => Volume(SettingFiles.NameOf(path), path, "File", readOnly: true);
 
     private static IEnumerable<ConfigurationNode> Volumes(ClusterSpec spec, string component)
     {
@@ -57,7 +73,7 @@ internal static class EffectiveConfiguration
         // Not its folder, which can have the keys of others.
         foreach (var path in ComponentPaths.ToMount(spec, component))
         {
-            yield return Volume(SettingFiles.NameOf(path), path, "File", readOnly: true);
+            yield return FileVolume(path);
         }
     }
 

@@ -18,6 +18,7 @@ public sealed class DiagnosisService(
     ICredentialStore credentials,
     IClusterStore clusters,
     ClusterViews views,
+    SharedReadings shared,
     TimeProvider time
 )
 {
@@ -170,18 +171,22 @@ public sealed class DiagnosisService(
 
     private async Task<T> ReadAsync<T>(ClusterMember member, string script, Func<string, T> parse, CancellationToken cancellationToken)
     {
+        var result = await shared.RunAsync(member.HostId, script, () => RunAsync(member, script)).WaitAsync(cancellationToken);
+        return result.Succeeded
+            ? HostAnswer.Read(member.HostName, DiagnosisMessages.Answer, result.Output, parse)
+            : throw new CommandFailedException(member.HostName, DiagnosisMessages.Read, result.ExitCode, [result.LastLine]);
+    }
+
+    private async Task<CommandResult> RunAsync(ClusterMember member, string script)
+    {
         // The command's own timeout does not include the login.
         using var timeout = new CancellationTokenSource(Timeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            await using var session = await sessions.ConnectAsync(hosts, member, stop.Token);
-            var result = await session.RunAsync(new HostCommand(DiagnosisMessages.Read, script, Timeout), stop.Token);
-            return result.Succeeded
-                ? HostAnswer.Read(member.HostName, DiagnosisMessages.Answer, result.Output, parse)
-                : throw new CommandFailedException(member.HostName, DiagnosisMessages.Read, result.ExitCode, [result.LastLine]);
+            await using var session = await sessions.ConnectAsync(hosts, member, timeout.Token);
+            return await session.RunAsync(new HostCommand(DiagnosisMessages.Read, script, Timeout), timeout.Token);
         }
-        catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException e)
         {
             throw new HostUnreachableException(member.HostName, DiagnosisMessages.TimedOut(member.HostName, Timeout.TotalSeconds), e);
         }

@@ -37,15 +37,18 @@ public static class RestorePlan
         }
 
         plan.Then().Run(new PrepareRestoredData(), source).On(kept);
-        plan.Then().Run(new StopForRestore(), nodes.WithQuorum is null ? StopForRestore.OnlyCopy : null).On(nodes.Stopped);
+        plan.Then().Run(new StopForRestore(), nodes.KeepsDataApart ? StopForRestore.OnlyCopy : null).On(nodes.Stopped);
         if (built.Count > 0)
         {
             plan.Then().Renew(nodes.Cleaned, bare);
+            plan.Run(new WriteFilesOfBackup(), source).On(bare.Masters());
             plan.Run(new BuildMaster(), source).On(built);
             plan.Run(new PrepareRestoredData(), source).On(built);
         }
 
         (built.Count > 0 ? plan : plan.Then()).Run(new StartRestored()).On(starting).AtOnce(starting.Count);
+        // At once, and again at the end, because an admission webhook can refuse it until its pods run.
+        plan.Run(new BindKubeconfigs()).On(first).Optional();
         var started = plan.For(new PlanInput(input.ClusterId, spec with { Members = [.. starting, .. spec.Workers] }, null));
         started.Then().UpdateLoadBalancers(BackupPlanMessages.ListRestoredMasters).On(nodes.Kept.Workers()).Named("lists-of-restored");
         plan.Run(new RestartKubelet()).On(nodes.Kept.Workers()).Optional();
@@ -75,6 +78,7 @@ public static class RestorePlan
         plan.CompleteMasters(bare.Masters(), nodes.Kept);
         plan.Then().Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
         plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
+        plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
 
@@ -87,8 +91,11 @@ public static class RestorePlan
             return;
         }
 
+        var rejoining = bare.Intersect(cleaned).ToList();
+        plan.Run(new SetOwnerFilesAside()).On(rejoining);
         plan.Run(new CleanHost()).On(cleaned);
-        plan.Run(new ClaimHost()).On(bare.Intersect(cleaned));
+        plan.Run(new ClaimHost()).On(rejoining);
         plan.Prepare(bare);
+        plan.Run(new PutOwnerFilesBack()).On(rejoining);
     }
 }

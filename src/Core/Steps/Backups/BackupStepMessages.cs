@@ -13,8 +13,6 @@ internal static class BackupStepMessages
 
     public static Message ReadMasterFiles => Texts.Get();
 
-    public static Message EncryptionPath => Texts.Get();
-
     public static Message ReadSnapshot => Texts.Get();
 
     public static Message NumberOfPart => Texts.Get();
@@ -44,4 +42,10 @@ internal static class BackupStepMessages
     public static Message RemoveScratch => Texts.Get();
 
     public static Message BackupVerified(long objects, int kinds) => Texts.Get([objects, kinds]);
+
+    public static Message NamedPaths => Texts.Get();
+
+    public static Message ReadJoins => Texts.Get();
+
+    public static Message NotEnough => Texts.Get();
 }

@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using System.Formats.Tar;
 using System.Text;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
@@ -15,6 +17,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
 {
     private const string Name = "backup";
     private const string Snapshot = $"{HostDirectories.Root}/snapshots/{Name}.db";
+    private const int MostRounds = 5;
     private const long LargestSnapshot = 64L << 30;
 
     private static readonly ChangeCommand Save = new("snapshot");
@@ -22,11 +25,14 @@ internal sealed class SaveBackup : IStep<BackupRequest>
     private static readonly ReadCommand ReadManifest = new("manifest");
     private static readonly ReadCommand ReadFiles = new("files");
     private static readonly ReadCommand ReadPart = new("part");
+    private static readonly ReadCommand<long> ReadJoin = new("joined", line => HostAnswer.Number("joined", line, 0, long.MaxValue));
     private static readonly ChangeCommand Remove = new("remove");
 
     public string Key => "save-backup";
 
     public Message Title => BackupStepMessages.SaveBackupTitle;
+
+    public StepImpact Impact => StepImpact.Prepares;
 
     public BackupRequest DefaultArguments(PlanInput input) => new(BackupOrigin.Requested, input.Spec);
 
@@ -39,11 +45,8 @@ internal sealed class SaveBackup : IStep<BackupRequest>
             ),
             Size.Plan(BackupStepMessages.ReadSize, $"wc -c < {Snapshot}"),
             ReadManifest.Plan(FileMessages.ReadEncryption, EncryptionManifest.Script),
-            ReadFiles.Plan(
-                BackupStepMessages.ReadMasterFiles,
-                ShellScript.Text("pack-master-files"),
-                input: BackupStepMessages.EncryptionPath
-            ),
+            ReadFiles.Plan(BackupStepMessages.ReadMasterFiles, ShellScript.Text("pack-master-files"), input: BackupStepMessages.NamedPaths),
+            ReadJoin.Plan(BackupStepMessages.ReadJoins, ShellScript.Text("joined-at")),
             ReadPart.Plan(
                 BackupStepMessages.ReadSnapshot,
                 $"read -r part; dd if={Snapshot} bs={StreamTransfer.PartSize} skip=\"$part\" count=1",
@@ -80,14 +83,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
     {
         var ((origin, spec), host) = (context.Arguments<BackupRequest>(), context.Target.HostName);
         var encryption = EncryptionSettings.PathIn(EncryptionManifest.Parse(host, (await context.FetchAsync(ReadManifest)).Output));
-        var tar = (await context.FetchAsync(ReadFiles, input: Encoding.UTF8.GetBytes(encryption + "\n"))).RawOutput;
-        var files = HostAnswer.Read(host, "/etc/kubernetes", () =>
-            HostArchive
-                .Read(tar)
-                .Where(e => e.Data.Length > 0 && !e.Entry.Name.Split('/').Contains(".."))
-                .DistinctBy(e => e.Entry.Name)
-                .ToDictionary(e => BackupArchive.NameOnMaster(e.Entry.Name), e => e.Data)
-        );
+        var files = await FetchFilesAsync(context, spec, encryption);
         foreach (var secret in spec.Secrets())
         {
             files[BackupArchive.NameOf(secret)] = await context.OpenAsync(secret);
@@ -97,6 +93,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
         var manifest = new BackupManifest(context.DeploymentId, context.Input.ClusterId, takenAt, spec, [.. hosts])
         {
             EncryptionFile = encryption,
+            Joins = context.HasCommand(ReadJoin) ? await ReadJoinsAsync(context, spec) : null,
         };
         var archive = new BackupArchive(manifest, files);
         await ClusterCa.CheckAsync(context, context.Target, HostAnswer.Read(host, "/etc/kubernetes/pki", () => PkiOf(archive)));
@@ -112,6 +109,63 @@ internal sealed class SaveBackup : IStep<BackupRequest>
             },
             context.Stopped
         );
+    }
+
+    // The manifests name files, and these can name others.
+    private static async Task<Dictionary<string, byte[]>> FetchFilesAsync(StepContext context, ClusterSpec spec, string? encryption)
+    {
+        List<string> paths = [encryption ?? ""];
+        for (var round = 1; ; round++)
+        {
+            var tar = (await context.FetchAsync(ReadFiles, input: Encoding.UTF8.GetBytes(string.Join('\n', paths) + "\n"))).RawOutput;
+            var files = HostAnswer.Read(context.Target.HostName, "/etc/kubernetes", () => Unpack(tar));
+            var more = new MasterInBackup(files).Wanted(spec, context.Target).Except(paths).ToList();
+            if (more.Count == 0 || round == MostRounds)
+            {
+                return files;
+            }
+
+            paths.AddRange(more);
+        }
+    }
+
+    // tar stores a file that has two paths as a link the second time.
+    private static Dictionary<string, byte[]> Unpack(ReadOnlyMemory<byte> tar)
+    {
+        Dictionary<string, byte[]> files = [];
+        foreach (var (entry, data) in HostArchive.Read(tar).Where(e => !e.Entry.Name.Split('/').Contains("..")))
+        {
+            var content = entry.EntryType switch
+            {
+                TarEntryType.RegularFile or TarEntryType.V7RegularFile => data,
+                TarEntryType.HardLink => files.GetValueOrDefault(BackupArchive.NameOnMaster(entry.LinkName)),
+                _ => null,
+            };
+            _ = content is not null && files.TryAdd(BackupArchive.NameOnMaster(entry.Name), content);
+        }
+
+        return files;
+    }
+
+    private static async Task<IReadOnlyDictionary<string, long>> ReadJoinsAsync(StepContext context, ClusterSpec spec)
+    {
+        var joins = new ConcurrentDictionary<string, long>();
+        await Parallel.ForEachAsync(
+            spec.Members,
+            new ParallelOptions { MaxDegreeOfParallelism = 50, CancellationToken = context.Stopped },
+            async (node, _) =>
+            {
+                try
+                {
+                    joins[node.NodeName] = await context.ReadAsync(ReadJoin, node);
+                }
+                catch (HostException)
+                {
+                    // A node that is off must not prevent a backup.
+                }
+            }
+        );
+        return joins;
     }
 
     /// <summary>The CAs and the service account keys, as a joining master gets them.</summary>

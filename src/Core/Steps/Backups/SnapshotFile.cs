@@ -21,7 +21,7 @@ internal static class SnapshotFile
             BackupStepMessages.PartOfSnapshot
         );
 
-    public static Task SendAsync(StepContext context, Guid backupId) =>
+    public static Task<BackupArchive> SendAsync(StepContext context, Guid backupId) =>
         ReadAsync(context, backupId, (snapshot, length) => context.Transfer.SendAsync(Receive, snapshot, length));
 
     /// <summary>Reads the whole backup.</summary>

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -6,7 +7,7 @@ using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Reads the deployment's backup back from its target, and restores it into a scratch etcd on a master.</summary>
+/// <summary>Reads the deployment's backup back from its target, restores it into a scratch etcd, and checks its files.</summary>
 internal sealed class VerifyBackup : IStep
 {
     private const string Work = HostDirectories.Root + "/verify-backup";
@@ -19,6 +20,8 @@ internal sealed class VerifyBackup : IStep
     public string Key => "verify-backup";
 
     public Message Title => BackupStepMessages.VerifyBackupTitle;
+
+    public StepImpact Impact => StepImpact.Prepares;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
@@ -72,7 +75,7 @@ internal sealed class VerifyBackup : IStep
 
     private static async Task VerifyAsync(StepContext context)
     {
-        await SnapshotFile.SendAsync(context, context.DeploymentId);
+        var archive = await SnapshotFile.SendAsync(context, context.DeploymentId);
         await context.ForgetBackgroundAsync(Verify);
         await context.RunInBackgroundAsync(Verify);
         var result = await context.FetchAsync(ReadObjects);
@@ -82,6 +85,20 @@ internal sealed class VerifyBackup : IStep
             result.Redactor.Clean(result.Output),
             ParseObjects
         );
+        if (archive.Manifest.Joins is not null && archive.Master.WhyNotEnough(archive.Manifest, context.Target) is { } why)
+        {
+            var reason = BackupStepMessages.Failed(BackupStepMessages.NotEnough, why);
+
+            // A lost file can be the very reason for a restore, which this must not prevent.
+            if (await context.Backups.FindAsync(context.DeploymentId, context.Stopped) is not { Origin: BackupOrigin.BeforeRestore })
+            {
+                throw new BackupFailedException(context.Target.HostName, reason);
+            }
+
+            await context.SayAsync(reason);
+            return;
+        }
+
         await context.Backups.MarkVerifiedAsync(context.DeploymentId, objects, context.Stopped);
         await context.SayAsync(BackupStepMessages.BackupVerified(objects.Values.Sum(v => (long)v), objects.Count));
     }

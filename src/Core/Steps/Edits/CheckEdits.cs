@@ -22,6 +22,8 @@ internal sealed class CheckEdits : IStep<KnownEdits>
 
     public Message Title => EditMessages.CheckTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public KnownEdits DefaultArguments(PlanInput input) => new(input.Spec, [], IsUpgrade: false);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, KnownEdits arguments) =>

@@ -22,7 +22,7 @@ internal sealed class RelaxEtcdProbes : IStep
             EtcdCommands.PlanMembers,
             EtcdCommands.PlanAlarms,
             Probes.Plan(EtcdStepMessages.CheckProbes, EtcdText.Probes),
-            Relax.Plan(EtcdStepMessages.RelaxProbes, EtcdText.RelaxProbes),
+            Relax.Plan(EtcdStepMessages.RelaxProbes, EtcdText.RelaxProbes(target.Address, input.Spec.ApiServerPort), minutes: 12),
             ApiReady.Plan(input.Spec),
         ];
 

@@ -22,7 +22,11 @@ internal sealed class SetEtcdQuota : IStep
         [
             EtcdCommands.PlanMembers,
             HasQuota.Plan(EtcdStepMessages.CheckQuota, ShellScript.Text("etcd-quota-state", ("ARGUMENT", argument))),
-            SetQuota.Plan(EtcdStepMessages.WriteQuota(argument), EtcdText.SetQuota(argument)),
+            SetQuota.Plan(
+                EtcdStepMessages.WriteQuota(argument),
+                EtcdText.SetQuota(argument, target.Address, input.Spec.ApiServerPort),
+                minutes: 12
+            ),
         ];
     }
 

@@ -16,6 +16,8 @@ internal sealed class SnapshotEtcd : IStep
 
     public Message Title => EtcdStepMessages.SnapshotEtcdTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             ApiReady.Plan(input.Spec).OnAnyMaster(),

@@ -25,6 +25,8 @@ internal sealed class CheckSettings : IStep<SettingsCheck>
 
     public Message Title => HostStepMessages.CheckSettingsTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public SettingsCheck DefaultArguments(PlanInput input) => SettingsCheck.Creation;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, SettingsCheck arguments)

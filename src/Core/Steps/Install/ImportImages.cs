@@ -16,6 +16,8 @@ internal sealed class ImportImages : IStep
 
     public Message Title => HostStepMessages.ImportImagesTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var runtime = ContainerRuntimes.Of(input.Spec);

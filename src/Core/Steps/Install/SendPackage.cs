@@ -21,6 +21,8 @@ internal sealed class SendPackage : IStep<string>
 
     public Message Title => HostStepMessages.SendPackageTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public string DefaultArguments(PlanInput input) => input.Package.HostAddress ?? "";
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string arguments)

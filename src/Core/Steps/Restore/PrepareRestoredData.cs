@@ -22,6 +22,8 @@ internal sealed class PrepareRestoredData : IStep<RestoreSource>
 
     public Message Title => RestoreStepMessages.PrepareRestoredDataTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public static string PeerOf(ClusterMember master) => $"https://{master.Address}:2380";
 
     public static string PeersOf(IEnumerable<ClusterMember> masters) => string.Join(',', masters.Select(m => $"{m.NodeName}={PeerOf(m)}"));

@@ -46,4 +46,18 @@ internal static class RestoreStepMessages
     public static Message ForgetNodes => Texts.Get();
 
     public static Message RestartSystemPods => Texts.Get();
+
+    public static Message WriteFilesOfBackupTitle => Texts.Get();
+
+    public static Message MakeFolders => Texts.Get();
+
+    public static Message MountedFolders => Texts.Get();
+
+    public static Message WriteFileOfBackup => Texts.Get();
+
+    public static Message BindKubeconfigsTitle => Texts.Get();
+
+    public static Message BindKubeconfigs => Texts.Get();
+
+    public static Message ValidKubeconfigs => Texts.Get();
 }

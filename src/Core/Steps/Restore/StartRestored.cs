@@ -14,6 +14,8 @@ internal sealed class StartRestored : IStep
 
     public Message Title => RestoreStepMessages.StartRestoredTitle;
 
+    public StepImpact Impact => StepImpact.ReplacesControlPlane;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             Start.Plan(

@@ -39,25 +39,12 @@ for file in $files; do
   [ ! -e "$file" ] || { replace_file "$file" "$previous/files$file"; sync; }
   replace_file "$staged$file" "$file"
 done
-hand_over() {
-. hand-over-etcd.sh
-}
 for component in $components; do
   if [ -z "$files" ] && cmp -s "new/$component.yaml" "$manifests/$component.yaml"; then
     echo "$component already has these settings"
     continue
   fi
-  [ "$component" != etcd ] || hand_over
-  replace_file "new/$component.yaml" "$previous/written/$component.yaml"
-  [ ! -e "$manifests/$component.yaml" ] || replace_file "$manifests/$component.yaml" "$previous/$component.yaml"
-  sync
-  echo "restarting $component"
-  if ! switch "$component" "new/$component.yaml"; then
-    error=$reason
-    go_back
-    echo "$error ($outcome)" >&2
-    exit @REJECTED@
-  fi
+  replace_pod "$component" "new/$component.yaml" || exit @REJECTED@
 done
 # An upgrade that has failed must not put back the manifests from before this change.
 touch -c /var/lib/clusterpanel/kubeadm/upgrading

@@ -1,4 +1,5 @@
-## "switch COMPONENT MANIFEST" restarts a static pod, and fails with $reason if it does not come up. "go_back" undoes an unfinished change.
+## "replace_pod COMPONENT MANIFEST [CHECK]" gives a static pod another manifest. If the pod does not come up, it rolls back and fails.
+## "go_back" rolls back a change that is unfinished, and "forget_previous" finishes one. All write to the working directory.
 . etcd-function.sh
 . etcd-works-function.sh
 . stop-container-function.sh
@@ -31,6 +32,7 @@ remove_ended() {
     done | xargs -r crictl rmp -f
   fi > /dev/null 2>&1
 }
+# Restarts a static pod, and fails with $reason if it does not come up.
 switch() {
   old=$(running "$1" | head -n 1) began=$(date +%s) patience=45 healthy=0 silent=0 reason="the manifest of $1 cannot be written"
   static_logs "$1" > earlier-logs
@@ -45,7 +47,7 @@ switch() {
       if [ "$waited" -ge "$patience" ]; then patience=$((waited + 45)); stop_container 30 "$old" 2> /dev/null 9>&- & fi
       # The old API server waits for its watches until it is killed. Other requests get three seconds.
       listens @PORT@ || { silent=$((silent + 1)); [ "$silent" -le 3 ] || close 'sport = :@PORT@' > /dev/null 2>&1; }
-    elif [ "$now" ] && is_healthy "$1"; then
+    elif [ "$now" ] && "${3:-is_healthy}" "$1"; then
       # A program can respond before it has read all its settings.
       healthy=$((healthy + 1))
       [ "$healthy" -lt 5 ] || return 0
@@ -92,4 +94,24 @@ go_back() {
     fi
   done
   forget_previous
+}
+hand_over() {
+. hand-over-etcd.sh
+}
+replace_pod() {
+  [ "$1" != etcd ] || hand_over
+  mkdir -p "$previous"
+  chmod 700 "$previous"
+  # After an interruption, the manifest is already the new one.
+  if [ -e "$manifests/$1.yaml" ] && ! { [ -e "$previous/$1.yaml" ] && cmp -s "$manifests/$1.yaml" "$previous/written/$1.yaml"; }; then
+    replace_file "$manifests/$1.yaml" "$previous/$1.yaml" || exit 1
+  fi
+  replace_file "$2" "$previous/written/$1.yaml" || exit 1
+  sync
+  echo "restarting $1"
+  if switch "$@"; then return; fi
+  error=$reason
+  go_back
+  echo "$error ($outcome)" >&2
+  return 1
 }

@@ -11,6 +11,8 @@ internal sealed class CheckHostForUpgrade : IStep
 
     public Message Title => UpgradeStepMessages.CheckHostForUpgradeTitle;
 
+    public StepImpact Impact => StepImpact.Prepares;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => HostChecks.Commands(input);
 
     public async Task RunAsync(StepContext context) =>

@@ -65,13 +65,15 @@ internal sealed class ApiClient(string serverName, int serverPort, HttpMessageHa
         return await JsonSerializer.DeserializeAsync<T>(body, JsonSerializerOptions.Web, cancellationToken) ?? throw new JsonException();
     }
 
-    /// <summary>Sends a JSON merge patch (RFC 7386).</summary>
-    public async Task PatchAsync(string path, string patch, CancellationToken cancellationToken)
+    /// <summary>Sends a change. A patch is a JSON merge patch (RFC 7386).</summary>
+    /// <returns>False if the API server has answered with the harmless status.</returns>
+    public async Task<bool> SendAsync(HttpMethod method, string path, string? json, HttpStatusCode? harmless, CancellationToken stop)
     {
-        using var request = new HttpRequestMessage(HttpMethod.Patch, path);
-        request.Content = new StringContent(patch, new MediaTypeHeaderValue("application/merge-patch+json"));
-        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-        response.EnsureSuccessStatusCode();
+        using var request = new HttpRequestMessage(method, path);
+        var type = new MediaTypeHeaderValue(method == HttpMethod.Patch ? "application/merge-patch+json" : "application/json");
+        request.Content = json is null ? null : new StringContent(json, type);
+        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        return response.StatusCode != harmless && response.EnsureSuccessStatusCode().IsSuccessStatusCode;
     }
 
     public void Dispose() => _http.Dispose();

@@ -2,7 +2,6 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Clusters;
@@ -15,7 +14,7 @@ public sealed class ClusterWatch(
     ClusterViews views,
     TimeProvider time,
     ILogger<ClusterWatch> logger
-) : BackgroundService
+) : PeriodicService(Tick, time)
 {
     /// <summary>How often it checks what to read.</summary>
     internal static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
@@ -51,26 +50,15 @@ public sealed class ClusterWatch(
     private bool _keepsWorkers;
 
     /// <inheritdoc/>
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Tick, time);
-        do
-        {
-            try
-            {
-                await ReadClustersAsync(stoppingToken);
-            }
-            catch (Exception e) when (e is not OperationCanceledException)
-            {
-                Log.WatchFailed(logger, e);
-            }
-        } while (await timer.WaitForNextTickAsync(stoppingToken));
-    }
+    protected override Task RunOnceAsync(CancellationToken stop) => ReadClustersAsync(stop);
+
+    /// <inheritdoc/>
+    protected override void LogFailure(Exception e) => Log.WatchFailed(logger, e);
 
     /// <summary>Starts all readings that are due. It waits for none, so that health becomes unknown while the database is down.</summary>
     internal async Task ReadClustersAsync(CancellationToken stop)
     {
-        var now = time.GetUtcNow();
+        var now = Time.GetUtcNow();
         if (_listing.IsDue(now, Catalog))
         {
             _listing.Begin(now, _catalog.RefreshAsync, stop);

@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
-using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace ClusterPanel.Infrastructure.Clusters;
@@ -18,7 +17,7 @@ internal sealed class HostWatch(
     HostContacts contacts,
     TimeProvider time,
     ILogger<HostWatch> logger
-) : BackgroundService
+) : PeriodicService(Tick, time)
 {
     internal static readonly TimeSpan Tick = TimeSpan.FromSeconds(10);
 
@@ -28,26 +27,16 @@ internal sealed class HostWatch(
     private Dictionary<Guid, PeriodicReading> _visits = [];
     private DateTimeOffset _listedAt = time.GetUtcNow();
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
-    {
-        using var timer = new PeriodicTimer(Tick, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
-        {
-            try
-            {
-                await CheckAsync(stoppingToken);
-            }
-            catch (Exception e) when (e is not OperationCanceledException)
-            {
-                Log.WatchFailed(logger, e);
-            }
-        }
-    }
+    protected override bool BeginsAtOnce => false;
+
+    protected override Task RunOnceAsync(CancellationToken stop) => CheckAsync(stop);
+
+    protected override void LogFailure(Exception e) => Log.WatchFailed(logger, e);
 
     internal async Task CheckAsync(CancellationToken stop)
     {
         await contacts.SaveAsync(stop);
-        var now = time.GetUtcNow();
+        var now = Time.GetUtcNow();
         if (now - _listedAt >= Round)
         {
             _listedAt = now;
@@ -82,7 +71,7 @@ internal sealed class HostWatch(
             if (host.LastError is not null)
             {
                 // An answer ends the error, which may have been about the facts and not about the login.
-                HostFactsScript.Parse(host.Name, await session.RunAsync(HostFactsScript.Command, stop), time.GetUtcNow());
+                HostFactsScript.Parse(host.Name, await session.RunAsync(HostFactsScript.Command, stop), Time.GetUtcNow());
             }
 
             contacts.Answered(id);

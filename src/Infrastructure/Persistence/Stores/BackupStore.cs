@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text.Json;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
@@ -20,6 +21,7 @@ internal sealed class BackupStore(
 ) : IBackupStore
 {
     private const string KeySetting = "recovery-key";
+    private const string SinceSetting = "recovery-key-since";
 
     public async Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken) =>
         await settings.FindAsync(KeySetting, cancellationToken) is not null;
@@ -29,19 +31,38 @@ internal sealed class BackupStore(
             ? protector.Unprotect(SecretKind.RecoveryKey, Guid.Empty, Convert.FromBase64String(stored))
             : null;
 
-    public Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken) =>
-        settings.SaveAsync(
-            KeySetting,
-            Convert.ToBase64String(protector.Protect(SecretKind.RecoveryKey, Guid.Empty, key)),
-            entry,
-            cancellationToken
-        );
+    public async Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken)
+    {
+        if (await OpenRecoveryKeyAsync(cancellationToken) is not { } key)
+        {
+            return null;
+        }
+
+        var since = await settings.FindAsync(SinceSetting, cancellationToken);
+        return new(RecoveryKey.Fingerprint(key), since is null ? null : DateTimeOffset.Parse(since, CultureInfo.InvariantCulture));
+    }
+
+    public async Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        await settings.SaveAsync(SinceSetting, time.GetUtcNow().ToString("O"), cancellationToken);
+        var encrypted = protector.Protect(SecretKind.RecoveryKey, Guid.Empty, key);
+        await settings.SaveAsync(KeySetting, Convert.ToBase64String(encrypted), entry, cancellationToken);
+    }
 
     public async Task<IReadOnlyList<Backup>> ListAsync(Guid? clusterId, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        var own = db.Backups.Where(r => clusterId == null || r.ClusterId == clusterId).Select(r => r.Backup);
-        return [.. (await own.ToListAsync(cancellationToken)).OrderByDescending(b => b.AddedAt)];
+        var rows = await db.Backups.AsNoTracking().Where(r => clusterId == null || r.ClusterId == clusterId).ToListAsync(cancellationToken);
+        return
+        [
+            .. rows.OrderByDescending(r => r.Backup.AddedAt)
+                .Select(r =>
+                    r.Backup with
+                    {
+                        KeyFingerprint = RecoveryKey.Fingerprint(protector.Unprotect(SecretKind.RecoveryKey, r.Id, r.Key)),
+                    }
+                ),
+        ];
     }
 
     public async Task<(Backup Backup, string Key)?> OpenAsync(Guid id, CancellationToken cancellationToken)

@@ -57,6 +57,17 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
             cancellationToken
         );
 
+    public Task BeginAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken) =>
+        factory.WriteAsync(
+            lease,
+            async db =>
+            {
+                (await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken)).Begin(spec, neededPackageId);
+                await db.SaveReservingAsync(lease.ClusterId, spec, cancellationToken);
+            },
+            cancellationToken
+        );
+
     public Task ReachAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken) =>
         factory.WriteAsync(
             lease,
@@ -91,10 +102,6 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
                     var cluster = await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken);
                     cluster.Succeed(spec, time.GetUtcNow());
                     await db.SaveChangesAsync(cancellationToken);
-                    var held = spec.Members.Concat(spec.NotCleaned).Select(m => m.HostId).ToList();
-                    await db
-                        .ClusterHosts.Where(r => r.ClusterId == lease.ClusterId && !held.Contains(r.HostId))
-                        .ExecuteDeleteAsync(cancellationToken);
                     if (cluster.Status == ClusterStatus.Removed)
                     {
                         await db.ClusterSecrets.Where(r => r.ClusterId == lease.ClusterId).ExecuteDeleteAsync(cancellationToken);
@@ -166,6 +173,11 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
                 d => d.SetProperty(x => x.Status, status).SetProperty(x => x.Reason, reason).SetProperty(x => x.EndedAt, ended),
                 cancellationToken
             );
+        if (ended is not null)
+        {
+            await db.ReleaseHostsAsync(lease.ClusterId, cancellationToken);
+        }
+
         if (await db.Channels.AnyAsync(cancellationToken))
         {
             var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);

@@ -40,8 +40,13 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
                     throw new ConflictException(StoreMessages.ClusterChanged(seen.Name));
                 }
 
-                var added = deployment.Kind.SupersedesStopped() ? cluster.Begin(plan.Spec, plan.NeededPackageId()) : [];
-                db.ClusterHosts.AddRange(added.Select(m => new ClusterHostRow { HostId = m.HostId, ClusterId = cluster.Id }));
+                if (plan.NeededPackageId() is { } package && !await db.Packages.AnyAsync(p => p.Id == package, cancellationToken))
+                {
+                    throw new ConflictException(StoreMessages.PlanInputRemoved);
+                }
+
+                // The record itself changes only when the cluster does, but other plans must not count on it any longer.
+                cluster.Version += deployment.Kind.SupersedesStopped() ? 1 : 0;
                 db.Deployments.Add(deployment);
                 await AddPlanAsync(db, deployment, plan, cancellationToken);
                 if (plan.Start is { NeedsApproval: true })
@@ -50,18 +55,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
                 }
 
                 db.Note(entry, time);
-                try
-                {
-                    await db.SaveChangesAsync(cancellationToken);
-                }
-                catch (DbUpdateException e) when (e.IsTaken())
-                {
-                    throw new ConflictException(StoreMessages.HostTaken, e);
-                }
-                catch (DbUpdateException e) when (e.IsReferenced())
-                {
-                    throw new ConflictException(StoreMessages.PlanInputRemoved, e);
-                }
+                await db.SaveReservingAsync(cluster.Id, plan.Spec, cancellationToken);
             },
             cancellationToken
         );
@@ -262,6 +256,11 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
                         .SetProperty(x => x.EndedAt, ended),
                 cancellationToken
             );
+            if (!await others.WhereUnfinished().AnyAsync(cancellationToken))
+            {
+                await db.ReleaseHostsAsync(waiting.ClusterId, cancellationToken);
+            }
+
             if (count > 0 && stopped == Outdated(waiting))
             {
                 (waiting.Reason, waiting.EndedAt) = (stopped, ended);

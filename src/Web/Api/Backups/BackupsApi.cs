@@ -27,6 +27,8 @@ internal static class BackupsApi
             .MapPost("/recovery-key", CreateKeyAsync)
             .WithMetadata(administrator)
             .WithSummary("Create the key of all future backups; it is shown once");
+        backups.MapGet("/recovery-key", DescribeKeyAsync).WithSummary("Get the fingerprint and date of the recovery key");
+        backups.MapPost("/recovery-key/test", TestKeyAsync).WithMetadata(administrator).WithSummary("Test your copy of a recovery key");
         backups
             .MapGet("/schedule", (BackupService service, CancellationToken stop) => GetScheduleAsync(Backup.OfPanel, service, stop))
             .WithSummary("Get the schedule of the panel's own backups");
@@ -71,6 +73,15 @@ internal static class BackupsApi
 
     private static async Task<RecoveryKeyAnswer> CreateKeyAsync(BackupService backups, CancellationToken stop) =>
         new(await backups.CreateRecoveryKeyAsync(stop));
+
+    private static async Task<Contracts.RecoveryKeyFacts> DescribeKeyAsync(BackupService backups, CancellationToken stop) =>
+        await backups.DescribeRecoveryKeyAsync(stop) is { } key ? new(key.Fingerprint, key.Since) : new(null, null);
+
+    private static async Task<RecoveryKeyTest> TestKeyAsync(RecoveryKeyBody body, BackupService backups, CancellationToken stop)
+    {
+        var (fingerprint, isCurrent, opened, all) = await backups.TestRecoveryKeyAsync(body.RecoveryKey, stop);
+        return new(fingerprint, isCurrent, opened, all);
+    }
 
     private static async Task<ScheduleAnswer> GetScheduleAsync(Guid id, BackupService backups, CancellationToken stop) =>
         ScheduleAnswer.Of(await backups.GetScheduleAsync(id, stop));

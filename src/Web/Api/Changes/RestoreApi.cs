@@ -14,7 +14,7 @@ internal sealed class RestoreApi : ChangeApi
     /// <param name="Masters">Hosts that replace all masters, by ID, name, address or range. Default: the restore is in place.</param>
     /// <param name="Addresses">IPv4 address that other nodes use, by host.</param>
     /// <param name="AcceptedWarnings">As for adding nodes: with this list, the panel first runs preflight on the new masters.</param>
-    /// <param name="Accept">take-over, if another panel has managed the nodes. Also in the dry run.</param>
+    /// <param name="Accept">Names of accepted risks, such as take-over if another panel has managed the nodes. Also in the dry run.</param>
     internal sealed record Restore(
         string? PlanHash,
         string? Name,

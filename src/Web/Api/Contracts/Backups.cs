@@ -14,6 +14,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Size">Its size in bytes.</param>
 /// <param name="VerifiedAt">When the stored file was read back and restored, or null.</param>
 /// <param name="Objects">The number of objects in that restore, by resource.</param>
+/// <param name="KeyFingerprint">The fingerprint of the recovery key that opens it. Only in lists.</param>
 internal sealed record BackupAnswer(
     Guid Id,
     Guid? ClusterId,
@@ -25,7 +26,8 @@ internal sealed record BackupAnswer(
     string File,
     long Size,
     DateTimeOffset? VerifiedAt,
-    IReadOnlyDictionary<string, int> Objects
+    IReadOnlyDictionary<string, int> Objects,
+    string? KeyFingerprint
 )
 {
     public static BackupAnswer Of(Backup b) =>
@@ -40,7 +42,8 @@ internal sealed record BackupAnswer(
             b.FileName,
             b.Size ?? 0,
             b.VerifiedAt,
-            b.Objects
+            b.Objects,
+            b.KeyFingerprint
         );
 }
 
@@ -73,11 +76,31 @@ internal sealed record RecoveryKeyAnswer(string RecoveryKey)
     public override string ToString() => nameof(RecoveryKeyAnswer);
 }
 
+/// <summary>The recovery key of new backups.</summary>
+/// <param name="Fingerprint">Tells it from other keys. Null if the panel has none, and so makes no backups.</param>
+/// <param name="Since">Since when the panel has it, if that is known.</param>
+internal sealed record RecoveryKeyFacts(string? Fingerprint, DateTimeOffset? Since);
+
+/// <summary>Your copy of a recovery key.</summary>
+/// <param name="RecoveryKey">The key.</param>
+internal sealed record RecoveryKeyBody(string? RecoveryKey)
+{
+    /// <summary>Does not contain the key.</summary>
+    public override string ToString() => nameof(RecoveryKeyBody);
+}
+
+/// <summary>What a copy of a recovery key is good for.</summary>
+/// <param name="Fingerprint">Its fingerprint.</param>
+/// <param name="Current">True if the panel encrypts new backups with it.</param>
+/// <param name="Opens">How many of the existing backups it opens.</param>
+/// <param name="Backups">How many backups the panel has.</param>
+internal sealed record RecoveryKeyTest(string Fingerprint, bool Current, int Opens, int Backups);
+
 /// <summary>When backups are made, where to, and how long they are kept. An omitted field stays.</summary>
 /// <param name="Cron">Minute, hour, day, month and weekday, as for cron. Empty for no schedule.</param>
 /// <param name="TimeZone">Its IANA time zone.</param>
 /// <param name="TargetId">The target of all new backups.</param>
-/// <param name="KeepCount">How many verified backups are kept.</param>
+/// <param name="KeepCount">How many of the newest verified backups are kept, and of how many days the last one.</param>
 /// <param name="KeepDays">After how many days a backup is deleted, unless it is the last verified one.</param>
 internal sealed record ScheduleBody(string? Cron, string? TimeZone, Guid? TargetId, int? KeepCount, int? KeepDays);
 
@@ -85,7 +108,7 @@ internal sealed record ScheduleBody(string? Cron, string? TimeZone, Guid? Target
 /// <param name="Cron">The cron expression, or null.</param>
 /// <param name="TimeZone">Its IANA time zone.</param>
 /// <param name="TargetId">The target of all new backups.</param>
-/// <param name="KeepCount">How many verified backups are kept.</param>
+/// <param name="KeepCount">How many of the newest verified backups are kept, and of how many days the last one.</param>
 /// <param name="KeepDays">After how many days a backup is deleted, unless it is the last verified one.</param>
 /// <param name="DueAt">When the next backup is to start, or null.</param>
 /// <param name="Problem">Why the last one did not start, or why that of the panel failed. Otherwise null.</param>

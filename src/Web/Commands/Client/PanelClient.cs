@@ -62,6 +62,8 @@ internal sealed class PanelClient : IDisposable
 
     public Task<T> PutAsync<T>(string path, object body) => SendAsync<T>(HttpMethod.Put, path, body);
 
+    public Task<T> DeleteAsync<T>(string path) => SendAsync<T>(HttpMethod.Delete, path, null);
+
     public async Task DeleteAsync(string path) => (await SendAsync(HttpMethod.Delete, path, null)).Dispose();
 
     public async Task DownloadAsync(string path, Stream to)

@@ -81,4 +81,16 @@ public static class Show
     /// <summary>A node's name, and its host's name in the inventory if that differs.</summary>
     public static string Node(ClusterMember member) =>
         member.NodeName == member.HostName ? member.NodeName : $"{member.NodeName} ({member.HostName})";
+
+    /// <summary>The days of the week with their names.</summary>
+    public static IReadOnlyList<(DayOfWeek Day, string Name)> Week =>
+        [
+            (DayOfWeek.Monday, T("Monday")),
+            (DayOfWeek.Tuesday, T("Tuesday")),
+            (DayOfWeek.Wednesday, T("Wednesday")),
+            (DayOfWeek.Thursday, T("Thursday")),
+            (DayOfWeek.Friday, T("Friday")),
+            (DayOfWeek.Saturday, T("Saturday")),
+            (DayOfWeek.Sunday, T("Sunday")),
+        ];
 }

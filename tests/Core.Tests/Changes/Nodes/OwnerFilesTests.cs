@@ -21,7 +21,7 @@ public sealed class OwnerFilesTests
             box.Localize("/etc/kubernetes/large\n/etc/kubernetes/pki/large\n/var/lib/etcd/default\n")
         );
 
-        var result = await box.RunAsync(OwnerFiles.Script);
+        var result = await box.RunAsync(OwnerFiles.Script(rejoins: false));
 
         Assert.Equal(
             [

@@ -10,10 +10,11 @@ internal sealed class RunnerBench
 {
     private readonly List<IStep> _steps = [];
     private readonly List<Stage> _stages = [];
+    private readonly Dictionary<string, StepImpact> _impacts = [];
 
     public RunnerBench()
     {
-        Store = new FakeDeploymentStore(Time);
+        Store = new FakeDeploymentStore(Time, Clusters);
         Clusters.Clusters.Add(
             new Cluster
             {
@@ -48,6 +49,9 @@ internal sealed class RunnerBench
     /// <summary>The states that the cluster reaches before the end of the plan.</summary>
     public IReadOnlyList<Milestone>? Milestones { get; set; }
 
+    /// <summary>The cluster after the plan.</summary>
+    public ClusterSpec Spec { get; init; } = Samples.Spec();
+
     /// <summary>The events in order: start and end of every step.</summary>
     public List<string> Events { get; } = [];
 
@@ -62,7 +66,7 @@ internal sealed class RunnerBench
             Events.Add($"{key} {context.Target.HostName} begins");
             await work(context, stop);
             Events.Add($"{key} {context.Target.HostName} ends");
-        });
+        }) { Impact = _impacts.GetValueOrDefault(key) };
         _steps.Add(step);
         var members = Samples.Spec().Members.Take(hosts).Select(m => new StageHost(m, step.Commands(Samples.Input(), m)));
         _stages.Add(
@@ -81,6 +85,7 @@ internal sealed class RunnerBench
     {
         foreach (var stage in plan.Stages)
         {
+            _impacts[stage.Key] = AllSteps.Catalog.ImpactOf(stage);
             Stage(stage.Key, stage.Width, 1, work);
             var commands = _stages[^1].Hosts[0].Commands;
             _stages[^1] = stage with { Step = stage.Key, Hosts = [.. stage.Hosts.Select(h => new StageHost(h.Member, commands))] };
@@ -169,7 +174,7 @@ internal sealed class RunnerBench
     /// <summary>Runs the plan until it ends or the process is asked to stop.</summary>
     public void RunUntil(CancellationToken shutdown)
     {
-        Store.Plans[Samples.DeploymentId] = new Plan("Test", _stages, Samples.Spec())
+        Store.Plans[Samples.DeploymentId] = new Plan("Test", _stages, Spec)
         {
             Format = Format,
             Start = Start,
@@ -189,7 +194,8 @@ internal sealed class RunnerBench
             Limits,
             Time,
             Samples.Keys,
-            Backups.SampleBackup.Vault()
+            Backups.SampleBackup.Vault(),
+            new FakeKubeconfigStore()
         );
         Virtual.Run(Time, () => runner.RunAsync(Lease, Time.GetTimestamp(), shutdown));
     }

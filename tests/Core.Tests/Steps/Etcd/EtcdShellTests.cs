@@ -66,12 +66,40 @@ public sealed class EtcdShellTests : IDisposable
         const string Start = "metadata:\n  name: etcd\nspec:\n  containers:\n  - command:\n    - etcd\n",
             Rest = "    - --data-dir=/var/lib/etcd\n    name: etcd\n";
         _box.Folder.Write("etc/kubernetes/manifests/etcd.yaml", Start + before + Rest);
-        _box.Folder.Program("etcdctl", "exit 1\n");
+        Kubelet(_box, "echo 'it is healthy: '\n");
 
         var result = await _box.RunPlannedAsync("etcd-quota", "h1", "set-quota");
 
         Assert.Equal(0, result.ExitCode);
         Assert.Equal($"{Start}    - {Argument}\n{Rest}", _box.Folder.Read("etc/kubernetes/manifests/etcd.yaml"));
+    }
+
+    [Fact]
+    public async Task SetQuota_EtcdDoesNotStartWithIt_RollsBackAndKeepsTheFileMode()
+    {
+        const string Manifest = "etc/kubernetes/manifests/etcd.yaml",
+            Before = "    - etcd\n";
+        File.SetUnixFileMode(_box.Folder.Write(Manifest, Before), UnixFileMode.UserRead | UnixFileMode.UserWrite);
+        Kubelet(_box, $"grep -q quota {_box.Folder[Manifest]} || echo 'it is healthy: '\n");
+
+        var result = await _box.RunPlannedAsync("etcd-quota", "h1", "set-quota");
+
+        Assert.Equal((1, Before), (result.ExitCode, _box.Folder.Read(Manifest)));
+        Assert.Contains("has its previous settings again", result.Error, StringComparison.Ordinal);
+        Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_box.Folder[Manifest]));
+    }
+
+    /// <summary>Gives each manifest of etcd a container of its own, and lets 20 seconds pass between two looks at the clock.</summary>
+    internal static void Kubelet(Sandbox box, string etcdctl)
+    {
+        box.Folder.Program("etcdctl", etcdctl);
+        box.Folder.Program("crictl", $"cksum < {box.Folder["etc/kubernetes/manifests/etcd.yaml"]}\n");
+        box.Folder.Program("ss", "echo LISTEN\n");
+        box.Folder.Program("date", $"cd {box.Folder.Path}; echo >> clock; echo $(($(wc -l < clock) * 20))\n");
+        foreach (var program in new[] { "sleep", "sync", "systemctl", "journalctl" })
+        {
+            box.Folder.Program(program, "exit 0\n");
+        }
     }
 
     // As kubeadm 1.16 to 1.23, a later 1.24, and 1.25 write them.
@@ -92,7 +120,6 @@ public sealed class EtcdShellTests : IDisposable
             + "  volumes:\n  - hostPath:\n      path: /etc/kubernetes/pki/etcd\n";
         const string File = "etc/kubernetes/manifests/etcd.yaml";
         _box.Folder.Write(File, Manifest(liveness, startup));
-        _box.Folder.Program("etcdctl", "exit 1\n");
         _box.Folder.Program("crictl", "echo 4711\n");
 
         var before = await _box.RunPlannedAsync("etcd-probes", "h1", "probes");
@@ -100,9 +127,10 @@ public sealed class EtcdShellTests : IDisposable
         Assert.Equal(newLiveness is null ? "relaxed 4711\n" : "strict 4711\n", before.Output);
         if (newLiveness is not null)
         {
+            Kubelet(_box, "exit 1\n");
             Assert.Equal(0, (await _box.RunPlannedAsync("etcd-probes", "h1", "relax")).ExitCode);
             Assert.Equal(Manifest(newLiveness, newStartup!), _box.Folder.Read(File));
-            Assert.Equal("relaxed 4711\n", (await _box.RunPlannedAsync("etcd-probes", "h1", "probes")).Output);
+            Assert.StartsWith("relaxed ", (await _box.RunPlannedAsync("etcd-probes", "h1", "probes")).Output, StringComparison.Ordinal);
         }
     }
 

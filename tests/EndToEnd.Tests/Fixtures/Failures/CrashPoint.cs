@@ -93,6 +93,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("restart-kubelet", "h2", Change, 0.2),
         ("renew-pod-addresses", "h2", Change, 0),
         ("reconcile-restored", "h1", Change, 0.2),
+        ("bind-kubeconfigs", "h1", Change, 0),
+        ("files-of-backup", "h3", Change, 0),
         ("build-master", "h3", "init phase", 1),
         ("start-restored", "h3", Change, 0.2),
     ];

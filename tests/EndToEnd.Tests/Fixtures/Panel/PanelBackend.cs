@@ -48,6 +48,10 @@ internal sealed class PanelBackend : IAsyncDisposable
 
     public BackupService Backups => _services.GetRequiredService<BackupService>();
 
+    public AdminKubeconfigService AdminKubeconfig => _services.GetRequiredService<AdminKubeconfigService>();
+
+    public PersonalKubeconfigService Kubeconfigs => _services.GetRequiredService<PersonalKubeconfigService>();
+
     public BackupImport Import => _services.GetRequiredService<BackupImport>();
 
     public IClusterApi Api => _services.GetRequiredService<IClusterApi>();

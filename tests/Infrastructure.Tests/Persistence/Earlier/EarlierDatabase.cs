@@ -31,7 +31,8 @@ internal static class EarlierDatabase
             LogLimits.Default,
             TimeProvider.System,
             new RsaKeys(),
-            new(new FakeBackupStore(), new MemoryFolder(), panel.Hosts, TimeProvider.System)
+            new(new FakeBackupStore(), new MemoryFolder(), panel.Hosts, TimeProvider.System),
+            panel.Get<IKubeconfigStore>()
         );
 
         await runner.RunAsync(lease, TimeProvider.System.GetTimestamp(), Stop);

@@ -120,9 +120,47 @@ public abstract class DeploymentStoreTests(IDatabases databases) : DatabaseTests
             Stop
         );
 
+        await Panel.Leases.BeginAsync((await Panel.Leases.ClaimAsync("me", Stop))!, plan.Spec, null, Stop);
+
         var spec = (await Panel.Clusters.FindAsync(cluster.Id, Stop))!.Spec;
-        Assert.Contains(old, spec.Members);
+        Assert.Equal(plan.Spec.Members.Append(old), spec.Members);
         Assert.Empty(spec.NotCleaned);
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(2)]
+    public async Task ChangeCluster_EveryKindCanceledAtOnce_LeavesTheRecordAndFreesTheHost(int seed)
+    {
+        var (cluster, _) = await Panel.AddClusterAsync();
+        await Panel.FinishAsync(DeploymentStatus.Succeeded);
+        var (random, kinds, before) = (new Random(seed), Enum.GetValues<DeploymentKind>(), await RecordAsync());
+        random.Shuffle(kinds);
+        foreach (var (index, kind) in kinds.Index())
+        {
+            var (seen, host) = ((await Panel.Clusters.FindAsync(cluster.Id, Stop))!, Assert.Single(await Panel.AddHostsAsync(1)));
+            var added = seen.Spec.Members[0] with { HostId = host.Id, HostName = host.Name };
+            var spec = seen.Spec with
+            {
+                Members = random.Next(4) == 0 ? [] : [added, .. seen.Spec.Members.Skip(random.Next(2))],
+                EncryptsSecrets = true,
+                HasKeptMasters = !seen.Spec.HasKeptMasters,
+            };
+            var deployment = Deployment.Queued(seen, kind, "olga", Sample.Noon.AddMinutes(index + 1), null);
+            await Panel.Deployments.ChangeClusterAsync(deployment, new("", [], spec), seen, TestPanel.Seeded, Stop);
+            Assert.Equal(before.Record, (await RecordAsync()).Record);
+
+            await Panel.FinishAsync(DeploymentStatus.Canceled);
+
+            Assert.Equal(before, await RecordAsync());
+        }
+
+        async Task<(string Record, long Hosts)> RecordAsync()
+        {
+            var stored = (await Panel.Clusters.FindAsync(cluster.Id, Stop))!;
+            var record = System.Text.Json.JsonSerializer.Serialize(new object?[] { stored.Spec, stored.Status, stored.NeededPackageId });
+            return (record, await Panel.CountAsync($"""SELECT COUNT(*) AS "Value" FROM "ClusterHosts" """));
+        }
     }
 
     [Fact]
@@ -132,9 +170,10 @@ public abstract class DeploymentStoreTests(IDatabases databases) : DatabaseTests
         await Panel.FinishAsync(DeploymentStatus.Failed);
 
         await ResetAsync(cluster);
+        await Panel.Leases.BeginAsync((await Panel.Leases.ClaimAsync("me", Stop))!, cluster.Spec with { Members = [] }, null, Stop);
 
         var found = (await Panel.Clusters.FindAsync(cluster.Id, Stop))!;
-        Assert.Equal((ClusterStatus.Resetting, 1), (found.Status, found.Version));
+        Assert.Equal((ClusterStatus.Resetting, 2), (found.Status, found.Version));
     }
 
     [Fact]

@@ -151,7 +151,9 @@ public abstract class PackageStoreTests(IDatabases databases) : DatabaseTests(da
         await ChangeAsync(cluster, DeploymentKind.AddNodes, Sending(cluster.Spec));
         if (status == DeploymentStatus.Failed)
         {
-            await Panel.Leases.FinishAsync((await Panel.Leases.ClaimAsync("me", Stop))!, status, "no", Stop);
+            var lease = (await Panel.Leases.ClaimAsync("me", Stop))!;
+            await Panel.Leases.BeginAsync(lease, cluster.Spec, cluster.Spec.PackageId, Stop);
+            await Panel.Leases.FinishAsync(lease, status, "no", Stop);
         }
 
         var conflict = await Assert.ThrowsAsync<ConflictException>(() =>

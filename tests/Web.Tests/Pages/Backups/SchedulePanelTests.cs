@@ -1,3 +1,4 @@
+using Bunit;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Web.Components.Pages.Backups;
@@ -20,6 +21,37 @@ public sealed class SchedulePanelTests : WebTestContext
             p.Add(c => c.Title, "Schedule").Add(c => c.ClusterId, cluster.Id).Add(c => c.Targets, [BackupTarget.Disk])
         );
 
+        await UntilAsync(() => Field(page, "Schedule").Change("daily"));
         await UntilAsync(() => Assert.Equal(shown, Field(page, "Time zone").GetAttribute("value")));
+    }
+
+    [Theory]
+    [InlineData(null, "never")]
+    [InlineData("15 * * * *", "hourly")]
+    [InlineData("5 23 * * *", "daily")]
+    [InlineData("0 2 * * 6", "weekly")]
+    [InlineData("* 2 * * *", "cron")]
+    [InlineData("0 * * * 1", "cron")]
+    public void Form_EachExpression_IsShownAsAChoiceAndSavedAsItWas(string? cron, string repeat) =>
+        Assert.Equal((repeat, cron), (new ScheduleForm(cron).Repeat, new ScheduleForm(cron).Cron));
+
+    [Fact]
+    public async Task Weekly_Chosen_ShowsThreeTimesAndSavesItsExpressionButNoInvalidTime()
+    {
+        var cluster = await AddReadyClusterAsync();
+        var page = Render<SchedulePanel>(p =>
+            p.Add(c => c.Title, "Schedule").Add(c => c.ClusterId, cluster.Id).Add(c => c.Targets, [BackupTarget.Disk])
+        );
+
+        await UntilAsync(() => Field(page, "Schedule").Change("weekly"));
+        Field(page, "Day").Change("3");
+        Field(page, "Time").Change("25:00");
+        Button(page, "Save schedule").Click();
+        Assert.Empty(Backups.Schedules);
+
+        Field(page, "Time").Change("4:30");
+        Assert.Equal(3, page.Find("[aria-live]").TextContent.Split('·').Length);
+        Button(page, "Save schedule").Click();
+        await UntilAsync(() => Assert.Equal("30 4 * * 3", Backups.Schedules[cluster.Id].Cron));
     }
 }

@@ -1,3 +1,6 @@
-. etcd-function.sh
-. settle-etcd-function.sh
-if has_begun && settle 90; then rm -f "$kept"; fi
+. edit-etcd-functions.sh
+. etcd-update-functions.sh
+. within-function.sh
+has_begun || exit 0
+cd /var/lib/clusterpanel/settings || exit
+if within 90 is_updated; then forget_previous; else go_back; fi

@@ -1,16 +1,15 @@
-. hand-over-etcd.sh
-. settle-etcd-function.sh
+. edit-etcd-functions.sh
+. etcd-update-functions.sh
+. within-function.sh
 . forget-unfinished-settings.sh
-if ! has_begun; then
-  new=/etc/kubernetes/etcd.yaml.new
-  cp -p "$manifest" "$kept"
-  cp -p "$manifest" "$new"
-  awk -v image="$image" '{ sub(/image: .*etcd[:@].*/, "image: " image); print }' "$kept" > "$new"
-  grep -qF "image: $image" "$new" || { echo "$manifest names no image of etcd" >&2; rm -f "$new" "$kept"; exit 1; }
-  sync
-  mv -f "$new" "$manifest"
+grep -q 'image: .*etcd[:@]' "$manifest" || { echo "$manifest names no image of etcd" >&2; exit 1; }
+export image
+if has_begun && within 90 is_updated; then
+  forget_previous
+elif ! edit_etcd '{ sub(/image: .*etcd[:@].*/, "image: " ENVIRON["image"]); print }' is_updated; then
+  echo "$image did not become a healthy etcd @MINOR@.@PATCH@ or later, so this master is back at its previous manifest" >&2
+  exit 1
 fi
-settle 300
 # kubeadm would take a late report of this pod for that of its own.
 is_reported() {
   if @KUBECTL@ -n kube-system get pod etcd-@NODE@ -o 'jsonpath={.spec.containers[*].image}' | grep -qF "$image"; then return; fi
@@ -18,5 +17,4 @@ is_reported() {
   return 1
 }
 within 120 is_reported 2>/dev/null || echo "kubelet has not reported the new pod yet"
-rm -f "$kept"
 echo "etcd runs $image"

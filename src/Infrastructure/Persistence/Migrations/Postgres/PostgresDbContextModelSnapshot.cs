@@ -544,6 +544,45 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                     b.ToTable("Packages");
                 });
 
+            modelBuilder.Entity("ClusterPanel.Core.Pki.PersonalKubeconfig", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("uuid");
+
+                    b.Property<Guid>("ClusterId")
+                        .HasColumnType("uuid");
+
+                    b.Property<long>("CreatedAt")
+                        .HasColumnType("bigint");
+
+                    b.Property<long>("ExpiresAt")
+                        .HasColumnType("bigint");
+
+                    b.Property<long?>("RevokedAt")
+                        .HasColumnType("bigint");
+
+                    b.Property<string>("Role")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.Property<long?>("UnboundAt")
+                        .HasColumnType("bigint");
+
+                    b.Property<string>("UserId")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.Property<string>("UserName")
+                        .IsRequired()
+                        .HasColumnType("text");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ClusterId");
+
+                    b.ToTable("PersonalKubeconfigs");
+                });
+
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.AppUser", b =>
                 {
                     b.Property<string>("Id")
@@ -1192,6 +1231,15 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Postgres
                 });
 
             modelBuilder.Entity("ClusterPanel.Core.Monitoring.HealthPeriod", b =>
+                {
+                    b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
+                        .WithMany()
+                        .HasForeignKey("ClusterId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("ClusterPanel.Core.Pki.PersonalKubeconfig", b =>
                 {
                     b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
                         .WithMany()

@@ -531,6 +531,45 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                     b.ToTable("Packages");
                 });
 
+            modelBuilder.Entity("ClusterPanel.Core.Pki.PersonalKubeconfig", b =>
+                {
+                    b.Property<Guid>("Id")
+                        .HasColumnType("TEXT");
+
+                    b.Property<Guid>("ClusterId")
+                        .HasColumnType("TEXT");
+
+                    b.Property<long>("CreatedAt")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<long>("ExpiresAt")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<long?>("RevokedAt")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<string>("Role")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.Property<long?>("UnboundAt")
+                        .HasColumnType("INTEGER");
+
+                    b.Property<string>("UserId")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.Property<string>("UserName")
+                        .IsRequired()
+                        .HasColumnType("TEXT");
+
+                    b.HasKey("Id");
+
+                    b.HasIndex("ClusterId");
+
+                    b.ToTable("PersonalKubeconfigs");
+                });
+
             modelBuilder.Entity("ClusterPanel.Infrastructure.Persistence.AppUser", b =>
                 {
                     b.Property<string>("Id")
@@ -1173,6 +1212,15 @@ namespace ClusterPanel.Infrastructure.Persistence.Migrations.Sqlite
                 });
 
             modelBuilder.Entity("ClusterPanel.Core.Monitoring.HealthPeriod", b =>
+                {
+                    b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
+                        .WithMany()
+                        .HasForeignKey("ClusterId")
+                        .OnDelete(DeleteBehavior.Cascade)
+                        .IsRequired();
+                });
+
+            modelBuilder.Entity("ClusterPanel.Core.Pki.PersonalKubeconfig", b =>
                 {
                     b.HasOne("ClusterPanel.Core.Clusters.Cluster", null)
                         .WithMany()

@@ -74,6 +74,8 @@ public sealed partial class DeploymentPage
 
     private string Title => _snapshot!.Deployment.Kind.Text(_snapshot.Deployment.ClusterName).ToString();
 
+    private bool IsOutdatedRestore => UnfinishedRestores.IsOutdated(_snapshot!.Deployment, _snapshot.Attempts);
+
     private static string Unreadable =>
         T("The panel cannot read this deployment at the moment and keeps trying. The data shown may be outdated.");
 

@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Tests.Steps;
 public sealed class UpdateEtcdTests : IDisposable
 {
     private const string Manifest = "etc/kubernetes/manifests/etcd.yaml",
-        Kept = "etc/kubernetes/etcd.yaml.before-update";
+        Kept = "var/lib/clusterpanel/settings/previous-etcd/etcd.yaml";
     private const string Before = "    - --own=flag\n    image: mirror.example:5000/etcd:3.5.21-0\n",
         After = "    - --own=flag\n    image: registry.k8s.io/etcd:3.5.32-0\n";
 
@@ -71,6 +71,7 @@ public sealed class UpdateEtcdTests : IDisposable
         if (wasInterrupted)
         {
             _box.Folder.Write(Kept, Before);
+            _box.Folder.Write(Kept.Replace("/etcd.yaml", "/written/etcd.yaml", StringComparison.Ordinal), After);
             _box.Folder.Write(Manifest, After);
             Assert.Equal("begun\n", (await RunAsync("state")).Output);
         }
@@ -86,10 +87,10 @@ public sealed class UpdateEtcdTests : IDisposable
     private void Master(string before, string after)
     {
         _box.Folder.Write(Manifest, Before);
-        _box.Folder.Program(
-            "etcdctl",
+        EtcdShellTests.Kubelet(
+            _box,
             $$$"""
-            if grep -q 3.5.32 {{{Manifest}}}; then version={{{after}}}; else version={{{before}}}; fi
+            if grep -q 3.5.32 {{{_box.Folder[Manifest]}}}; then version={{{after}}}; else version={{{before}}}; fi
             [ "$version" ] || exit 1
             case "$*" in
               *json*) printf '[{"Status":{"version":"%s","storageVersion":"3.5.0"}}]\n' "$version" ;;
@@ -97,12 +98,6 @@ public sealed class UpdateEtcdTests : IDisposable
             esac
             """
         );
-        _box.Folder.Program("kubectl", $"cat {Manifest}\n");
-        _box.Folder.Program("ss", "echo LISTEN\n");
-        _box.Folder.Program("date", "echo >> clock; echo $(($(wc -l < clock) * 80))\n");
-        foreach (var program in new[] { "crictl", "sleep", "sync", "systemctl" })
-        {
-            _box.Folder.Program(program, "exit 0\n");
-        }
+        _box.Folder.Program("kubectl", $"cat {_box.Folder[Manifest]}\n");
     }
 }

@@ -72,6 +72,8 @@ public sealed class ClusterPageTests : ClusterPageContext
 
         await page.InvokeAsync(() => Button(page, "Download kubeconfig").Click());
 
+        await UntilAsync(() => Assert.Equal("30", Field(dialogs, "Days until it expires").GetAttribute("value")));
+        await dialogs.InvokeAsync(() => dialogs.FindAll("input[type=radio]")[1].Change(true));
         var link = dialogs.WaitForElement("a[download]");
         Assert.EndsWith("/kubeconfig?server=10.0.0.12", link.GetAttribute("href"), StringComparison.Ordinal);
         Assert.DoesNotContain("apiserver.cluster.local", Field(dialogs, "API server address").TextContent, StringComparison.Ordinal);

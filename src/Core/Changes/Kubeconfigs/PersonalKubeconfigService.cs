@@ -1,0 +1,158 @@
+using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Pki;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Issues, lists and revokes the kubeconfigs of single people.</summary>
+public sealed class PersonalKubeconfigService(
+    IAccess access,
+    IKubeconfigStore store,
+    IClusterStore clusters,
+    IClusterApi api,
+    KubeconfigBindings bindings,
+    HostsHealthService health,
+    RsaKeys keys,
+    TimeProvider time
+)
+{
+    /// <summary>Those of a cluster that have not expired, newest first.</summary>
+    public async Task<IReadOnlyList<PersonalKubeconfig>> ListAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        return [.. (await store.ListAsync(clusterId, cancellationToken)).Where(k => k.ExpiresAt > time.GetUtcNow())];
+    }
+
+    /// <summary>Issues one to the caller. Its text cannot be read again.</summary>
+    /// <param name="cluster">The cluster.</param>
+    /// <param name="role">Its rights.</param>
+    /// <param name="days">Its lifetime. It ends with the cluster's CA at the latest.</param>
+    /// <param name="server">One of the <see cref="KubeconfigServers"/>, or null for the first.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="InvalidInputException">A field is invalid.</exception>
+    /// <exception cref="ConflictException">The cluster is not ready, or its API or its CA cannot be used.</exception>
+    public async Task<(PersonalKubeconfig Issued, string Text)> IssueAsync(
+        Cluster cluster,
+        KubernetesRole role,
+        int days,
+        string? server,
+        CancellationToken cancellationToken
+    )
+    {
+        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        if (days is < 1 or > PersonalKubeconfig.MostDays)
+        {
+            throw new InvalidInputException("days", KubeconfigMessages.DaysInvalid(PersonalKubeconfig.MostDays));
+        }
+
+        cluster.ThrowUnlessReady();
+        var servers = KubeconfigServers.Contexts(cluster, cluster.Name, server);
+        if (cluster.Spec.IsSimulator)
+        {
+            throw new ConflictException(KubeconfigMessages.Simulated);
+        }
+
+        var administrator = await clusters.OpenKubeconfigAsync(cluster.Id, cancellationToken)
+            ?? throw new ConflictException(ChangesMessages.KubeconfigMissing(cluster));
+        await access.ConfirmAsync(actor, AdminKubeconfigService.Act, cancellationToken);
+        using var authority = await OpenAuthorityAsync(cluster, administrator, cancellationToken);
+        var now = time.GetUtcNow();
+        var issued = new PersonalKubeconfig
+        {
+            ClusterId = cluster.Id,
+            UserId = actor.Id,
+            UserName = actor.Name,
+            Role = role,
+            CreatedAt = now,
+            ExpiresAt = new[] { now.AddDays(days), authority.End }.Min(),
+        };
+        if (!issued.IsValid(now))
+        {
+            throw new ConflictException(KubeconfigMessages.AuthorityExpired);
+        }
+
+        var client = authority.Issue(new(issued.Subject, null, CertificateUsage.Client, []), now, issued.ExpiresAt, keys);
+        await BindAsync(actor, cluster, issued, cancellationToken);
+        return (issued, KubeconfigText.Of(actor.Name + "-" + issued.Id.ToString("N")[..6], servers, administrator.Authority, client));
+    }
+
+    /// <summary>Revokes the caller's own, or as an Administrator anybody's. That is pending while the cluster does not respond.</summary>
+    /// <exception cref="NotFoundException">The cluster has no such kubeconfig.</exception>
+    public async Task<PersonalKubeconfig> RevokeAsync(Cluster cluster, Guid id, CancellationToken cancellationToken)
+    {
+        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        var kubeconfig = await FindAsync() ?? throw new NotFoundException(KubeconfigMessages.Missing);
+        if (kubeconfig.UserId != actor.Id)
+        {
+            await access.RequireAsync(Role.Administrator, cancellationToken);
+        }
+
+        await store.RevokeAsync(id, actor.Did("kubeconfig.revoke", Audited(kubeconfig, cluster)), cancellationToken);
+        await bindings.DeleteAsync(cluster.Id, [id], cancellationToken);
+        return await FindAsync() ?? kubeconfig;
+
+        async Task<PersonalKubeconfig?> FindAsync() =>
+            (await store.ListAsync(cluster.Id, cancellationToken)).FirstOrDefault(k => k.Id == id);
+    }
+
+    private static Message Audited(PersonalKubeconfig kubeconfig, Cluster cluster) =>
+        KubeconfigMessages.Audited(kubeconfig.Subject, cluster.Name);
+
+    // A binding without a record does no harm, because nobody has got its key.
+    private async Task BindAsync(Actor actor, Cluster cluster, PersonalKubeconfig issued, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await api.BindAsync(cluster, issued, cancellationToken);
+        }
+        catch (HostException e)
+        {
+            throw new ConflictException(KubeconfigMessages.NotIssued(e.Reason), e);
+        }
+
+        var rights = KubeconfigMessages.AuditedRights(PersonalKubeconfig.NameOf(issued.Role), issued.ExpiresAt);
+        await store.AddAsync(issued, actor.Did("kubeconfig.issue", Audited(issued, cluster), null, rights), cancellationToken);
+        try
+        {
+            // Whoever has blocked the account in the meantime has not seen this record.
+            await access.RequireAsync(Role.Operator, cancellationToken);
+        }
+        catch (AccessDeniedException)
+        {
+            await store.RevokeAsync(issued.Id, Actor.Panel.Did("kubeconfig.revoke", Audited(issued, cluster)), CancellationToken.None);
+            throw;
+        }
+    }
+
+    // The CA's key stays on the masters, and is only in memory here. Before 1.22, Kubernetes cannot sign with a chosen lifetime itself.
+    private async Task<CertificateAuthority> OpenAuthorityAsync(Cluster cluster, AdminKubeconfig known, CancellationToken cancellationToken)
+    {
+        string through;
+        try
+        {
+            through = (await api.ReadAsync(cluster, cancellationToken)).Through;
+        }
+        catch (HostException e)
+        {
+            throw new ConflictException(KubeconfigMessages.NotIssued(e.Reason), e);
+        }
+
+        var read = await health.RunAsync(
+            cluster.Spec.ControlPlane.Where(m => m.HostName == through).Take(1),
+            KubeconfigMessages.ReadAuthority,
+            _ => "tar -C /etc/kubernetes/pki -chf - ca.crt ca.key",
+            (master, result) => HostAnswer.Read(master.HostName, "/etc/kubernetes/pki/ca.key", () =>
+                {
+                    var pair = FileArchive.Read(result.RawOutput).Pair(MasterCertificates.ClusterAuthority);
+                    return known.Trusts(CertificateBundle.Read(pair.Certificate)[0])
+                        ? CertificateAuthority.Open(pair)
+                        : throw new MalformedException(KubeconfigMessages.OtherAuthority);
+                }),
+            cancellationToken
+        );
+        return read[0].Answer ?? throw new ConflictException(KubeconfigMessages.NotIssued(read[0].Error!.Reason));
+    }
+}

@@ -1,0 +1,1 @@
+while IFS= read -r folder; do mkdir -p "$folder"; done
