@@ -56,6 +56,11 @@ internal sealed class ApiServers : IAsyncDisposable
         var app = builder.Build();
         var servers = new ApiServers(app, kubeconfig);
         app.MapGet("/api/v1/nodes", servers.ListAsync);
+        app.MapGet("/apis/apiregistration.k8s.io/v1/apiservices", () => new { items = Array.Empty<object>() });
+        app.MapGet("/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/{name}", () =>
+            new { spec = new { renewTime = DateTimeOffset.UtcNow } }
+        );
+        app.MapPost("/api/v1/namespaces/default/pods", () => new { kind = "Pod" });
         app.MapGet("/readyz", () => "ok");
         app.MapGet("/health", () => new { health = "true" });
         app.MapGet("/apis/apps/v1/namespaces/kube-system/deployments", () => Workloads("coredns"));

@@ -140,6 +140,15 @@ internal static class Samples
     public static IReadOnlyList<Stage> Stages(string version = OldVersion, int masters = 3) =>
         BuiltStages.GetOrAdd((version, masters), key => [.. BuildStages(key.Version, key.Masters)]);
 
+    // Those that only a broken cluster needs.
+    private static IEnumerable<Stage> RemedyStages(PlanInput input)
+    {
+        var plan = new PlanBuilder(input);
+        IStep[] steps = [new KeepNodeName(), new RepairContainerd(), new AcceptPodPackets(), new SetEtcdDataAside()];
+        Array.ForEach([.. steps, new RestartWithNewCertificates(), new AwaitControlPlane()], s => plan.Run(s).On(input.Spec.Members[0]));
+        return plan.Stages();
+    }
+
     public static IEnumerable<Stage> BuildStages(string version, int masters)
     {
         var spec = Spec(version, masters);
@@ -166,6 +175,7 @@ internal static class Samples
                     )
                     .Stages
             )
+            .Concat(RemedyStages(Input(version, masters)))
             .Concat(FreeEtcdSpacePlan.Build(new PlanInput(ClusterId, spec, null), [.. spec.ControlPlane.Select(m => Etcd(m))]).Stages)
             .Concat(
                 ChangeEtcdQuotaPlan

@@ -78,6 +78,10 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
         }
     }
 
+    /// <summary>The present labels and taints of a node. Empty if it has no Node.</summary>
+    public async Task<IReadOnlyList<string>> ReadLabelsAsync(Cluster cluster, ClusterMember node, CancellationToken stop) =>
+        (await ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, stop), stop)).GetValueOrDefault(node.NodeName, []);
+
     private async Task<T> ReadAsync<T>(Cluster cluster, Func<Task<T>> read, CancellationToken cancellationToken)
     {
         try

@@ -63,10 +63,8 @@ public static class InitConfiguration
             controllerManager:
             {KubeadmApi.ExtraArgs(
                 spec.Version,
-                "extraArgs",
-                spec.Version.IsAtLeast(1, 19) ? "cluster-signing-duration" : "experimental-cluster-signing-duration",
-                Validity.Hours(spec.CertificateYears)
-            )}
+                "extraArgs", (spec.Version.IsAtLeast(1, 19) ? "cluster-signing-duration" : "experimental-cluster-signing-duration",
+                Validity.Hours(spec.CertificateYears)))}
             {(spec.EtcdQuotaGiB is { } quota ? Etcd(spec.Version, quota) : "")}{(
                 KubeadmApi.KnowsValidity(spec.Version) ? Periods(spec) : ""
             )}---
@@ -80,7 +78,7 @@ public static class InitConfiguration
 
     private static string Etcd(KubernetesVersion version, int quota)
     {
-        var arguments = KubeadmApi.ExtraArgs(version, "extraArgs", "quota-backend-bytes", EtcdQuota.Argument(quota));
+        var arguments = KubeadmApi.ExtraArgs(version, "extraArgs", ("quota-backend-bytes", EtcdQuota.Argument(quota)));
         return $"etcd:\n  local:\n  {arguments.Replace("\n", "\n  ", StringComparison.Ordinal)}\n";
     }
 

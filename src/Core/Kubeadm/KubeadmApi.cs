@@ -20,7 +20,7 @@ public static class KubeadmApi
     internal static bool AllowsCgroupV1(ClusterSpec spec) =>
         spec.AllowsCgroupV1 && spec.Version.Release.Cgroups == CgroupSupport.V1IfAllowed;
 
-    /// <summary>How a node registers.</summary>
+    /// <summary>How a node registers. kubelet gets its name as a flag, so that it keeps it when the hostname changes.</summary>
     /// <param name="spec">The cluster.</param>
     /// <param name="member">The node.</param>
     /// <param name="joins">False for the first master.</param>
@@ -32,23 +32,19 @@ public static class KubeadmApi
             {IgnoredErrors(spec, member, joins)}{Taints(member)}{ExtraArgs(
                 spec.Version,
                 "kubeletExtraArgs",
-                "node-ip",
-                member.Address
+                ("node-ip", member.Address),
+                ("hostname-override", member.NodeName)
             )}
             """;
 
-    /// <summary>An additional argument: a map entry, or a list item from v1beta4 on.</summary>
-    internal static string ExtraArgs(KubernetesVersion version, string field, string name, string value) =>
-        IsV1Beta4(version)
-            ? $"""
-                  {field}:
-                    - name: {name}
-                      value: "{value}"
-                """
-            : $"""
-                  {field}:
-                    {name}: "{value}"
-                """;
+    /// <summary>Additional arguments: the entries of a map, or the items of a list from v1beta4 on.</summary>
+    internal static string ExtraArgs(KubernetesVersion version, string field, params (string Name, string Value)[] arguments) =>
+        $"  {field}:"
+        + string.Concat(
+            arguments.Select(a =>
+                IsV1Beta4(version) ? $"\n    - name: {a.Name}\n      value: \"{a.Value}\"" : $"\n    {a.Name}: \"{a.Value}\""
+            )
+        );
 
     // On a master, kubeadm must accept an etcd directory that is not empty. It can be a separate disk with lost+found, or contain the
     // directory of another etcd. The steps check that it contains no member. A joining node already has kubelet's kubeconfig if the panel

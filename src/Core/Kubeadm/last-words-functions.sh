@@ -24,7 +24,10 @@ last_words='
 # Reads the files, because not every host has crictl. With Docker, they are links to JSON.
 pod_words() {
   for program in etcd kube-apiserver kube-controller-manager kube-scheduler; do static_logs "$program"; done |
-    xargs -I LOG find -L LOG -newer "$1" 2>/dev/null | awk "$last_words"'
+    xargs -I LOG find -L LOG -newer "$1" 2>/dev/null | log_words
+}
+log_words() {
+  awk "$last_words"'
     {
       parts = split($0, path, "/")
       # A program that logs more has accepted its configuration.
@@ -41,7 +44,10 @@ pod_words() {
 kubelet_words() {
   # kubelet exits every few seconds until kubeadm has configured it.
   [ -e /var/lib/kubelet/config.yaml ] || return 0
-  journalctl -u kubelet --since "@$(stat -c %Y "$1" /var/lib/kubelet/config.yaml | sort -n | tail -n 1)" --no-pager -q 2>/dev/null |
+  kubelet_words_since "$(stat -c %Y "$1" /var/lib/kubelet/config.yaml | sort -n | tail -n 1)"
+}
+kubelet_words_since() {
+  journalctl -u kubelet --since "@$1" --no-pager -q 2>/dev/null |
     awk "$last_words"'match($0, / kubelet\[[0-9]+\]: /) { see("kubelet\t" substr($0, RSTART, RLENGTH), substr($0, RSTART + RLENGTH)) }'
 }
 configuration_error() {

@@ -98,7 +98,7 @@ public sealed class CertificateReader(
             new HostCommand(MonitoringMessages.ReadCertificates, CertificateScript.Text, Timeout),
             cancellationToken
         );
-        var certificates = CertificateScript.Parse(member, result).ToList();
+        var certificates = CertificateScript.Parse(member, result, time.GetUtcNow()).ToList();
         if (member.Role == NodeRole.ControlPlane)
         {
             (int Port, string Name, Message What)[] served =

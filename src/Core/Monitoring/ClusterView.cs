@@ -2,6 +2,7 @@ using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -16,6 +17,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
 
     /// <summary>The last known edits by hand, or null.</summary>
     public HandEdits? Edits { get; init; }
+
+    /// <summary>The last reading of whether the control plane does its work, or null.</summary>
+    public ClusterWork? Work { get; init; }
 
     /// <summary>The state of its backups, or null if it has none.</summary>
     public BackupState? Backups { get; init; }
@@ -90,7 +94,7 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
 
             if (what.Count > 0)
             {
-                drift.Add(new NodeDrift(member, what));
+                drift.Add(new NodeDrift(member, what) { Faults = hostDrift?.Faults ?? NodeFaults.None });
             }
         }
 

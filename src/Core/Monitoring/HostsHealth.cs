@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -27,6 +28,12 @@ public sealed record HostsHealth(
 
     /// <summary>The IDs of those unreachable members at whose address nothing responds.</summary>
     public IReadOnlyCollection<Guid> MayBeOff { get; init; } = [];
+
+    /// <summary>Programs that should run on responding members, and do not.</summary>
+    public IReadOnlyList<ProgramExit> Exits { get; init; } = [];
+
+    /// <summary>Members on which no name resolves through the Service of the cluster's DNS.</summary>
+    public IReadOnlyList<ClusterMember> WithoutDns { get; init; } = [];
 
     /// <summary>When the reading began.</summary>
     public DateTimeOffset BeganAt { get; init; } = ReadAt;

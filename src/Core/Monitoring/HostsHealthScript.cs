@@ -19,6 +19,7 @@ internal static class HostsHealthScript
             ("HAS_JOINED", StartNodeServices.HasJoined),
             ("UNITS", string.Join(' ', Units(spec, member))),
             ("OF_ITS_ROLE", member.Role == NodeRole.Worker ? LoadBalancer : ApiServer),
+            ("CAUSES", NodeCauses.Script(spec, member)),
             ("PUT_ASIDE", HostDirectories.PutAside),
             ("READ_LINES", HostsFile.Read)
         );
@@ -43,7 +44,24 @@ internal static class HostsHealthScript
     /// <summary>Parses the output of <see cref="Node"/>.</summary>
     /// <exception cref="HostAnswerException">The output is invalid.</exception>
     public static NodeReading ParseNode(ClusterSpec spec, ClusterMember member, string output) =>
-        HostAnswer.Read(member.HostName, MonitoringMessages.NodeAnswer, output, text => ParseNode(spec, member, HostAnswer.Lines(text)));
+        HostAnswer.Read(member.HostName, MonitoringMessages.NodeAnswer, output, text => WithCauses(spec, member, HostAnswer.Lines(text)));
+
+    // Causes come before the stopped units that follow from them.
+    private static NodeReading WithCauses(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
+    {
+        var (reading, faults) = (ParseNode(spec, member, lines), NodeCauses.Faults(spec, member, lines).ToList());
+        return reading with
+        {
+            Drift = reading.Drift with
+            {
+                What = [.. faults.Select(f => f.Text), .. reading.Drift.What],
+                Faults = faults.Aggregate(NodeFaults.None, (all, f) => all | f.Fault),
+            },
+            Exits = NodeCauses.Exits(spec, member, lines),
+            OtherAddresses = NodeCauses.OtherAddresses(lines),
+            LacksDns = lines["dns"].Any(),
+        };
+    }
 
     private static NodeReading ParseNode(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
     {

@@ -12,6 +12,8 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
+    internal DateTimeOffset Now => time.GetUtcNow();
+
     /// <summary>Reads all hosts in parallel. Lists those that do not respond, with the reason.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="last">The previous result, or null.</param>
@@ -21,15 +23,16 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
         var spec = cluster.Spec;
         var etcd = RunAsync(spec.ControlPlane, MonitoringMessages.ReadEtcdMembers, _ => EtcdHealthScript.Text, cancellationToken);
         var reachable = ReachAsync(spec.NotCleaned, cancellationToken);
-        var nodes = await RunAsync(
-            spec.Members,
-            MonitoringMessages.ReadNodeState,
-            member => HostsHealthScript.Node(spec, member),
-            (member, result) => ReadNode(spec, member, result),
-            cancellationToken
-        );
+        var nodes = await ReadNodesAsync(spec, spec.Members, cancellationToken);
         return Combine(spec, last, nodes, await etcd, await reachable, time.GetUtcNow());
     }
+
+    /// <summary>Reads these members.</summary>
+    internal Task<IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)>> ReadNodesAsync(
+        ClusterSpec spec,
+        IEnumerable<ClusterMember> members,
+        CancellationToken stop
+    ) => RunAsync(members, MonitoringMessages.ReadNodeState, m => HostsHealthScript.Node(spec, m), (m, r) => ReadNode(spec, m, r), stop);
 
     internal static NodeReading ReadNode(ClusterSpec spec, ClusterMember member, CommandResult result) =>
         Clean(spec, HostsHealthScript.ParseNode(spec, member, result.Output), result.Redactor);
@@ -62,6 +65,8 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
         {
             UnreachableNotCleaned = [.. notCleaned.Where(l => l.Why is not null).Select(l => (l.Member, l.Why!))],
             MayBeOff = [.. nodes.Where(n => n.Error is { MayBeOff: true }).Select(n => n.Member.HostId)],
+            Exits = [.. readings.SelectMany(n => n.Exits)],
+            WithoutDns = [.. readings.Where(n => n.LacksDns).Select(n => n.Drift.Node)],
             ForeignEtcd = Foreign(spec, etcdResults, data),
             LastEtcd = last?.LastEtcd,
             Data = data,
@@ -219,6 +224,9 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
         )
         {
             HasList = reading.HasList,
+            Exits = [.. reading.Exits.Select(e => e with { Words = redactor.Clean(e.Words) })],
+            OtherAddresses = reading.OtherAddresses,
+            LacksDns = reading.LacksDns,
         };
 
     private static EtcdMemberState Clean(ClusterSpec spec, EtcdMemberState state, Redactor redactor) =>

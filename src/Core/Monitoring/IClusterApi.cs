@@ -12,6 +12,9 @@ public interface IClusterApi
     /// <summary>Reads <see cref="ClusterState.Workloads"/>. Null if no master tells them.</summary>
     Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken);
 
+    /// <summary>Reads whether the control plane does its work. Null if no master tells it.</summary>
+    Task<ClusterWork?> ReadWorkAsync(Cluster cluster, CancellationToken cancellationToken);
+
     /// <summary>Reads the current configuration.</summary>
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken);

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -9,4 +10,7 @@ public sealed record NodeDrift(ClusterMember Node, IReadOnlyList<Message> What)
 {
     /// <summary>True if a repair can correct the differences.</summary>
     public bool CanBeRepaired { get; init; } = true;
+
+    /// <summary>Those differences that need a stage of their own.</summary>
+    public NodeFaults Faults { get; init; }
 }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -9,6 +10,15 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
 {
     /// <summary>True if the load balancer was asked for its masters.</summary>
     public bool HasList { get; init; }
+
+    /// <summary>Programs that should run, and do not.</summary>
+    public IReadOnlyList<ProgramExit> Exits { get; init; } = [];
+
+    /// <summary>The addresses of a host that has lost the one of its node. Otherwise empty.</summary>
+    public IReadOnlyList<string> OtherAddresses { get; init; } = [];
+
+    /// <summary>True if no name resolves through the Service of the cluster's DNS.</summary>
+    public bool LacksDns { get; init; }
 
     /// <summary>When the reading began that asked for it.</summary>
     public DateTimeOffset BeganAt { get; init; }

@@ -23,6 +23,9 @@ public sealed record NodeState(
     /// <summary>Its roles in kubectl's list of nodes, such as <c>control-plane,master</c>, or <c>&lt;none&gt;</c>.</summary>
     public string Roles { get; init; } = "<none>";
 
+    /// <summary>The message of its Ready condition while that is not true, without secrets. Otherwise empty.</summary>
+    public string WhyNotReady { get; init; } = "";
+
     /// <summary>Its other conditions.</summary>
     public NodeTroubles Troubles { get; init; }
 

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using ClusterPanel.Core.Clusters;
@@ -33,6 +34,17 @@ internal static class CertificateScript
         HostAnswer.Read(member.HostName, PkiMessages.CertificatesAnswer, result.Output, text =>
             HostAnswer.List(PkiMessages.CertificateList, Find(member, text, result.Redactor), MaximumCertificates)
         );
+
+    /// <summary>The same, each with the difference between the host's clock and this time.</summary>
+    public static IReadOnlyList<NodeCertificate> Parse(ClusterMember member, CommandResult result, DateTimeOffset now)
+    {
+        var offset =
+            result.Output.Split('\n', 2)[0].Split(' ') is ["now", var text]
+            && uint.TryParse(text, CultureInfo.InvariantCulture, out var time)
+                ? DateTimeOffset.FromUnixTimeSeconds(time) - now
+                : TimeSpan.Zero;
+        return [.. Parse(member, result).Select(c => c with { ClockOffset = offset })];
+    }
 
     private static IEnumerable<NodeCertificate> Find(ClusterMember member, string output, Redactor redactor)
     {

@@ -29,6 +29,9 @@ public sealed record NodeCertificate(
     /// <summary>A certificate in memory is valid for a year. The panel warns after 300 days, so that a restart can be planned.</summary>
     private const int DaysInMemory = 65;
 
+    /// <summary>How far the clock of its host was ahead of the panel's when it was read.</summary>
+    public TimeSpan ClockOffset { get; init; }
+
     /// <summary><see cref="File"/> for readers of any language.</summary>
     public Message Place
     {

@@ -67,6 +67,7 @@ public sealed record RenewableCertificate(string Name, string File, string Autho
         {
             _ when inMemory => InMemory,
             "/root/.kube/config" => "admin.conf",
+            "/etc/kubernetes/kubelet.conf" => Kubelet,
             _ when file.StartsWith("/var/lib/kubelet/", StringComparison.Ordinal) => Kubelet,
             _ => All.FirstOrDefault(c => file == c.Path)?.Name,
         };

@@ -1,4 +1,5 @@
 . environment.sh
+echo "now $(date +%s)"
 only_certificates() { awk '/-----BEGIN CERTIFICATE-----/ { on = 1 } on { print } /-----END CERTIFICATE-----/ { on = 0 }'; }
 for f in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt \
   /var/lib/kubelet/pki/kubelet-client-current.pem /var/lib/kubelet/pki/kubelet.crt; do

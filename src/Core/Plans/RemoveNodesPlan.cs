@@ -44,6 +44,6 @@ public static class RemoveNodesPlan
         plan.Run(new DeleteNode()).On(master);
     }
 
-    private static StageBuilder UnlistRemovedMasters(this PlanBuilder plan) =>
+    internal static StageBuilder UnlistRemovedMasters(this PlanBuilder plan) =>
         plan.UpdateLoadBalancers(PlanMessages.UnlistRemovedMasters).Named("leave-load-balancer-lists");
 }

@@ -14,11 +14,22 @@ public static class RenewCertificatesPlan
     /// <param name="input">The cluster.</param>
     /// <param name="names">Names of the certificates.</param>
     /// <param name="nodes">The nodes.</param>
-    public static Plan Build(PlanInput input, IReadOnlyList<string> names, IReadOnlyList<ClusterMember> nodes)
+    /// <param name="expired">The masters among them with certificates that have expired, or null.</param>
+    public static Plan Build(
+        PlanInput input,
+        IReadOnlyList<string> names,
+        IReadOnlyList<ClusterMember> nodes,
+        IReadOnlyList<ClusterMember>? expired = null
+    )
     {
         var (masters, renewal) = (nodes.Masters(), new CertificateRenewal(names));
         var (ofMasters, ofKubelets) = (names.Any(n => n != RenewableCertificate.Kubelet), names.Contains(RenewableCertificate.Kubelet));
         var plan = new PlanBuilder(input);
+
+        // A restart needs a kubelet that runs, and other masters that can be asked for the quorum.
+        plan.Run(new RenewMasterCertificates(), renewal with { WritesOnly = true }).On(expired ?? []).Suffixed("-expired").When(ofMasters);
+        plan.Run(new IssueKubeletCertificates(), renewal).On(expired ?? []).Suffixed("-expired").When(ofKubelets);
+        plan.Then();
         if (ofMasters && masters.Count > 0)
         {
             plan.Renew(masters, renewal);
@@ -29,6 +40,30 @@ public static class RenewCertificatesPlan
         plan.Run(new VerifyNode()).On(nodes).When(ofKubelets);
         plan.Then().Run(new VerifyCluster()).On(input.Spec.ControlPlane.First()).OneByOne();
         return plan.Build(PlanMessages.RenewCertificates(names, ofKubelets ? nodes : masters, input.Spec));
+    }
+
+    /// <summary>
+    /// Computes the plan for a cluster that expired certificates have cost its quorum. No master can work before the others do, so all get
+    /// their files and restart before anything waits.
+    /// </summary>
+    public static Plan BuildForLostQuorum(PlanInput input)
+    {
+        var (nodes, masters) = (input.Spec.Members, input.Spec.Members.Masters());
+        var renewal = new CertificateRenewal(RenewableCertificate.Names);
+        var plan = new PlanBuilder(input);
+        plan.Run(new RenewMasterCertificates(), renewal with { WritesOnly = true }).On(masters);
+        plan.Then().Run(new RestartWithNewCertificates()).On(masters);
+        // A kubelet that starts anew does not wait after the earlier crashes of its pods.
+        plan.Run(new IssueKubeletCertificates(), renewal).On(masters).Suffixed("-masters");
+        plan.Then().Run(new AwaitControlPlane()).On(masters);
+        plan.Run(new ConfigureKubectl()).On(masters);
+        plan.Run(new IssueKubeletCertificates(), renewal).On(nodes.Workers());
+        plan.Then().Run(new VerifyNode()).On(nodes);
+        plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
+        return plan.Build(PlanMessages.RenewCertificates(RenewableCertificate.Names, nodes, input.Spec)) with
+        {
+            Warning = RepairMessages.AllAtOnce,
+        };
     }
 
     /// <summary>Computes the plan that changes the additional API server names (SANs).</summary>

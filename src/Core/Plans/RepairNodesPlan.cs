@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Plans;
@@ -9,15 +10,24 @@ namespace ClusterPanel.Core.Plans;
 public static class RepairNodesPlan
 {
     /// <summary>Computes the plan.</summary>
-    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, EditHandling? edits = null)
+    public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, EditHandling? edits = null, RepairNeeds? needs = null)
     {
+        needs ??= new([], []);
         var plan = new PlanBuilder(input);
         // This step comes first because it refuses hosts that never joined. They have no record of their original state.
         plan.Run(new StartNodeServices()).On(nodes);
+        plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
+        plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
+        plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));
+        plan.Run(new AcceptPodPackets()).On(needs.With(NodeFaults.Forwarding));
+        plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))
+            .On(needs.ExpiredKubelets)
+            .Suffixed("-expired");
         plan.WriteMissingFiles(nodes);
         plan.Run(new ConfigureKernel()).On(nodes);
         plan.Run(new ConfigureApiServerName()).On(nodes);
         plan.Run(new InstallLoadBalancer()).On(nodes.Workers());
+        plan.Run(new AwaitRepair()).On(nodes);
         plan.Run(new RegisterNode()).On(nodes);
         plan.Label(nodes);
         // If a deployment was stopped after a join, clients on the master still use another API server.

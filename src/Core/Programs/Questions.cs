@@ -20,6 +20,7 @@ internal static partial class Questions
         "experimental-cluster-signing-duration",
         "quota-backend-bytes",
         "node-ip",
+        "hostname-override",
     ];
 
     private static readonly (string Program, string Field)[] StaticPods =

@@ -52,6 +52,12 @@ internal sealed class Containerd : IContainerRuntime
     // Kubernetes 1.24 deprecated paths without a scheme.
     public string Socket(KubernetesVersion version) => version.IsAtLeast(1, 24) ? "unix://" + Path : Path;
 
+    public string Health(ClusterSpec spec) => ShellScript.Text("containerd-health", ("CGROUP_DRIVER", NameOf(spec.CgroupDriver)));
+
+    /// <summary>Adapts the settings to kubelet again, after something else has replaced them.</summary>
+    public static string Repair(ClusterSpec spec) =>
+        ShellScript.Text("repair-containerd", ("SYSTEMD_CGROUP", SystemdCgroup(spec.CgroupDriver)), ("PAUSE", "PAUSE_IMAGE"));
+
     public string Judge(PlanInput input)
     {
         var (oldest, newest) = Usable(input.Spec.Version.Release);

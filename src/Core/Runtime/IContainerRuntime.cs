@@ -39,6 +39,9 @@ internal interface IContainerRuntime
     /// </summary>
     string Judge(PlanInput input);
 
+    /// <summary>A script for a node's health that names settings which no longer fit kubelet. Empty if the panel compares none.</summary>
+    string Health(ClusterSpec spec) => "";
+
     /// <summary>What does not fit the cluster in a runtime that the host has, as <see cref="Judge"/> prints it. Null if it fits.</summary>
     Message? WhyUnfit(InstalledRuntime installed, KubernetesVersion version, CgroupDriver driver);
 

@@ -40,29 +40,17 @@ internal sealed class ClusterApi(
     public Task<ClusterState> ReadAsync(Cluster cluster, CancellationToken cancellationToken) =>
         RequestAsync(cluster, (connection, stop) => ListAsync(cluster.Spec, connection, stop), cancellationToken);
 
-    public async Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken)
-    {
-        try
-        {
-            return await RequestAsync(cluster, ListWorkloadsAsync, cancellationToken);
-        }
-        catch (HostUnreachableException)
-        {
-            return null;
-        }
+    public Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken) =>
+        TryAsync(cluster, (client, stop) => SystemWorkloads.ReadAsync(cluster.Spec, client, stop), cancellationToken);
 
-        async Task<IReadOnlyList<SystemWorkload>?> ListWorkloadsAsync(ClusterConnection connection, CancellationToken stop)
-        {
-            try
-            {
-                return await SystemWorkloads.ReadAsync(cluster.Spec, connection.Client, stop);
-            }
-            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
-            {
-                // Long lists would take as long on the other masters, and all other requests would wait.
-                return null;
-            }
-        }
+    public async Task<ClusterWork?> ReadWorkAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        var work = await TryAsync<ClusterWork>(
+            cluster,
+            async (client, stop) => await ClusterWorkReader.ReadAsync(client, time.GetUtcNow(), stop),
+            cancellationToken
+        );
+        return work is { HasTexts: true } ? work.Clean(await ReadRedactorAsync(cluster.Spec, cancellationToken)) : work;
     }
 
     public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken) =>
@@ -118,6 +106,40 @@ internal sealed class ClusterApi(
     }
 
     private ClusterSlot SlotOf(Cluster cluster) => _slots.GetOrAdd(cluster.Id, _ => new ClusterSlot(time, IdleTimeout));
+
+    private async Task<T?> TryAsync<T>(
+        Cluster cluster,
+        Func<ApiClient, CancellationToken, Task<T?>> read,
+        CancellationToken cancellationToken
+    )
+        where T : class
+    {
+        try
+        {
+            return await RequestAsync(cluster, ReadAsync, cancellationToken);
+        }
+        catch (HostUnreachableException)
+        {
+            return null;
+        }
+
+        async Task<T?> ReadAsync(ClusterConnection connection, CancellationToken stop)
+        {
+            try
+            {
+                return await read(connection.Client, stop);
+            }
+            catch (Exception e) when (e is HttpRequestException { StatusCode: not null } or JsonException)
+            {
+                return null;
+            }
+            catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+            {
+                // Long lists would take as long on the other masters, and all other requests would wait.
+                return null;
+            }
+        }
+    }
 
     private async Task<T> RequestAsync<T>(
         Cluster cluster,

@@ -43,7 +43,11 @@ internal static class NodeStates
     {
         var known = Known(spec);
         return nodes.All(n =>
-            IsKnown(n.Name, known) && IsKnown(n.Version, known) && IsKnown(n.Address, known) && n.Roles.Split(',').All(known.Contains)
+            n.WhyNotReady.Length == 0
+            && IsKnown(n.Name, known)
+            && IsKnown(n.Version, known)
+            && IsKnown(n.Address, known)
+            && n.Roles.Split(',').All(known.Contains)
         );
     }
 
@@ -58,6 +62,7 @@ internal static class NodeStates
                     n with
                     {
                         Name = Shown(n.Name),
+                        WhyNotReady = redactor.Clean(n.WhyNotReady),
                         Version = Shown(n.Version),
                         Address = Shown(n.Address),
                         Roles = string.Join(',', n.Roles.Split(',').Select(Shown)),
@@ -131,6 +136,7 @@ internal static class NodeStates
         )
         {
             Roles = Roles(labels),
+            WhyNotReady = ready?.Status == "True" ? "" : ApiText.Line(ready?.Message),
             Troubles = (node.Status?.Conditions ?? []).Where(c => c.Status == "True").Aggregate(NodeTroubles.None, (all, c) => all | Of(c)),
         };
     }

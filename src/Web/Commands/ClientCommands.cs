@@ -22,6 +22,8 @@ internal sealed class ClientCommands(LocalPanels local)
             .. new FileCommands(this).Create(),
             new GetCommand(this).Create(),
             .. new ClusterCommands(this).Create(),
+            new DoctorCommand(this).Create(),
+            .. new RemedyCommands(this).Create(),
             new BackupCommands(this).Create(),
             .. LoginCommands.Create(),
         ];

@@ -97,10 +97,12 @@ public sealed class InitConfigurationTests
     {
         var init = Yaml.ByKind(Text("v1.31.0", 1))["InitConfiguration"];
 
-        var argument = Assert.Single((YamlSequenceNode)Yaml.At(init, "nodeRegistration.kubeletExtraArgs"));
+        var arguments = (YamlSequenceNode)Yaml.At(init, "nodeRegistration.kubeletExtraArgs");
 
-        Assert.Equal("node-ip", Yaml.Value(argument, "name"));
-        Assert.Equal("10.0.0.11", Yaml.Value(argument, "value"));
+        Assert.Equal(
+            ["node-ip=10.0.0.11", "hostname-override=h1"],
+            arguments.Select(a => $"{Yaml.Value(a, "name")}={Yaml.Value(a, "value")}")
+        );
     }
 
     [Theory]

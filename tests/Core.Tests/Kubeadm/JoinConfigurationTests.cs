@@ -57,10 +57,12 @@ public sealed class JoinConfigurationTests
     {
         var join = Yaml.ByKind(Text("v1.31.0", NodeRole.Worker))["JoinConfiguration"];
 
-        var argument = Assert.Single((YamlSequenceNode)Yaml.At(join, "nodeRegistration.kubeletExtraArgs"));
+        var arguments = (YamlSequenceNode)Yaml.At(join, "nodeRegistration.kubeletExtraArgs");
 
-        Assert.Equal("node-ip", Yaml.Value(argument, "name"));
-        Assert.Equal("10.0.0.14", Yaml.Value(argument, "value"));
+        Assert.Equal(
+            ["node-ip=10.0.0.14", "hostname-override=h4"],
+            arguments.Select(a => $"{Yaml.Value(a, "name")}={Yaml.Value(a, "value")}")
+        );
     }
 
     [Theory]

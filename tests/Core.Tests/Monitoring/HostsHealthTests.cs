@@ -375,7 +375,7 @@ public sealed class HostsHealthTests
         var drift = Assert.Single(view.Drift(spec));
 
         Assert.Equal(masters[2].HostName, drift.Node.HostName);
-        Assert.Equal(["It is not an etcd member. Remove it and add it again."], drift.What);
+        Assert.Equal(["It is not an etcd member. Rebuild it."], drift.What);
         Assert.Equal("gone", Assert.Single(health.StrangeMembers(spec)).Name);
         Assert.Empty(new ClusterView(null, null, health with { Etcd = [] }).Drift(spec));
     }

@@ -15,7 +15,7 @@ public sealed partial class OldProgramsTests
         systemd-run p quiet unit
         ss alnptu
         ip 46o
-        iptables ACDjmpw comment
+        iptables ACDSjmpw comment
         flock nsuwx
         umount fl
         unshare imnu

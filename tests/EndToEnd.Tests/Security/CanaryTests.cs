@@ -78,6 +78,11 @@ public sealed class CanaryTests
             )
         );
         await PagesAsync(browser, scenario, search, deployment);
+        var bundle = Path.Combine(scenario.DataDirectory, "report.tar.gz");
+        await new Doctor(scenario, api, Guid.Empty).RunAsync("doctor", "--bundle", bundle);
+        var report = await Shell.RunAsync("tar", ["-xOzf", bundle], TimeSpan.FromMinutes(1));
+        Assert.Contains("kubeadm init", report, StringComparison.Ordinal);
+        search.Text("the bundle of doctor", report);
 
         Assert.Contains(
             "Create cluster canary",

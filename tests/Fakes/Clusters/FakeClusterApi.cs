@@ -85,6 +85,10 @@ public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi
     public Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken) =>
         Task.FromResult(Workloads);
 
+    public ClusterWork? Work { get; set; }
+
+    public Task<ClusterWork?> ReadWorkAsync(Cluster cluster, CancellationToken cancellationToken) => Task.FromResult(Work);
+
     public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)
     {
         Answer(cluster);

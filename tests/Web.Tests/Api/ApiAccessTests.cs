@@ -82,6 +82,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /clusters/{id:guid}/nodes"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/remove"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/repair"] = Role.Operator,
+        ["POST /clusters/{id:guid}/nodes/rebuild"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/labels"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/clean"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/preflight"] = Role.Operator,

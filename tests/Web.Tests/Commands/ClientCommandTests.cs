@@ -28,6 +28,13 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
     [InlineData("clean --cluster prod", 2, "or the whole cluster with --all")]
     [InlineData("clean --cluster prod --all", 2, "Plan: Reset(.|\n)*Confirm with --yes")]
     [InlineData("clean --cluster prod --node=10.0.0.21:22 --dry-run", 0, "# worker1: ")]
+    [InlineData("doctor --cluster half", 1, "^Cluster half: Creating")]
+    [InlineData("repair 10.0.0.21 --cluster prod --dry-run", 0, "Plan: Repair worker worker1")]
+    [InlineData("rebuild worker1 --cluster prod --dry-run", 0, "Plan: Rebuild worker1")]
+    [InlineData("rebuild stranger --cluster prod", 2, "stranger")]
+    [InlineData("renew --cluster prod --certificate apiserver --node master1", 2, "Plan: Renew(.|\n)*Confirm with --yes")]
+    [InlineData("replace master1 --cluster prod", 2, "--with: Name the new master")]
+    [InlineData("free-etcd --cluster prod --dry-run", 0, "Plan: ")]
     [InlineData("diff --fiel a", 2, "--help lists")]
     [InlineData("init --master spare1 --version 1.20", 2, "Name a new one with --cluster")]
     [InlineData(Init + " --podcidr nonsense", 2, "init stopped: --podcidr: ")]
@@ -109,9 +116,9 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
         Assert.Contains("backups create", commands);
         foreach (var command in commands)
         {
-            // The surplus words fill the command's arguments, and keep it from running.
+            // The surplus words fill the command's arguments, and keep it from running. One that takes a list lacks its cluster.
             var (_, refusal) = await ExecuteAsync($"{command} one two surplus --yes -y");
-            Assert.Contains("'surplus'", refusal, StringComparison.Ordinal);
+            Assert.Matches("'surplus'|Choose one with --cluster", refusal);
             Assert.DoesNotMatch("argument '(--yes|-y)'", $"{command}: {refusal}");
         }
     }

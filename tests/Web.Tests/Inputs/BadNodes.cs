@@ -21,6 +21,7 @@ internal static class BadNodes
         """{"planHash":"0","with":"spare1","poweredOff":false,"drainMinutes":5,"force":false}"""
     );
     public static readonly ApiRequest Repair = ApiRequest.Post("/clusters/{prod}/nodes/repair", """{"planHash":"0","hosts":["worker1"]}""");
+    public static readonly ApiRequest Rebuild = ApiRequest.Post("/clusters/{prod}/nodes/rebuild", """{"planHash":"0","host":"worker1"}""");
     public static readonly ApiRequest Label = ApiRequest.Post(
         "/clusters/{prod}/nodes/labels",
         """{"planHash":"0","hosts":["worker1"],"labels":["disk=ssd","gpu=true:NoSchedule"]}"""
@@ -151,7 +152,11 @@ internal static class BadNodes
             Renew.With("hosts", "[\"worker1\"]").Bad("renewed on: a worker, which has no such certificate", "hosts"),
             Renew.With("hosts", "[\"left1\"]").Bad("renewed on: one that has left", "hosts"),
             Renew.Without("planHash").Bad("renewal: no hash", "planHash"),
-            Renew.With("hosts", "[\"master1\"]").Refused("renewal: the hash of another plan", 409),
+            // The plan asks each master for expired certificates.
+            Renew.With("hosts", "[\"master1\"]").Refused("renewal: the hash of another plan", 409) with
+            {
+                Connections = 3,
+            },
             .. new[] { "0", "-1", "9", "1.5", "\"4\"", "null" }.Select(q =>
                 Quota.With("etcdQuotaGiB", q).Bad($"etcd's quota changed to {q}", "etcdQuotaGiB")
             ),
@@ -218,6 +223,10 @@ internal static class BadNodes
                     Reset.With("leaveOut", s.Json).Bad($"skipped by the reset: {s.What}", "leaveOut"),
                 }
             ),
+            Rebuild.Without("host").Bad("rebuilt: missing", "host"),
+            Rebuild.With("host", "\"left1\"").Bad("rebuilt: one that has left", "host"),
+            Rebuild.With("drainMinutes", "0").Bad("rebuilt: no time to drain", "drainMinutes"),
+            Rebuild.With("address", "\"1.2.3.4; reboot\"").Bad("rebuilt: no address", "address"),
             Repair.With("hosts", "[]").Bad("repaired: none", "hosts"),
             Repair.Without("hosts").Bad("repaired: missing", "hosts"),
             Repair.With("hosts", "[\"left1\"]").Bad("repaired: one that has left", "hosts"),

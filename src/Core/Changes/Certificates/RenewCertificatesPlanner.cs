@@ -1,15 +1,18 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class RenewCertificatesPlanner() : ChangePlanner<RenewCertificates>(DeploymentKind.RenewCertificates, "certificates.renew")
+internal sealed class RenewCertificatesPlanner(HostsHealthService health)
+    : ChangePlanner<RenewCertificates>(DeploymentKind.RenewCertificates, "certificates.renew")
 {
     // Uses the stored spec, because expired certificates can make the API unavailable.
-    protected override Task<Plan> PlanAsync(Cluster cluster, RenewCertificates change, CancellationToken cancellationToken)
+    protected override async Task<Plan> PlanAsync(Cluster cluster, RenewCertificates change, CancellationToken cancellationToken)
     {
         var errors = new List<FieldError>();
         if (change.Certificates.Any(n => !RenewableCertificate.Names.Contains(n)))
@@ -34,6 +37,30 @@ internal sealed class RenewCertificatesPlanner() : ChangePlanner<RenewCertificat
         }
 
         InvalidInputException.ThrowIfAny(errors);
-        return Task.FromResult(RenewCertificatesPlan.Build(new PlanInput(cluster.Id, cluster.Spec, null), names, nodes));
+        var input = new PlanInput(cluster.Id, cluster.Spec, null);
+        var expired = await ExpiredCertificates.ReadAsync(health, cluster.Spec.ControlPlane, cancellationToken);
+        return await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
+            ? RenewCertificatesPlan.BuildForLostQuorum(input)
+            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => expired.Any(c => c.HostId == n.HostId)));
+    }
+
+    // Both must hold: the panel cannot ask etcd for its quorum with an expired client certificate either.
+    private async Task<bool> HasCostQuorumAsync(ClusterSpec spec, IReadOnlyList<NodeCertificate> expired, CancellationToken stop)
+    {
+        var masters = spec.ControlPlane.Count();
+        var stopped = expired.Where(c => c.RenewedAs is "etcd-peer" or "etcd-server" or RenewableCertificate.Kubelet);
+        if (masters - stopped.DistinctBy(c => c.HostId).Count() >= EtcdQuorum.Majority(masters))
+        {
+            return false;
+        }
+
+        try
+        {
+            return EtcdQuorum.WhyLost(await health.ReadEtcdAsync(spec, stop)) is not null;
+        }
+        catch (ConflictException)
+        {
+            return true;
+        }
     }
 }

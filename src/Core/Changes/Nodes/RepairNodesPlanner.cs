@@ -1,6 +1,9 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -15,7 +18,30 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
             throw new InvalidInputException("hosts", ChangesMessages.NodesNotOfReadyCluster(cluster));
         }
 
+        var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, cancellationToken);
+        var reached = readings.Where(r => r.Answer is not null).ToList();
+        var expired = await ExpiredCertificates.ReadAsync(services.Health, reached.Select(r => r.Member), cancellationToken);
+        var needs = new RepairNeeds(
+            [.. reached.Select(r => (r.Member, r.Answer!.Drift.Faults))],
+            [.. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet))]
+        );
+        if (needs.With(NodeFaults.Address) is [var moved, ..])
+        {
+            throw new InvalidInputException("hosts", RepairMessages.AddressNeedsRebuild(moved.NodeName, moved.Address));
+        }
+
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
-        return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, null), nodes, edits) with { Warning = edits.Notice };
+        return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, null), nodes, edits, needs) with
+        {
+            Warning = ChangesMessages.Together([
+                Naming(NodeFaults.Containerd, RepairMessages.ContainerdFileReplaced),
+                Naming(NodeFaults.Swap, RepairMessages.FstabEdited),
+                .. reached.Select(r => r.Answer!.Drift).Where(d => d.Faults.HasFlag(NodeFaults.Kernel)).Select(HealthMessages.NodeDrifted),
+                edits.Notice,
+            ]),
+        };
+
+        Message? Naming(NodeFaults fault, Func<IEnumerable<string>, Message> text) =>
+            needs.With(fault) is [_, ..] some ? text(some.Select(n => n.NodeName)) : null;
     }
 }

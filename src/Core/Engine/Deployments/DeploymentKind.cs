@@ -60,4 +60,7 @@ public enum DeploymentKind
 
     /// <summary>Returns the cluster to the state of a backup.</summary>
     Restore,
+
+    /// <summary>Cleans the host of a node, and joins it again.</summary>
+    RebuildNode,
 }

@@ -21,6 +21,7 @@ public static class DeploymentKinds
                 or DeploymentKind.AddNodes
                 or DeploymentKind.RemoveNodes
                 or DeploymentKind.ReplaceMaster
+                or DeploymentKind.RebuildNode
                 or DeploymentKind.ResetCluster
                 or DeploymentKind.CleanHosts
                 or DeploymentKind.ChangeApiServerNames

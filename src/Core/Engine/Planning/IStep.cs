@@ -17,6 +17,12 @@ public interface IStep
     /// <summary>How the step affects the host's membership.</summary>
     StageEffect Effect => StageEffect.None;
 
+    /// <summary>True if it can restart its host, or its runtime, kubelet, API server or etcd. The health then raises no alarm.</summary>
+    bool Restarts => false;
+
+    /// <summary>The phase that the step begins on the page of a deployment, or null if it continues the one before it.</summary>
+    StepPhase? PhaseIn(DeploymentKind kind) => null;
+
     /// <summary>What the step means for the record of the cluster.</summary>
     StepImpact Impact => StepImpact.Changes;
 

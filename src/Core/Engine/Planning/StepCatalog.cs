@@ -24,6 +24,12 @@ public sealed class StepCatalog(IEnumerable<IStep> steps, Func<Plan, Plan>? conv
     /// <summary>The <see cref="IStep.Impact"/> of a stage's step, also if this version of the panel does not know it.</summary>
     public StepImpact ImpactOf(Stage stage) => _steps.GetValueOrDefault(stage.Step)?.Impact ?? StepImpact.Changes;
 
+    /// <summary>The <see cref="IStep.PhaseIn"/> of a stage's step. Null if this version of the panel does not know it.</summary>
+    public StepPhase? PhaseOf(Stage stage, DeploymentKind kind) => _steps.GetValueOrDefault(stage.Step)?.PhaseIn(kind);
+
+    /// <summary>True if the step with this key <see cref="IStep.Restarts"/> something.</summary>
+    public bool Restarts(string key) => _steps.GetValueOrDefault(key)?.Restarts == true;
+
     /// <summary>The <see cref="IStep.ReliesOn"/> of the step with this key. Null if this version of the panel does not know it.</summary>
     public string? CheckOf(string key) => _steps.GetValueOrDefault(key)?.ReliesOn;
 

@@ -18,6 +18,10 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
     /// <summary>The key of the note that the API is unavailable during such a restart.</summary>
     public const string PlannedOutageKey = "work/outage";
 
+    /// <summary>True if the only trouble is an API that a deployment has taken down on purpose.</summary>
+    public static bool IsPlannedOutage(HealthLevel? level, IEnumerable<HealthFinding> findings) =>
+        level == HealthLevel.Healthy && findings.Any(f => f.Key == PlannedOutageKey);
+
     /// <summary>The action that helps, or null if the panel has none.</summary>
     public Remedy? Remedy { get; init; }
 

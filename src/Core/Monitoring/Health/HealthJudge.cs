@@ -47,6 +47,7 @@ public static class HealthJudge
             .OrderBy(f => f.Level == HealthLevel.Healthy)
             .DistinctBy(f => f.Key)
             .ToList();
+        findings = CertificateFindings.AsCause(findings, cluster.Spec, view, now);
         return readings.Remember(new(findings.FirstOrDefault()?.Level ?? HealthLevel.Healthy, readAt, findings));
     }
 
@@ -62,7 +63,7 @@ public static class HealthJudge
             var workers = readings.Spec.Workers.Select(nodes.Of).OfType<HealthFinding>();
             return masters.PlannedCauses() is [_, ..] causes
                 ? PlannedOutage(readings, causes)
-                : [nodes.WithRepair(outage), .. EtcdFindings.Of(readings), .. workers];
+                : [nodes.WithCause(outage), .. EtcdFindings.Of(readings), .. workers];
         }
 
         if (masters.Probes.Any(p => p.Error is null))
@@ -141,11 +142,14 @@ public static class HealthJudge
 
         var nodes = new NodeFindings(readings, masters, state);
         found.AddRange(spec.ControlPlane.Concat(spec.Workers).Select(nodes.Of).OfType<HealthFinding>());
-        var failed = spec.Members.IntersectBy(found.Where(f => f.Level != HealthLevel.Healthy).Select(f => f.HostId), m => m.HostId);
+        var failed = spec
+            .Members.IntersectBy(found.Where(f => f.Level != HealthLevel.Healthy).Select(f => f.HostId), m => m.HostId)
+            .ToList();
         var network = new NetworkFindings(readings, failed.Concat(nodes.Restarting).Select(m => m.NodeName).ToHashSet());
         found.AddRange([
             .. state is null ? [] : network.OfPods(state).Concat(network.OfOldCounts(state)),
             .. network.OfBalancers(masters.Probes),
+            .. state is null ? [] : WorkFindings.Of(readings, failed.Count > 0 || nodes.Restarting.Count > 0),
         ]);
         return nodes.Restarting.Count == 0
             ? found

@@ -82,7 +82,7 @@ internal static class HealthMessages
     private static Message Node(ClusterMember member) =>
         Texts.Variant(member.Role == NodeRole.Worker ? "Worker" : "Master", [member.NodeName]);
 
-    private static Message Names(IEnumerable<ClusterMember> members) => Shortened([.. members.Select(m => m.NodeName).Distinct()]);
+    public static Message Names(IEnumerable<ClusterMember> members) => Shortened([.. members.Select(m => m.NodeName).Distinct()]);
 
     private static Message Shortened(IReadOnlyList<string> names) =>
         names.Count > MostNames ? Texts.Get([names.Take(MostNames), names.Count - MostNames]) : string.Join(", ", names);

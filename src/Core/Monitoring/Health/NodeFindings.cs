@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -12,6 +13,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 {
     private readonly ILookup<string, NodeState> _nodes = (state?.Nodes ?? []).ToLookup(n => n.Name);
     private readonly Dictionary<Guid, NodeDrift> _drift = readings.View.Drift(readings.Spec).ToDictionary(d => d.Node.HostId);
+    private readonly ExitFindings _exits = new(readings);
 
     /// <summary>The members so far whose failure a deployment explains.</summary>
     public List<ClusterMember> Restarting { get; } = [];
@@ -42,7 +44,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             return null;
         }
 
-        var finding = isDead ? Degraded(member, HealthMessages.HostDead(member), WayOut(member)) : OfFailed(member, failed, noAccess);
+        var finding = isDead ? Degraded(member, HealthMessages.HostDead(member), WayOut(member)) : OfFailed(member, failed, node, noAccess);
         return finding with
         {
             Text = Message.Join(" ", [finding.Text, .. Consequences(member, failed)]),
@@ -50,40 +52,75 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         };
     }
 
-    /// <summary>An outage with the drift of a failed master, such as a stopped kubelet, unless dead masters explain it.</summary>
-    public HealthFinding WithRepair(HealthFinding outage) =>
-        outage.Remedy != Remedy.RecoverEtcd
-        && masters
-            .Probes.Where(p => p.Error is null && masters.HasFailed(p))
-            .Select(p => Drift(p.Master))
-            .FirstOrDefault(d => d is not null && RemedyOf(d) == Remedy.Repair)
-            is { } drift
-            ? outage with
+    /// <summary>An outage with its cause on a failed master, such as a stopped kubelet, unless dead masters explain it.</summary>
+    public HealthFinding WithCause(HealthFinding outage)
+    {
+        var failed = masters.Probes.Where(p => p.Error is null && masters.HasFailed(p)).Select(p => p.Master).ToList();
+        if (outage.Remedy == Remedy.RecoverEtcd)
+        {
+            return outage;
+        }
+
+        if (failed.Select(Drift).FirstOrDefault(d => d is not null && RemedyOf(d) == Remedy.Repair) is { } drift)
+        {
+            return outage with
             {
                 Text = outage.Text + " " + HealthMessages.NodeDrifted(drift),
                 Remedy = Remedy.Repair,
                 HostId = drift.Node.HostId,
+            };
+        }
+
+        // Without a quorum, no master can be rebuilt.
+        return failed.Select(_exits.Of).FirstOrDefault(e => e is { Words.Length: > 0 }) is { } exit
+            ? outage with
+            {
+                Text = outage.Text + " " + CauseMessages.OnMaster(exit.Node.NodeName, _exits.Describe(exit)),
+                Remedy = outage.Remedy == Remedy.Diagnose && _exits.RemedyOf(exit) == Remedy.Rebuild ? Remedy.Backups : outage.Remedy,
             }
             : outage;
+    }
 
     private static Remedy WayOut(ClusterMember member) => member.Role == NodeRole.ControlPlane ? Remedy.Replace : Remedy.Remove;
 
     private static HealthFinding Degraded(ClusterMember member, Message text, Remedy remedy) =>
         new(Readings.KeyOf(member), HealthLevel.Degraded, text) { Remedy = remedy, HostId = member.HostId };
 
-    private HealthFinding OfFailed(ClusterMember member, MasterProbe? failed, Message? noAccess)
+    private HealthFinding OfFailed(ClusterMember member, MasterProbe? failed, NodeState? node, Message? noAccess)
     {
         var text =
             failed is null ? HealthMessages.NodeNotReady(member)
             : masters.LacksEtcd(failed) ? HealthMessages.EtcdMemberFailed(member)
             : HealthMessages.ApiServerFailed(member, failed.Api == ApiServerState.Silent);
-        return noAccess is null ? WithDrift(member, text) : Degraded(member, text + " " + noAccess, Remedy.CheckAccess);
+        if (noAccess is not null)
+        {
+            return Degraded(member, text + " " + noAccess, Remedy.CheckAccess);
+        }
+
+        if (Drift(member) is not null || _exits.Of(member) is not null || node is not { WhyNotReady.Length: > 0 })
+        {
+            return WithCause(member, text, _exits.Of(member));
+        }
+
+        // If the condition is unknown, kubelet has not reported it, and the cause can lie outside the node.
+        return Degraded(
+            member,
+            text + " " + CauseMessages.Condition(node.WhyNotReady),
+            node.Ready is null ? Remedy.Diagnose : Rebuild(member)
+        );
     }
 
-    private HealthFinding WithDrift(ClusterMember member, Message text) =>
-        Drift(member) is { } drift
-            ? Degraded(member, Message.Join(" ", [text, .. drift.What]), RemedyOf(drift))
-            : Degraded(member, text, Remedy.Diagnose);
+    private HealthFinding WithCause(ClusterMember member, Message text, ProgramExit? exit)
+    {
+        var drift = Drift(member);
+        var remedy =
+            drift is not null ? RemedyOf(drift)
+            : exit is not null ? RemedyOf(exit)
+            : Remedy.Diagnose;
+        return Degraded(member, Message.Join(" ", [text, .. drift?.What ?? [], .. Described(exit)]), remedy);
+    }
+
+    private IEnumerable<Message> Described(ProgramExit? exit) => exit is null ? [] : [_exits.Describe(exit)];
 
     private IEnumerable<Message> Consequences(ClusterMember member, MasterProbe? failed)
     {
@@ -109,18 +146,24 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
         if (troubles != NodeTroubles.None)
         {
-            return WithDrift(member, HealthMessages.NodeTroubled(member, troubles));
+            return WithCause(member, HealthMessages.NodeTroubled(member, troubles), null);
         }
 
         if (Drift(member) is not { } drift)
         {
-            return null;
+            return _exits.OfWorking(member) is { } exit
+                ? Degraded(member, HealthMessages.NodeDrifted(new(member, [_exits.Describe(exit)])), RemedyOf(exit))
+                : null;
         }
 
         // The cluster does not miss a host that an incomplete change has not added.
         var isPending =
             readings.View.Deployment is { Deployment.Status: not DeploymentStatus.Succeeded } && !readings.Existing.Contains(member);
-        var finding = Degraded(member, HealthMessages.NodeDrifted(drift), RemedyOf(drift));
+        var finding = Degraded(
+            member,
+            Message.Join(" ", [HealthMessages.NodeDrifted(drift), .. Described(Crash(member))]),
+            RemedyOf(drift)
+        );
         return isPending ? finding with { Level = HealthLevel.Healthy } : finding;
     }
 
@@ -146,6 +189,22 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             ? drift
             : null;
 
-    private static Remedy RemedyOf(NodeDrift drift) =>
-        drift.CanBeRepaired && !drift.What.Contains(MonitoringMessages.EtcdMemberMissing) ? Remedy.Repair : Remedy.Remove;
+    private ProgramExit? Crash(ClusterMember member) => _exits.Of(member) is { IsStaticPod: false, Words.Length: > 0 } exit ? exit : null;
+
+    // A repair starts a stopped unit. One that exits by itself needs more, unless the repair removes the cause.
+    private Remedy RemedyOf(NodeDrift drift) =>
+        !drift.CanBeRepaired ? Remedy.Remove
+        : drift.Faults.HasFlag(NodeFaults.Address) || drift.What.Contains(MonitoringMessages.EtcdMemberMissing) ? Rebuild(drift.Node)
+        : (drift.Faults & ~NodeFaults.Kernel) == NodeFaults.None && Crash(drift.Node) is { } exit ? RemedyOf(exit)
+        : Remedy.Repair;
+
+    private Remedy RemedyOf(ProgramExit exit) =>
+        _exits.RemedyOf(exit) is var remedy && remedy == Remedy.Rebuild ? Rebuild(exit.Node) : remedy;
+
+    // The other masters must keep the quorum, and etcd accepts a member only while all are healthy.
+    private Remedy Rebuild(ClusterMember member) =>
+        member.Role == NodeRole.Worker ? Remedy.Rebuild
+        : masters.Probes.Count == 1 ? Remedy.Backups
+        : masters.Probes.Any(p => p.Master.HostId != member.HostId && masters.LacksEtcd(p)) ? Remedy.Diagnose
+        : Remedy.Rebuild;
 }

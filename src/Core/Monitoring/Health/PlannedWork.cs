@@ -13,31 +13,6 @@ internal sealed record PlannedWork(DateTimeOffset From, DateTimeOffset Until)
 
     private static readonly string Verification = new VerifyNode().Key;
 
-    // Steps that can restart their host, or its runtime, kubelet, API server or etcd.
-    private static readonly HashSet<string> Restarting =
-    [
-        new ConfigureControlPlane().Key,
-        new ConfigureKubelet().Key,
-        new ConfigureRegistries().Key,
-        new DefragmentEtcd().Key,
-        new IssueKubeletCertificates().Key,
-        new KeepCertificateValidity().Key,
-        new MoveStrayManifests().Key,
-        new RegisterNode().Key,
-        new RelaxEtcdProbes().Key,
-        new RenewMasterCertificates().Key,
-        new RestartHost().Key,
-        new RestartKubelet().Key,
-        new RunCommand().Key,
-        new SetEtcdQuota().Key,
-        new StartRestored().Key,
-        new StopForRestore().Key,
-        new UpdateEtcd().Key,
-        new UpgradeControlPlane().Key,
-        new UpgradeNode().Key,
-        new UseOwnApiServer().Key,
-    ];
-
     /// <summary>True if the node joins or leaves.</summary>
     public bool ChangesMembership { get; init; }
 
@@ -57,7 +32,7 @@ internal sealed record PlannedWork(DateTimeOffset From, DateTimeOffset Until)
         foreach (var attempt in current.Attempts)
         {
             var (step, end) = (steps.GetValueOrDefault(attempt.Stage, ""), attempt.EndedAt ?? whole.Until);
-            if (Restarting.Contains(step))
+            if (AllSteps.Catalog.Restarts(step))
             {
                 work[attempt.HostId] = new(attempt.StartedAt, end) { MayBeOff = current.Deployment.Kind == DeploymentKind.MaintainNodes };
             }

@@ -39,4 +39,10 @@ public enum Remedy
 
     /// <summary>Look at the cluster's backups.</summary>
     Backups,
+
+    /// <summary>Rebuild the finding's node.</summary>
+    Rebuild,
+
+    /// <summary>Revert an edit by hand.</summary>
+    RevertEdits,
 }

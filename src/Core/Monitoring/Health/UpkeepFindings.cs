@@ -76,6 +76,6 @@ internal static class UpkeepFindings
             : [];
 
     // Findings name nodes, and omit hosts that have left since the reading.
-    private static List<NodeCertificate> OnNodes(ClusterSpec spec, IEnumerable<NodeCertificate>? certificates) =>
+    public static List<NodeCertificate> OnNodes(ClusterSpec spec, IEnumerable<NodeCertificate>? certificates) =>
         [.. (certificates ?? []).Join(spec.Members, c => c.HostId, m => m.HostId, (c, m) => c with { HostName = m.NodeName })];
 }

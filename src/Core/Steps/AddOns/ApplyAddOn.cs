@@ -18,6 +18,8 @@ internal sealed class ApplyAddOn : IStep<AddOnOptions>
 
     public Message Title => AddOnMessages.ApplyAddOnTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.AddOns;
+
     public AddOnOptions DefaultArguments(PlanInput input) => new("", Overwrite: false);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, AddOnOptions arguments)

@@ -18,6 +18,8 @@ internal sealed class UseOwnApiServer : IStep
 
     public Message Title => NodeStepMessages.UseOwnApiServerTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             ApiReady.Plan(input.Spec),

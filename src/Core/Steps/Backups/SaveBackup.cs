@@ -32,6 +32,8 @@ internal sealed class SaveBackup : IStep<BackupRequest>
 
     public Message Title => BackupStepMessages.SaveBackupTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.BackUp;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public BackupRequest DefaultArguments(PlanInput input) => new(BackupOrigin.Requested, input.Spec);

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Steps;
@@ -7,4 +8,9 @@ namespace ClusterPanel.Core.Steps;
 /// <param name="NewSans">
 /// True to give the API server's certificate the names in kubeadm's ConfigMap. False to keep the current ones.
 /// </param>
-public sealed record CertificateRenewal(IReadOnlyList<string> Names, bool NewSans = false);
+public sealed record CertificateRenewal(IReadOnlyList<string> Names, bool NewSans = false)
+{
+    /// <summary>True to only write the files. Later stages restart the components.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WritesOnly { get; init; }
+}

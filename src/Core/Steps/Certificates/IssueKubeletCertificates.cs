@@ -24,6 +24,8 @@ internal sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
 
     public Message Title => CertificateStepMessages.IssueKubeletCertificatesTitle;
 
+    public bool Restarts => true;
+
     public CertificateRenewal DefaultArguments(PlanInput input) => new([]);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, CertificateRenewal arguments) =>
@@ -48,12 +50,12 @@ internal sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
 
     public async Task RunAsync(StepContext context)
     {
-        var served = await IsServedAsync(context);
+        var replace = context.Arguments<CertificateRenewal>().Names.Contains(RenewableCertificate.Kubelet);
+        var served = !replace && await IsServedAsync(context);
         var current = CertificateScript.Parse(context.Target, await context.FetchAsync(ReadCurrent));
         var ca = current.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
         bool IsShort(string file) => current.Any(c => c.File == file && c.IsShort(context.Spec.CertificateYears, ca));
-        var replace = context.Arguments<CertificateRenewal>().Names.Contains(RenewableCertificate.Kubelet);
-        if (served && !replace && !IsShort(ServingFile) && !IsShort(KubeletFiles.ClientFile))
+        if (served && !IsShort(ServingFile) && !IsShort(KubeletFiles.ClientFile))
         {
             await context.SayAsync(CertificateStepMessages.KubeletCertificateIsValid);
             return;

@@ -18,6 +18,8 @@ internal sealed class KeepCertificateValidity : IStep
 
     public Message Title => CertificateStepMessages.KeepCertificateValidityTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             ReadCurrent.Plan(UpgradeStepMessages.ReadMasterCertificates, CertificateScript.Text),

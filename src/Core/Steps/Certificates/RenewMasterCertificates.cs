@@ -24,6 +24,10 @@ internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
 
     public Message Title => CertificateStepMessages.RenewMasterCertificatesTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Renew;
+
+    public bool Restarts => true;
+
     public CertificateRenewal DefaultArguments(PlanInput input) => new([]);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, CertificateRenewal arguments)
@@ -37,7 +41,7 @@ internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             .. arguments.NewSans ? [MasterFiles.PlanSans] : Array.Empty<PlannedCommand>(),
             .. selected.Count > 0 ? [PlanBackUp] : Array.Empty<PlannedCommand>(),
             .. selected.Select(PlanRenew),
-            .. RenewableCertificate.Restarted(arguments.Names).Select(PlanRestart),
+            .. RenewableCertificate.Restarted(arguments.WritesOnly ? [] : arguments.Names).Select(PlanRestart),
             ReadServed.Plan(
                 CertificateStepMessages.ReadServedCertificate,
                 ServedCertificate.Script,
@@ -65,6 +69,12 @@ internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
     /// <summary>Renews certificates for which the plan has the commands of this step.</summary>
     public static async Task RenewAsync(StepContext context, CertificateRenewal arguments)
     {
+        if (arguments.WritesOnly)
+        {
+            await WriteAsync(context, arguments);
+            return;
+        }
+
         var restarted = RenewableCertificate.Restarted(arguments.Names).ToList();
         if (restarted.Contains("etcd"))
         {

@@ -20,6 +20,8 @@ internal sealed class ClaimHost : IStep
 
     public Message Title => HostStepMessages.ClaimHostTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Prepare;
+
     /// <summary>Reads the fence's mark: panel, cluster and last writer, separated by blanks. Empty if there is none.</summary>
     public static PlannedCommand PlanOwner => Owner.Plan(HostStepMessages.ReadOwner, ShellScript.Text("read-owner"));
 

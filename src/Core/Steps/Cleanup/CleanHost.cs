@@ -20,6 +20,14 @@ internal sealed class CleanHost : IStep
 
     public Message Title => HostStepMessages.CleanHostTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) =>
+        kind switch
+        {
+            DeploymentKind.Restore => StepPhase.Prepare,
+            DeploymentKind.ReplaceMaster or DeploymentKind.RebuildNode => StepPhase.Remove,
+            _ => StepPhase.Clean,
+        };
+
     public StageEffect Effect => StageEffect.CleansHost;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

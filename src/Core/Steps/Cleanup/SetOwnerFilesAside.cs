@@ -19,6 +19,8 @@ internal sealed class SetOwnerFilesAside : IStep
 
     public Message Title => HostStepMessages.SetOwnerFilesAsideTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.RebuildNode ? StepPhase.Remove : null;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         // Cleaning also deletes files in other folders, if an earlier restore has written them.

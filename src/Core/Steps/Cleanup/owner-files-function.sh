@@ -14,7 +14,7 @@ files() {
           pods | plugins | plugins_registry | device-plugins | pod-resources | image_manager | *_state) continue ;;
         esac ;;
     esac
-    find "$entry" -path '/etc/kubernetes/tmp/kubeadm-*' -type d -prune -o \( -type f -o -type l \) -print
+    find "$entry" -path '/etc/kubernetes/tmp/kubeadm-*' -type d -prune -o \( -type f -o -type l \) -print || :
   done
 }
 is_carried() {

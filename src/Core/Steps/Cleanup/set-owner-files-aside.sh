@@ -9,4 +9,10 @@ rejoins=yes
   rm -f @ASIDE@"$file"
   cp -a "$file" @ASIDE@"$file"
 done
+# The host still needs the fixes of its preflight checks, which cleaning would undo.
+for fix in /var/lib/clusterpanel/fixes/*; do
+  [ -f "$fix" ] || continue
+  mkdir -p @ASIDE@"${fix%/*}"
+  mv -f "$fix" @ASIDE@"$fix"
+done
 sync

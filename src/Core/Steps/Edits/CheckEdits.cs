@@ -22,6 +22,8 @@ internal sealed class CheckEdits : IStep<KnownEdits>
 
     public Message Title => EditMessages.CheckTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.OfNextStage;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public KnownEdits DefaultArguments(PlanInput input) => new(input.Spec, [], IsUpgrade: false);

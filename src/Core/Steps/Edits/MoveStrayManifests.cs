@@ -17,6 +17,8 @@ internal sealed class MoveStrayManifests(bool hasCopies = true) : IStep<IReadOnl
 
     public Message Title => EditMessages.MoveAsideTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<string> DefaultArguments(PlanInput input) => [];
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, IReadOnlyList<string> arguments) =>

@@ -17,6 +17,8 @@ internal sealed class StoreEdits : IStep<IReadOnlyList<MapValue>>
 
     public Message Title => EditMessages.StoreTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.OfNextStage;
+
     public IReadOnlyList<MapValue> DefaultArguments(PlanInput input) => [new(SettingsMap.KubeProxy.Kind, ["ipvs", "strictARP"], null)];
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, IReadOnlyList<MapValue> arguments)

@@ -22,6 +22,8 @@ internal sealed class DefragmentEtcd : IStep
 
     public Message Title => EtcdStepMessages.DefragmentEtcdTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             EtcdCommands.PlanMembers,

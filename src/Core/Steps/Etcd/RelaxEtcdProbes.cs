@@ -17,6 +17,8 @@ internal sealed class RelaxEtcdProbes : IStep
 
     public Message Title => EtcdStepMessages.RelaxEtcdProbesTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             EtcdCommands.PlanMembers,

@@ -18,6 +18,8 @@ internal sealed class RemoveEtcdMember : IStep
 
     public Message Title => EtcdStepMessages.RemoveEtcdMemberTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Remove;
+
     public StageEffect Effect => StageEffect.RemovesEtcdMember;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

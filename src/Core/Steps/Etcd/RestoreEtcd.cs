@@ -18,6 +18,8 @@ internal sealed class RestoreEtcd : IStep
 
     public Message Title => EtcdStepMessages.RestoreEtcdTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Restore;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             EtcdCommands.PlanMembers,

@@ -15,6 +15,8 @@ internal sealed class SetEtcdQuota : IStep
 
     public Message Title => EtcdStepMessages.SetEtcdQuotaTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var argument = $"--quota-backend-bytes={EtcdQuota.Argument(input.Spec.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB)}";

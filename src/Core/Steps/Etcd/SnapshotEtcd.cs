@@ -16,6 +16,9 @@ internal sealed class SnapshotEtcd : IStep
 
     public Message Title => EtcdStepMessages.SnapshotEtcdTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) =>
+        kind is DeploymentKind.ReplaceMaster or DeploymentKind.RebuildNode ? StepPhase.Remove : null;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

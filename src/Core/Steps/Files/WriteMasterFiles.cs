@@ -29,6 +29,8 @@ internal sealed class WriteMasterFiles : IStep<FileDelivery>
 
     public Message Title => FileStepMessages.WriteMasterFilesTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.ChangeSettings ? StepPhase.ConfigureMasters : null;
+
     public FileDelivery DefaultArguments(PlanInput input) => new([], [], Stages: false);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, FileDelivery arguments) =>

@@ -25,6 +25,8 @@ internal sealed class CheckSettings : IStep<SettingsCheck>
 
     public Message Title => HostStepMessages.CheckSettingsTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.OfNextStage;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public SettingsCheck DefaultArguments(PlanInput input) => SettingsCheck.Creation;

@@ -21,6 +21,8 @@ internal sealed class SendPackage : IStep<string>
 
     public Message Title => HostStepMessages.SendPackageTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.Restore ? StepPhase.Prepare : StepPhase.Install;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public string DefaultArguments(PlanInput input) => input.Package.HostAddress ?? "";

@@ -1,6 +1,8 @@
 @HAS_JOINED@ || { echo "it has not joined"; exit 0; }
 for unit in @RUNTIME@.service kubelet.service; do
-  systemctl is-active -q "$unit" || { echo "$unit is $(systemctl is-active "$unit")"; exit 0; }
+  ## systemd keeps starting a unit that exits. Later steps remove or name the cause.
+  state=$(systemctl is-active "$unit")
+  case $state in active | activating) ;; *) echo "$unit is $state"; exit 0 ;; esac
   systemctl is-enabled -q "$unit" || { echo "$unit is $(systemctl is-enabled "$unit" 2>/dev/null)"; exit 0; }
 done
 for manifest in @PUT_ASIDE@/*.yaml; do

@@ -1,7 +1,7 @@
 @HAS_JOINED@ || { echo "@NOT_JOINED@" >&2; exit 1; }
 for unit in @RUNTIME@.service kubelet.service; do
   systemctl enable -q "$unit"
-  systemctl is-active -q "$unit" || { systemctl reset-failed "$unit" 2>/dev/null || :; systemctl restart "$unit"; }
+  systemctl is-active -q "$unit" || { systemctl reset-failed "$unit" 2>/dev/null || :; systemctl restart "$unit" || :; }
 done
 for manifest in @PUT_ASIDE@/*.yaml; do
   [ ! -e "$manifest" ] || mv -f "$manifest" /etc/kubernetes/manifests/

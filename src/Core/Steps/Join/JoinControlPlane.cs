@@ -24,6 +24,8 @@ internal sealed class JoinControlPlane : IStep
 
     public Message Title => NodeStepMessages.JoinControlPlaneTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.JoinMasters;
+
     public StageEffect Effect => StageEffect.MakesNode;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

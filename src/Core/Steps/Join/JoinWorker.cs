@@ -15,6 +15,8 @@ internal sealed class JoinWorker : IStep
 
     public Message Title => NodeStepMessages.JoinWorkerTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.JoinWorkers;
+
     public StageEffect Effect => StageEffect.MakesNode;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -27,6 +27,8 @@ internal sealed class RegisterNode : IStep
 
     public Message Title => NodeStepMessages.RegisterNodeTitle;
 
+    public bool Restarts => true;
+
     /// <summary>Prints the Node's name, or nothing if the host has none.</summary>
     public static PlannedCommand PlanFindNode(ClusterMember target) =>
         FindNode

@@ -32,6 +32,8 @@ internal sealed class RunKubeadmInit : IStep
 
     public Message Title => NodeStepMessages.RunKubeadmInitTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Init;
+
     public StageEffect Effect => StageEffect.MakesNode;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -20,6 +20,8 @@ internal sealed class ConfigureKubeadmAddOn : IStep<KubeadmAddOnChange>
 
     public Message Title => KubeadmAddOnMessages.ConfigureTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.ChangeSettings ? StepPhase.AddOns : null;
+
     public string ReliesOn => CheckEdits.Name;
 
     public KubeadmAddOnChange DefaultArguments(PlanInput input) => new(KubeadmAddOn.KubeProxy.Name);

@@ -21,6 +21,10 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
 
     public Message Title => KubeletStepMessages.ConfigureKubeletTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.ChangeSettings ? StepPhase.ConfigureNodes : null;
+
+    public bool Restarts => true;
+
     public string ReliesOn => CheckEdits.Name;
 
     public EarlierSettings DefaultArguments(PlanInput input) => new(input.Spec.KubeadmConfiguration);

@@ -19,6 +19,8 @@ internal sealed class InstallLoadBalancer : IStep
 
     public Message Title => HostStepMessages.InstallLoadBalancerTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.OfNextStage;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             ApiReady.Plan(input.Spec).OnAnyMaster(),

@@ -21,6 +21,14 @@ internal sealed class DrainNode : IStep<DrainOptions>
 
     public Message Title => MaintenanceStepMessages.DrainNodeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) =>
+        kind switch
+        {
+            DeploymentKind.RemoveNodes => StepPhase.Drain,
+            DeploymentKind.ReplaceMaster or DeploymentKind.RebuildNode => StepPhase.Remove,
+            _ => null,
+        };
+
     public StageEffect Effect => StageEffect.Drains;
 
     public DrainOptions DefaultArguments(PlanInput input) => new();

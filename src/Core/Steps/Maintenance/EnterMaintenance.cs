@@ -21,6 +21,8 @@ internal sealed class EnterMaintenance : IStep<MaintenanceLimits>
 
     public Message Title => MaintenanceStepMessages.EnterMaintenanceTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.UpgradeCluster ? StepPhase.UpgradeWorkers : null;
+
     public MaintenanceLimits DefaultArguments(PlanInput input) => new();
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, MaintenanceLimits arguments)

@@ -37,6 +37,8 @@ internal sealed class RestartHost : IStep<RestartOptions>
 
     public Message Title => MaintenanceStepMessages.RestartHostTitle;
 
+    public bool Restarts => true;
+
     public RestartOptions DefaultArguments(PlanInput input) => new(OnlyIfNeeded: true);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, RestartOptions arguments)

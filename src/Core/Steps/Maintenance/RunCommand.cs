@@ -19,6 +19,8 @@ internal sealed class RunCommand : IStep<CommandOptions>
 
     public Message Title => MaintenanceStepMessages.RunCommandTitle;
 
+    public bool Restarts => true;
+
     public CommandOptions DefaultArguments(PlanInput input) => new("true");
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, CommandOptions arguments) =>

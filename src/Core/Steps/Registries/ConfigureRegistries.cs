@@ -16,6 +16,10 @@ internal sealed class ConfigureRegistries : IStep
 
     public Message Title => RegistryMessages.ConfigureTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.ChangeSettings ? StepPhase.ConfigureNodes : null;
+
+    public bool Restarts => true;
+
     public static bool IsNeeded(ClusterSpec spec) => spec.Registries?.Count > 0;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)

@@ -17,6 +17,8 @@ internal sealed class BuildMaster : IStep<RestoreSource>
 
     public Message Title => RestoreStepMessages.BuildMasterTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Restore;
+
     public StageEffect Effect => StageEffect.MakesNode;
 
     public RestoreSource DefaultArguments(PlanInput input) => new(Guid.Empty, "");

@@ -22,6 +22,8 @@ internal sealed class PrepareRestoredData : IStep<RestoreSource>
 
     public Message Title => RestoreStepMessages.PrepareRestoredDataTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Restore;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public static string PeerOf(ClusterMember master) => $"https://{master.Address}:2380";

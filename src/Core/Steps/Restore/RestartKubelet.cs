@@ -13,6 +13,8 @@ internal sealed class RestartKubelet : IStep
 
     public Message Title => RestoreStepMessages.RestartKubeletTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [Restart.Plan(RestoreStepMessages.RestartKubelet, ShellScript.Text("restart-kubelet"))];
 

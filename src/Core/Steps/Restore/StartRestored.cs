@@ -14,6 +14,10 @@ internal sealed class StartRestored : IStep
 
     public Message Title => RestoreStepMessages.StartRestoredTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Restore;
+
+    public bool Restarts => true;
+
     public StepImpact Impact => StepImpact.ReplacesControlPlane;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

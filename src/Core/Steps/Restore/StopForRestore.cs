@@ -17,6 +17,8 @@ internal sealed class StopForRestore : IStep<string>
 
     public Message Title => RestoreStepMessages.StopForRestoreTitle;
 
+    public bool Restarts => true;
+
     public string DefaultArguments(PlanInput input) => "/var/lib/etcd/before-restore";
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string arguments) =>

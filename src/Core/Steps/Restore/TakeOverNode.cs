@@ -11,6 +11,8 @@ internal sealed class TakeOverNode : IStep
 
     public Message Title => RestoreStepMessages.TakeOverNodeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Prepare;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => [ClaimHost.PlanOwner, ClaimHost.PlanTakeOver];
 
     public async Task RunAsync(StepContext context)

@@ -21,11 +21,7 @@ internal sealed class WriteFilesOfBackup : IStep<RestoreSource>
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, RestoreSource arguments) =>
         [
-            MakeFolders.Plan(
-                RestoreStepMessages.MakeFolders,
-                ShellScript.Text("make-folders"),
-                input: RestoreStepMessages.MountedFolders
-            ),
+            MakeFolders.Plan(RestoreStepMessages.MakeFolders, ShellScript.Text("make-folders"), input: RestoreStepMessages.MountedFolders),
             Write.Plan(
                 RestoreStepMessages.WriteFileOfBackup,
                 ShellScript.Text("write-file-of-backup"),

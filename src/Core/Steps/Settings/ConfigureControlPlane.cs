@@ -21,6 +21,10 @@ internal sealed class ConfigureControlPlane : IStep<ControlPlaneChange>
 
     public Message Title => SettingsStepMessages.ConfigureControlPlaneTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.ChangeSettings ? StepPhase.ConfigureMasters : null;
+
+    public bool Restarts => true;
+
     public string ReliesOn => CheckEdits.Name;
 
     public ControlPlaneChange DefaultArguments(PlanInput input) => new(null, null, [ChangedComponents.ApiServer]);

@@ -22,6 +22,8 @@ internal sealed class StoreSettings : IStep<EarlierSettings>
 
     public Message Title => SettingsStepMessages.StoreSettingsTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.ChangeSettings ? StepPhase.Store : null;
+
     public EarlierSettings DefaultArguments(PlanInput input) => new(Configuration: null);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, EarlierSettings arguments) =>

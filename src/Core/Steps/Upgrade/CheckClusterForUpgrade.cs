@@ -11,6 +11,8 @@ internal sealed class CheckClusterForUpgrade : IStep<ClusterCheck>
 
     public Message Title => UpgradeStepMessages.CheckClusterForUpgradeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Check;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public ClusterCheck DefaultArguments(PlanInput input) => new(EtcdUpdate.In(input.Package.Manifest) is not null);

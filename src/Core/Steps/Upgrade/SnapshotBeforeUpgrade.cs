@@ -10,6 +10,8 @@ internal sealed class SnapshotBeforeUpgrade : IStep
 
     public Message Title => UpgradeStepMessages.SnapshotBeforeUpgradeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.BackUp;
+
     public StepImpact Impact => StepImpact.Prepares;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -29,6 +29,8 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
 
     public Message Title => UpgradeStepMessages.UpgradeNodeTitle;
 
+    public bool Restarts => true;
+
     public string ReliesOn => CheckEdits.Name;
 
     public StageEffect Effect => StageEffect.Uncordons;

@@ -25,6 +25,8 @@ internal sealed class VerifyUpgrade : IStep
 
     public Message Title => UpgradeStepMessages.VerifyUpgradeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Verify;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             NodeVersions.Plan,

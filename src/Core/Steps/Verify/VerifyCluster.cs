@@ -14,6 +14,8 @@ internal sealed class VerifyCluster : IStep
 
     public Message Title => NodeStepMessages.VerifyClusterTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Verify;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             ApiReady.Plan(input.Spec),

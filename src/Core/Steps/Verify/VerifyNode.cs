@@ -39,6 +39,8 @@ internal sealed class VerifyNode : IStep
 
     public Message Title => NodeStepMessages.VerifyNodeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.Verify;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
             ApiReady.Plan(input.Spec).OnAnyMaster(),

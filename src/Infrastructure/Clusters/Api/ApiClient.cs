@@ -76,6 +76,17 @@ internal sealed class ApiClient(string serverName, int serverPort, HttpMessageHa
         return response.StatusCode != harmless && response.EnsureSuccessStatusCode().IsSuccessStatusCode;
     }
 
+    /// <summary>Posts an object, and returns the API server's Status if it does not accept it. Otherwise null.</summary>
+    public async Task<TStatus?> PostAsync<TStatus>(string path, string json, CancellationToken stop)
+        where TStatus : class
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, path);
+        request.Content = new StringContent(json, new MediaTypeHeaderValue("application/json"));
+        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        await using var body = new BoundedAnswer(await response.Content.ReadAsStreamAsync(stop));
+        return response.IsSuccessStatusCode ? null : await JsonSerializer.DeserializeAsync<TStatus>(body, JsonSerializerOptions.Web, stop);
+    }
+
     public void Dispose() => _http.Dispose();
 
     private static async ValueTask<Stream> ConnectAsync(int localPort, CancellationToken cancellationToken)

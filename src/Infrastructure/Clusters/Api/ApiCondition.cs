@@ -1,3 +1,3 @@
 namespace ClusterPanel.Infrastructure.Clusters;
 
-internal sealed record ApiCondition(string? Type, string? Status, DateTimeOffset? LastTransitionTime);
+internal sealed record ApiCondition(string? Type, string? Status, DateTimeOffset? LastTransitionTime, string? Message = null);

@@ -38,6 +38,9 @@ internal sealed class WatchedCluster(
     // One change is often followed by others.
     private static readonly TimeSpan Settling = TimeSpan.FromMinutes(2);
 
+    // A little less than two readings of the Nodes.
+    private static readonly TimeSpan WorkInterval = TimeSpan.FromSeconds(28);
+
     // The API waits for edits that are older than two minutes.
     private static readonly TimeSpan AskedEdits = TimeSpan.FromSeconds(90);
 
@@ -179,10 +182,18 @@ internal sealed class WatchedCluster(
                     WorkloadsAt = before.State?.WorkloadsAt ?? DateTimeOffset.MinValue,
                 };
             Set(v => v with { State = state, Error = null, NodesBeganAt = began });
+            if (!((began - before.Work?.ReadAt)?.Duration() < WorkInterval) && await api.ReadWorkAsync(cluster, stop) is { } done)
+            {
+                Set(v => v with { Work = done.After(v.Work) });
+            }
         }
         catch (HostException e)
         {
-            Set(v => v with { Error = e.Reason, NodesBeganAt = began });
+            Set(v => v with { Error = e.Reason, NodesBeganAt = began, Work = null });
+            if (before.Error is null)
+            {
+                Certificates.Outdate();
+            }
         }
 
         if (before.NodesBeganAt != default && !Readiness(before).SequenceEqual(Readiness(View)))
@@ -203,7 +214,8 @@ internal sealed class WatchedCluster(
         Set(v => v with { Health = health });
         if (before is not null && Faults(before) != Faults(health))
         {
-            Changed(Probes, Nodes);
+            // Either can be the cause.
+            Changed(Probes, Nodes, Certificates, Edits);
         }
 
         if (health.Unreachable.Count < before?.Unreachable.Count)
@@ -270,7 +282,8 @@ internal sealed class WatchedCluster(
     private static IEnumerable<(string, bool?)> Readiness(ClusterView view) =>
         view is { Error: null, State: { } state } ? state.Nodes.Select(n => (n.Name, n.Ready)) : [];
 
-    private static (int, int, int) Faults(HostsHealth health) => (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters);
+    private static (int, int, int, int) Faults(HostsHealth health) =>
+        (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters, health.Exits.Count);
 
     private async Task<Plan?> ReadPlanAsync(Guid id, CancellationToken stop)
     {
@@ -305,7 +318,7 @@ internal sealed class WatchedCluster(
         if (last is null ? !probe.IsGood : !probe.Agrees(last))
         {
             // The other masters may have lost their quorum with it.
-            Changed(Probes, Nodes, Hosts);
+            Changed(Probes, Nodes, Hosts, Certificates);
         }
     }
 

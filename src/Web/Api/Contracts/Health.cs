@@ -48,4 +48,6 @@ internal enum Remedy
     OpenDeployment,
     Upgrade,
     Backups,
+    Rebuild,
+    RevertEdits,
 }

@@ -96,11 +96,17 @@ public sealed record StatusStyle(string Text, string Icon, Severity Severity)
             _ => throw new ArgumentOutOfRangeException(nameof(level)),
         };
 
+    public static StatusStyle PlannedOutage => new(T("Planned outage"), Icons.Material.Outlined.Construction, Severity.Info);
+
+    /// <summary>A cluster whose API a deployment has taken down raises no alarm, but is not green.</summary>
+    public static StatusStyle Of(HealthLevel level, IEnumerable<HealthFinding> findings) =>
+        HealthFinding.IsPlannedOutage(level, findings) ? PlannedOutage : Of(level);
+
     /// <summary>A running cluster has the style of its health, an incomplete one that of its newest deployment.</summary>
-    public static StatusStyle Of(Cluster cluster, Deployment? newest, HealthLevel health) =>
+    public static StatusStyle Of(Cluster cluster, Deployment? newest, HealthReport health) =>
         cluster.Status switch
         {
-            ClusterStatus.Ready => Of(health),
+            ClusterStatus.Ready => Of(health.Level, health.Findings),
             ClusterStatus.Creating when newest is { IsFinished: true } => Of(newest.Status) with { Text = T("Incomplete") },
             ClusterStatus.Creating => new(T("Creating"), Icons.Material.Outlined.PlayCircle, Severity.Info),
             ClusterStatus.Resetting when newest is { IsFinished: true } => Of(newest.Status) with { Text = T("Reset incomplete") },

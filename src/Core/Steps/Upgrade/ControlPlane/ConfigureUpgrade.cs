@@ -20,6 +20,8 @@ internal sealed class ConfigureUpgrade : IStep
 
     public Message Title => UpgradeStepMessages.ConfigureUpgradeTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.UpgradeMasters;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         (string, object)[] arguments =

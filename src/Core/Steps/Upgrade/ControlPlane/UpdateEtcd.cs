@@ -29,6 +29,8 @@ internal sealed class UpdateEtcd : IStep
 
     public Message Title => UpgradeStepMessages.UpdateEtcdTitle;
 
+    public bool Restarts => true;
+
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var update = EtcdUpdate.In(input.Package.Manifest)!;

@@ -35,6 +35,10 @@ internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
 
     public Message Title => UpgradeStepMessages.UpgradeControlPlaneTitle;
 
+    public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.UpgradeMasters;
+
+    public bool Restarts => true;
+
     public string ReliesOn => CheckEdits.Name;
 
     public ControlPlaneUpgrade DefaultArguments(PlanInput input) => new(true, input.Spec.ControlPlane.First().Address);

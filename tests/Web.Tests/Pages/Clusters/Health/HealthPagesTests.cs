@@ -31,6 +31,21 @@ public sealed class HealthPagesTests : ClusterPageContext
         Assert.Empty(page.FindAll("section[aria-label=Nodes] .tone-ok"));
     }
 
+    [Fact]
+    public async Task Pages_PlannedOutage_AreNotGreen()
+    {
+        var cluster = await AddReadyClusterAsync();
+        HealthFinding outage = new(HealthFinding.PlannedOutageKey, HealthLevel.Healthy, "As planned.");
+        await ReportAsync(cluster, outage);
+        var (from, to) = (DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddHours(1));
+
+        var label = Render<ClusterPage>(p => p.Add(c => c.Id, cluster.Id)).Find(".page-title .status");
+        var slice = HealthSlice.Of([new(from, to, HealthLevel.Healthy, [outage])], from, to);
+
+        Assert.Equal(("Planned outage", "Planned", to - from), (Text(label), slice.Look, slice.PlannedOutage));
+        Assert.Empty(slice.Times);
+    }
+
     [Theory]
     [InlineData(Role.Operator, "Replace master1, Diagnose")]
     [InlineData(Role.Viewer, "Diagnose")]

@@ -71,6 +71,18 @@ public sealed class ChangeNodesPageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Rebuild_Worker_ShowsThePlanAndStartsIt()
+    {
+        var cluster = await AddReadyClusterAsync();
+        var page = Render<RebuildNodePage>(p => p.Add(c => c.Id, cluster.Id).Add(c => c.HostId, cluster.Spec.Workers.First().HostId));
+
+        await UntilAsync(() => Assert.Contains("worker1", page.Find(".plan").TextContent, StringComparison.Ordinal));
+        await page.InvokeAsync(() => Button(page, "Rebuild node").Click());
+
+        await StartedAsync(DeploymentKind.RebuildNode);
+    }
+
+    [Fact]
     public async Task Labels_TextEdited_ShowsTheDifferenceAsAPlanAndStartsIt()
     {
         var cluster = await AddReadyClusterAsync();

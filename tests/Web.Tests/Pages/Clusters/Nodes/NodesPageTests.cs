@@ -33,7 +33,7 @@ public sealed class NodesPageTests : ClusterPageContext
     }
 
     [Theory]
-    [InlineData("Operator", "Diagnose, View host, Cordon, Labels and taints, Maintain, Replace, Remove")]
+    [InlineData("Operator", "Diagnose, View host, Cordon, Labels and taints, Maintain, Rebuild, Replace, Remove")]
     [InlineData("Viewer", "Diagnose, View host")]
     public async Task Menu_Master_HasTheActionsOfTheRole(string role, string actions)
     {

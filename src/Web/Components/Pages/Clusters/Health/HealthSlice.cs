@@ -10,13 +10,22 @@ internal sealed record HealthSlice(DateTimeOffset From, IReadOnlyList<(HealthLev
     /// <summary>The worst health, however short, so that no outage disappears in a long slice.</summary>
     public HealthLevel? Worst => Times.Count > 0 ? Times[0].Level : null;
 
+    /// <summary>How long a deployment had taken the API down. It is no part of <see cref="Times"/>.</summary>
+    public TimeSpan PlannedOutage { get; init; }
+
+    /// <summary>What the bar shows.</summary>
+    public string? Look => PlannedOutage > TimeSpan.Zero && Worst is null or HealthLevel.Healthy ? "Planned" : Worst?.ToString();
+
     public static HealthSlice Of(IReadOnlyList<HistoryEntry> history, DateTimeOffset from, DateTimeOffset to)
     {
-        var times = history
+        var entries = history
             .Where(e => e.Level is not null && e.From < to && (e.To ?? to) > from)
-            .GroupBy(e => e.Level!.Value, e => (e.To < to ? e.To.Value : to) - (e.From > from ? e.From : from))
-            .OrderBy(g => g.Key.Rank());
-        return new(from, [.. times.Select(g => (g.Key, TimeSpan.FromTicks(g.Sum(t => t.Ticks))))]);
+            .ToLookup(e => HealthFinding.IsPlannedOutage(e.Level, e.Findings));
+        var times = entries[false].GroupBy(e => e.Level!.Value).OrderBy(g => g.Key.Rank());
+        return new(from, [.. times.Select(g => (g.Key, Sum(g)))]) { PlannedOutage = Sum(entries[true]) };
+
+        TimeSpan Sum(IEnumerable<HistoryEntry> some) =>
+            TimeSpan.FromTicks(some.Sum(e => ((e.To < to ? e.To.Value : to) - (e.From > from ? e.From : from)).Ticks));
     }
 
     /// <summary>Slices of one length, up to the present one. They begin at round times, so an open page does not flicker.</summary>

@@ -18,6 +18,8 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
             Remedy.Replace when host is not null => new(T("Replace {0}", host.NodeName), $"{root}/nodes/{host.HostId}/replace"),
             Remedy.Remove when host is not null => new(T("Remove {0}", host.NodeName), $"{root}/nodes/remove?host={host.HostId}"),
             Remedy.Repair when host is not null => new(T("Repair {0}", host.NodeName), $"{root}/nodes/{host.HostId}/repair"),
+            Remedy.Rebuild when host is not null => new(T("Rebuild {0}", host.NodeName), $"{root}/nodes/{host.HostId}/rebuild"),
+            Remedy.RevertEdits => new(T("Revert the edit"), $"{root}/settings"),
             Remedy.Clean when host is not null => new(T("Clean {0}", host.NodeName), $"{root}/nodes/{host.HostId}/clean"),
             Remedy.RecoverEtcd => new(T("Recover etcd"), $"{root}/etcd/recover"),
             Remedy.FreeSpace => new(T("Free space in etcd"), $"{root}/etcd/free-space"),

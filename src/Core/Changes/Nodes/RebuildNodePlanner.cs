@@ -1,0 +1,107 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Etcd;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlanner<RebuildNode>(DeploymentKind.RebuildNode, "node.rebuild")
+{
+    protected override async Task<Plan> PlanAsync(Cluster cluster, RebuildNode change, CancellationToken cancellationToken)
+    {
+        var old = cluster.Spec.Members.FirstOrDefault(m => m.HostId == change.HostId)
+            ?? throw new InvalidInputException("host", ChangesMessages.ChosenHostNotMember);
+        var errors = new List<FieldError>();
+        LeavingMembers.CheckDrain(change.Drain, errors);
+        if (change.Address is { } chosen && !Ipv4Networks.IsIPv4(chosen))
+        {
+            errors.Add(new("address", RepairMessages.AddressInvalid));
+        }
+
+        InvalidInputException.ThrowIfAny(errors);
+        cluster.ThrowUnlessReady();
+        await CheckQuorumAsync(cluster.Spec, old, cancellationToken);
+
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var node = old with { Address = await ChooseAddressAsync(spec, old, change.Address, cancellationToken) };
+        var package = await services.Joining.PackageAsync(spec, cancellationToken);
+        if (package is not { Obstacle: null })
+        {
+            throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
+        }
+
+        var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
+        RunningCluster.ThrowIfUpgrading(cluster, spec, [old], state);
+        var isReady = state.Nodes.Any(n => n.Name == old.NodeName && n.Ready == true) && node.Address == old.Address;
+        var edits = await services.KeepEditsAsync(change, spec, spec.Members, cancellationToken);
+        var members = edits.Spec.Members.Select(m => m.HostId == node.HostId ? node : m);
+        var input = new PlanInput(cluster.Id, edits.Spec with { Members = [.. members], PackageId = package.Id }, package);
+        var labels = Labels(old, await services.Running.ReadLabelsAsync(cluster, old, cancellationToken));
+        return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, edits) with
+        {
+            Warning = ChangesMessages.Together(
+                node.Address == old.Address ? null : RepairMessages.NewAddress(old.NodeName, old.Address, node.Address),
+                isReady ? null : RepairMessages.NotDrained(old.NodeName),
+                await services.Joining.WarningAsync(cluster, input, cancellationToken),
+                edits.Notice
+            ),
+        };
+    }
+
+    // Those that somebody has set with kubectl as well, because they end with the Node.
+    private static string? Labels(ClusterMember node, IEnumerable<string> present)
+    {
+        var chosen = NodeLabels.Read(node.Labels);
+        var own = present.Select(NodeLabel.Parse).OfType<NodeLabel>().Where(l => !l.IsOfKubernetes && !l.IsOfMasters);
+        var all = own.Concat(chosen).DistinctBy(l => l.Name).Select(l => l.ToString()).Order(StringComparer.Ordinal);
+        return string.Join(' ', all) is { Length: > 0 } text ? text : null;
+    }
+
+    private async Task CheckQuorumAsync(ClusterSpec spec, ClusterMember old, CancellationToken cancellationToken)
+    {
+        if (old.Role == NodeRole.Worker)
+        {
+            return;
+        }
+
+        if (spec.ControlPlane.Count() == 1)
+        {
+            throw new InvalidInputException("host", RepairMessages.OnlyMaster);
+        }
+
+        var members = await services.Health.ReadEtcdAsync(spec, cancellationToken);
+        if (EtcdQuorum.WhyLost(members) is { } lost)
+        {
+            throw new InvalidInputException("host", RepairMessages.WithoutQuorum(lost));
+        }
+
+        LeavingMembers.CheckQuorum(members, spec, [old], "host");
+        var own = EtcdQuorum.Leaving(members, old, spec.ControlPlane);
+        if (members.Any(m => m != own && !m.Healthy) && EtcdQuorum.WhyNotAdd([.. members.Where(m => m != own)]) is { } why)
+        {
+            throw new InvalidInputException("host", ChangesMessages.MasterNotAddable(why));
+        }
+    }
+
+    // The connection proves that the host at a new address has the approved key.
+    private async Task<string> ChooseAddressAsync(ClusterSpec spec, ClusterMember old, string? chosen, CancellationToken stop)
+    {
+        var (_, address, error) = (await services.Health.ReadAllAsync([old], ChooseAsync, stop))[0];
+        return address ?? throw new InvalidInputException("host", HealthMessages.HostUnreachable(old, error!.Reason));
+
+        async Task<string> ChooseAsync(ClusterMember node, IHostSession session)
+        {
+            var read = new HostCommand(MonitoringMessages.ReadNodeState, NodeCauses.AddressScript(node), TimeSpan.FromSeconds(30));
+            var output = (await session.RunAsync(read, stop)).Output;
+            var others = NodeCauses.OtherAddresses(HostAnswer.Read(node.HostName, MonitoringMessages.NodeAnswer, output, HostAnswer.Lines));
+            var free = others.Count == 0 ? [node.Address] : others.Except(spec.Members.Select(m => m.Address)).ToList();
+            var wanted = chosen ?? (free is [var only] ? only : session.Host.Address);
+            return free.Contains(wanted) ? wanted : throw new InvalidInputException("address", RepairMessages.ChooseAddress(free));
+        }
+    }
+}

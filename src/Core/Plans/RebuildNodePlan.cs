@@ -1,0 +1,42 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>Lets a node leave, cleans its host, and joins it again with its labels and the owner's files.</summary>
+public static class RebuildNodePlan
+{
+    /// <summary>Computes the plan.</summary>
+    /// <param name="input">The cluster afterwards, in which the node can have another address.</param>
+    /// <param name="old">The node as it is.</param>
+    /// <param name="labels">The labels and taints that it gets, or null.</param>
+    /// <param name="drain">How it is drained. Null if its kubelet could not end the pods.</param>
+    /// <param name="edits">What happens to edits by hand.</param>
+    public static Plan Build(PlanInput input, ClusterMember old, string? labels, DrainOptions? drain, EditHandling? edits = null)
+    {
+        var others = input.Spec.Members.Where(m => m.HostId != old.HostId).ToList();
+        var node = input.Spec.Members.Single(m => m.HostId == old.HostId) with { Labels = labels };
+        var master = new[] { old }.Masters();
+        var plan = new PlanBuilder(input);
+        var leaving = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = others }, null));
+        leaving.Run(new SnapshotEtcd()).On(master);
+        leaving.Then().Run(new DrainNode(), drain).On(old).When(drain is not null);
+        leaving.Then().UnlistRemovedMasters().When(master.Count > 0);
+        leaving.Then().Run(new RemoveEtcdMember()).On(master);
+        plan.Run(new SetEtcdDataAside()).On(master);
+        plan.Run(new SetOwnerFilesAside()).On(old);
+        // In this order, so that no pod starts elsewhere while it still runs here.
+        leaving.Run(new CleanHost()).On(old);
+        leaving.Run(new DeleteNode()).On(old);
+
+        plan.Then().Run(new ClaimHost()).On(node);
+        plan.Prepare(node);
+        plan.Run(new PutOwnerFilesBack()).On(node);
+        plan.StoreEdits(edits, node);
+        plan.Then().CheckBeforeJoin(node);
+        plan.Then().Join([node], others);
+        return plan.Build(RepairMessages.Rebuild(old.NodeName, input.Spec.Name));
+    }
+}

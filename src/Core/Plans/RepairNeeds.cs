@@ -1,0 +1,16 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Plans;
+
+/// <summary>What the readings of nodes add to their repair, so that its plan names only the files that it replaces.</summary>
+/// <param name="Faults">The faults of each node.</param>
+/// <param name="ExpiredKubelets">The nodes with an expired certificate of kubelet.</param>
+public sealed record RepairNeeds(
+    IReadOnlyList<(ClusterMember Node, NodeFaults Faults)> Faults,
+    IReadOnlyList<ClusterMember> ExpiredKubelets
+)
+{
+    /// <summary>The nodes with a fault.</summary>
+    public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];
+}

@@ -1,0 +1,27 @@
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>The kinds of configuration drift for which a repair needs more than its usual stages.</summary>
+[Flags]
+public enum NodeFaults
+{
+    /// <summary>None of these.</summary>
+    None = 0,
+
+    /// <summary>The host no longer has the node's address. Only a rebuild helps.</summary>
+    Address = 1,
+
+    /// <summary>The hostname has changed, and kubelet would follow it.</summary>
+    Hostname = 2,
+
+    /// <summary>Swap is on, with which kubelet does not start.</summary>
+    Swap = 4,
+
+    /// <summary>The settings of containerd do not fit kubelet.</summary>
+    Containerd = 8,
+
+    /// <summary>iptables drops the packets of pods.</summary>
+    Forwarding = 16,
+
+    /// <summary>A kernel setting differs.</summary>
+    Kernel = 32,
+}

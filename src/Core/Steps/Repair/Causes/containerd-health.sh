@@ -1,0 +1,7 @@
+. read-containerd-function.sh
+read_containerd
+case $unfit in
+  '') [ "$driver" = @CGROUP_DRIVER@ ] || echo "containerd cgroups" ;;
+  'without CRI') echo "containerd cri" ;;
+  'with another bin_dir') echo "containerd plugins" ;;
+esac

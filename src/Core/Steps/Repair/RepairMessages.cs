@@ -1,0 +1,66 @@
+namespace ClusterPanel.Core.Steps;
+
+internal static class RepairMessages
+{
+    private static readonly MessageCatalog Texts = new(nameof(RepairMessages));
+
+    public static Message KeepNodeNameTitle => Texts.Get();
+
+    public static Message CheckNodeName => Texts.Get();
+
+    public static Message PinNodeName(string name) => Texts.Get([name]);
+
+    public static Message RepairContainerdTitle => Texts.Get();
+
+    public static Message CheckContainerd => Texts.Get();
+
+    public static Message AdaptContainerd => Texts.Get();
+
+    public static Message ContainerdFileReplaced(IEnumerable<string> nodes) => Texts.Get([nodes]);
+
+    public static Message FstabEdited(IEnumerable<string> nodes) => Texts.Get([nodes]);
+
+    public static Message AcceptPodPacketsTitle => Texts.Get();
+
+    public static Message AcceptPodPackets(string pods) => Texts.Get([pods]);
+
+    public static Message SetEtcdDataAsideTitle => Texts.Get();
+
+    public static Message MoveEtcdData => Texts.Get();
+
+    public static Message AwaitRepairTitle => Texts.Get();
+
+    public static Message FindExits => Texts.Get();
+
+    public static Message Watching => Texts.Get();
+
+    public static Message Recovery(string node) => Texts.Get([node]);
+
+    public static Message NextStep => Texts.Get();
+
+    public static Message AddressNeedsRebuild(string node, string address) => Texts.Get([node, address]);
+
+    public static Message OnlyMaster => Texts.Get();
+
+    public static Message WithoutQuorum(Message why) => Texts.Get([why]);
+
+    public static Message ChooseAddress(IEnumerable<string> addresses) => Texts.Get([addresses]);
+
+    public static Message NewAddress(string node, string old, string address) => Texts.Get([node, old, address]);
+
+    public static Message NotDrained(string node) => Texts.Get([node]);
+
+    public static Message Rebuild(string node, string cluster) => Texts.Get([node, cluster]);
+
+    public static Message RestartWithNewCertificatesTitle => Texts.Get();
+
+    public static Message StopStaticPods => Texts.Get();
+
+    public static Message AwaitControlPlaneTitle => Texts.Get();
+
+    public static Message AllAtOnce => Texts.Get();
+
+    public static Message StillBroken => Texts.Get();
+
+    public static Message AddressInvalid => Texts.Get();
+}

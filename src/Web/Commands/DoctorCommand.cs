@@ -1,0 +1,102 @@
+using System.CommandLine;
+using ClusterPanel.Web.Api.Contracts;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary><c>clusterpanel doctor</c>: the findings of a cluster, each with the command that heals it.</summary>
+internal sealed class DoctorCommand(ClientCommands commands)
+{
+    // Each request for the state waits for a reading.
+    private const int Attempts = 20;
+
+    private readonly Option<string> _bundle = Flags.New<string>("--bundle", "FILE", "Also save what a bug report needs, as a .tar.gz");
+
+    public Command Create() =>
+        commands.New(
+            "doctor",
+            "Print what is wrong with a cluster and what heals it; exit with 1 unless it is healthy",
+            [_bundle, commands.Flags.Cluster],
+            RunAsync,
+            "doctor",
+            "doctor --bundle report.tar.gz"
+        );
+
+    /// <summary>The arguments of the command that helps, or null.</summary>
+    internal static string? Advice(HealthFinding finding, ClusterAnswer cluster, StateAnswer? state)
+    {
+        var member = cluster.Members.FirstOrDefault(m => m.HostId == finding.HostId);
+        var node = member?.NodeName ?? finding.HostId?.ToString();
+        var edits = (state?.Edits?.All ?? []).Where(e =>
+            e.CanRevert && e.Nodes.Contains(node) && finding.Text.Contains(e.Field, StringComparison.Ordinal)
+        );
+        return finding.Remedy switch
+        {
+            Remedy.Repair => $"repair {node}",
+            Remedy.Rebuild => $"rebuild {node}",
+            Remedy.RenewCertificates => "renew",
+            Remedy.Replace => $"replace {node} --with HOST" + (finding.Code == "Health.HostDead" ? " --powered-off" : ""),
+            Remedy.Remove => $"clean --{(member?.Role == NodeRole.Worker ? "node" : "master")} {member?.Address}"
+                + (finding.Code == "Health.HostDead" ? $" --powered-off {member?.Address}" : ""),
+            Remedy.Clean => $"clean-host {node}",
+            Remedy.RevertEdits => $"revert {string.Join(' ', edits.Select(e => e.Id).DefaultIfEmpty("ID"))}",
+            Remedy.RecoverEtcd => "recover-etcd",
+            Remedy.FreeSpace => "free-etcd",
+            Remedy.Upgrade => $"upgrade --version {cluster.Version}",
+            Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey ? "resume" : "logs -f",
+            Remedy.Backups => "get backups",
+            Remedy.CheckAccess => "get hosts",
+            Remedy.Diagnose => "doctor --bundle report.tar.gz",
+            _ => null,
+        };
+    }
+
+    private async Task RunAsync(Session session)
+    {
+        var (cluster, state) = await ReadAsync(session);
+        var health = cluster.Health;
+        var isOutage = health.Findings.Any(f => f.Key == Core.Monitoring.HealthFinding.PlannedOutageKey);
+        var isHealthy = health.Level == HealthLevel.Healthy && !isOutage;
+        var level = health.Level == HealthLevel.Healthy && isOutage ? "Planned outage" : health.Level.ToString();
+        Terminal.Print(
+            $"Cluster {cluster.Name}: {(cluster.Status == ClusterStatus.Ready ? level : cluster.Status)}",
+            isHealthy ? "bold" : "red"
+        );
+        foreach (var finding in health.Findings)
+        {
+            Terminal.Print($"{(finding.Level == HealthLevel.Healthy ? "Note" : finding.Level)}: {finding.Text}");
+            if (Advice(finding, cluster, state) is { } advice)
+            {
+                Terminal.Print(
+                    $"  clusterpanel {advice}{(session.Line.GetValue(commands.Flags.Cluster) is null ? "" : $" --cluster {cluster.Name}")}",
+                    "bold"
+                );
+            }
+        }
+
+        if (session.Line.GetValue(_bundle) is { } path)
+        {
+            await ClusterCommands.SaveAsync(path, to => SupportBundle.WriteAsync(session.Api, cluster, to));
+            Terminal.Say($"Saved {path}. It has names, addresses and logs, so read it before you share it.");
+        }
+
+        if (!isHealthy)
+        {
+            throw new CommandException("", CommandException.Failed);
+        }
+    }
+
+    // A panel that has just started has not judged the cluster yet.
+    private static async Task<(ClusterAnswer, StateAnswer?)> ReadAsync(Session session)
+    {
+        var cluster = await session.ClusterAsync();
+        StateAnswer? state = null;
+        for (var i = 0; i < Attempts && cluster.Status == ClusterStatus.Ready && (i == 0 || cluster.Health.ReadAt is null); i++)
+        {
+            await (i == 0 ? Task.CompletedTask : session.Api.PauseAsync());
+            state = await session.Api.GetAsync<StateAnswer>($"/clusters/{cluster.Id}/state");
+            cluster = await session.Api.GetAsync<ClusterAnswer>($"/clusters/{cluster.Id}");
+        }
+
+        return (cluster, state);
+    }
+}

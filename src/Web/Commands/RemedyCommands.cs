@@ -1,0 +1,146 @@
+using System.CommandLine;
+using ClusterPanel.Web.Api.Contracts;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary>The commands that heal what <see cref="DoctorCommand"/> finds.</summary>
+internal sealed class RemedyCommands(ClientCommands commands)
+{
+    private readonly Flags _flags = commands.Flags;
+    private readonly Argument<string> _node = new("NODE") { Description = "The name or address of a node" };
+    private readonly Argument<string[]> _nodes = new("NODE")
+    {
+        Description = "Names or addresses of nodes",
+        Arity = ArgumentArity.OneOrMore,
+    };
+    private readonly Argument<string[]> _edits = new("ID")
+    {
+        Description = "The edits, as doctor names them",
+        Arity = ArgumentArity.OneOrMore,
+    };
+    private readonly Option<string> _address = Flags.New<string>("--address", "ADDRESS", "The new address of a host that has lost its own");
+    private readonly Option<string> _with = Flags.New<string>("--with", "HOST", "The new master, a host that the panel already has");
+    private readonly Option<bool> _isOff = Flags.Switch("--powered-off", "Confirm that the old master is powered off");
+    private readonly Option<string[]> _names = Flags.New<string[]>("--certificate", "NAME", "Only this one, such as apiserver or kubelet");
+    private readonly Option<string[]> _only = Flags.New<string[]>("--node", "NODE", "Only on this node");
+
+    public IEnumerable<Command> Create() =>
+        [
+            New(
+                "repair",
+                "Correct the configuration drift of nodes",
+                "nodes/repair",
+                [_nodes],
+                (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)) },
+                "repair worker1"
+            ),
+            New(
+                "rebuild",
+                "Clean the host of a node, and join it again",
+                "nodes/rebuild",
+                [_node, _address, _flags.DrainMinutes],
+                (s, c) =>
+                    new
+                    {
+                        host = Node(s, c),
+                        address = s.Line.GetValue(_address),
+                        drainMinutes = s.Line.GetValue(_flags.DrainMinutes),
+                        accept = s.Accepted,
+                    },
+                "rebuild master2"
+            ),
+            New(
+                "renew",
+                "Renew certificates, also expired ones",
+                "certificates/renew",
+                [_names, _only],
+                (s, c) => new { certificates = Flags.List(s.Line, _names), hosts = Hosts(c, Flags.List(s.Line, _only)) },
+                "renew"
+            ),
+            commands.New(
+                "replace",
+                "Replace a master with another host",
+                [_node, _with, _isOff, _flags.Cluster, .. _flags.OfChanges],
+                ReplaceAsync,
+                "replace master2 --with spare1 --powered-off"
+            ),
+            New(
+                "revert",
+                "Revert edits by hand, and keep the others as settings",
+                "settings",
+                [_edits],
+                (s, _) => new { revert = s.Line.GetValue(_edits), accept = s.Accepted },
+                "revert edit:kube-scheduler:--port:6d91ce9af3"
+            ),
+            New(
+                "clean-host",
+                "Clean hosts that have left a cluster while they were off",
+                "nodes/clean",
+                [_nodes],
+                (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)) },
+                "clean-host worker1"
+            ),
+            New("free-etcd", "Free space in etcd's database, and disarm its alarm", "etcd/free-space", [], (_, _) => new { }, "free-etcd"),
+            commands.New(
+                "recover-etcd",
+                "Recover etcd from one master after a permanent loss of its quorum",
+                [_flags.Cluster, .. _flags.OfChanges],
+                RecoverAsync,
+                "recover-etcd"
+            ),
+        ];
+
+    // The API takes the names and IDs of hosts.
+    private static List<string> Hosts(ClusterAnswer cluster, string[]? nodes) =>
+        [
+            .. (nodes ?? []).Select(n =>
+                cluster.Members.FirstOrDefault(m => n == m.NodeName || n == m.Address)?.HostId.ToString() ?? Terminal.Hosts.InApi(n)
+            ),
+        ];
+
+    private static async Task RecoverAsync(Session session)
+    {
+        var cluster = await session.ClusterAsync();
+        await session.ChangeAsync($"/clusters/{cluster.Id}/etcd/recover", new { name = cluster.Name }, cluster.Name);
+    }
+
+    private string Node(Session session, ClusterAnswer cluster) => Hosts(cluster, [session.Line.GetRequiredValue(_node)])[0];
+
+    private async Task ReplaceAsync(Session session)
+    {
+        var cluster = await session.ClusterAsync();
+        var with = session.Line.GetValue(_with)
+            ?? throw new CommandException("--with: Name the new master. To list hosts: clusterpanel get hosts");
+        var body = new
+        {
+            with = Terminal.Hosts.InApi(with),
+            poweredOff = session.Line.GetValue(_isOff),
+            accept = session.Accepted,
+        };
+        await session.ChangeAsync(
+            $"/clusters/{cluster.Id}/nodes/{Uri.EscapeDataString(Node(session, cluster))}/replace",
+            body,
+            cluster.Name
+        );
+    }
+
+    private Command New(
+        string name,
+        string description,
+        string route,
+        Symbol[] inputs,
+        Func<Session, ClusterAnswer, object> body,
+        string example
+    ) =>
+        commands.New(
+            name,
+            description,
+            [.. inputs, _flags.Cluster, .. _flags.OfChanges],
+            async session =>
+            {
+                var cluster = await session.ClusterAsync();
+                await session.ChangeAsync($"/clusters/{cluster.Id}/{route}", body(session, cluster));
+            },
+            example
+        );
+}

@@ -1,0 +1,125 @@
+using ClusterPanel.EndToEnd.Tests.Fixtures;
+
+namespace ClusterPanel.EndToEnd.Tests;
+
+/// <summary>On a real Kubernetes, the panel names the cause of common failures, and the command that it prints heals them.</summary>
+[Slow]
+public sealed class BadDayTests
+{
+    private static readonly CancellationToken None = CancellationToken.None;
+
+    [Fact]
+    public async Task Failures_FromPublicReports_HaveTheirCauseAndHeal()
+    {
+        await using var scenario = await Scenario.BeginAsync(5);
+        var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, await RealPackage.OfAsync("1.34"));
+        using var api = await scenario.ApiAsync();
+        var doctor = new Doctor(scenario, api, id);
+        List<string> mismatches = [];
+        await doctor.IsHealthyAsync();
+
+        foreach (var day in BadDay.All)
+        {
+            await TryAsync(day.Report, async () =>
+            {
+                await OnAsync(day, day.Plant);
+                await doctor.NoteAsync($"found after {await doctor.FindsAsync(day.Finding, day.Remedy):0} s");
+                if (day.RefusesRepair)
+                {
+                    var (code, output) = await doctor.RunAsync("repair", day.Hosts, "--yes");
+                    Assert.True(code == 1 && output.Contains("rebuild the node", StringComparison.Ordinal), output);
+                }
+
+                await (day.ByHand is { } script ? OnAsync(day, script) : doctor.HealsAsync());
+                await OnAsync(day, day.Afterwards);
+            });
+        }
+
+        await TryAsync("kubernetes/kubeadm#338", async () =>
+        {
+            var address = hosts[4].Address[..^2] + "55";
+            await lab.RunAsync("h5", $"ip -4 addr flush dev eth0; ip addr add {address}/24 brd + dev eth0; systemctl restart kubelet");
+            await doctor.FindsAsync("^Worker h5 does not respond", "Remove");
+            await scenario.Backend.Hosts.ChangeAsync(hosts[4].Id, new(address, 22, null, hosts[4].CredentialId), null, None);
+            await doctor.FindsAsync("h5.* no longer has the node's address", "Rebuild");
+            await doctor.HealsAsync();
+            await lab.RunAsync("h1", $"{Life.Kubectl} get node h5 -o wide | grep -F {address}");
+        });
+        await TryAsync("expired certificates", () => ExpireAsync(scenario, doctor, 5, restarts: ["h1", "h2", "h3"]));
+        Assert.True(mismatches.Count == 0, string.Join("\n\n", mismatches));
+
+        Task OnAsync(BadDay day, string script) => Task.WhenAll(day.Hosts.Split(' ').Select(h => lab.RunAsync(h, script)));
+
+        // A run takes too long to find only one mismatch.
+        async Task TryAsync(string name, Func<Task> happen)
+        {
+            await doctor.NoteAsync($"=== {name}");
+            try
+            {
+                await happen();
+            }
+            catch (Exception e) when (e is TimeoutException or Xunit.Sdk.XunitException or InvalidOperationException)
+            {
+                mismatches.Add($"{name}: {e.Message}");
+                await doctor.NoteAsync($"MISMATCH {e.Message}");
+            }
+
+            await doctor.IsHealthyAsync();
+        }
+    }
+
+    [Theory]
+    [InlineData("1.17", 1, true)]
+    [InlineData("1.34", 1, false)]
+    public async Task Cluster_Untouched_StaysHealthyAndComesBackAfterItHasExpired(string version, int masters, bool restarts)
+    {
+        await using var scenario = await Scenario.BeginAsync(masters + 1);
+        var doctor = await CreateAsync(scenario, version, masters);
+
+        // The time is what this proves.
+        var since = DateTimeOffset.UtcNow;
+        await Task.Delay(TimeSpan.FromMinutes(15), TestContext.Current.CancellationToken);
+        await HealthWitness.AssertNoNewAlarmAsync(scenario, doctor.Id, since);
+
+        await ExpireAsync(scenario, doctor, masters + 1, restarts ? ["h1", "h2"] : []);
+        await doctor.IsHealthyAsync();
+    }
+
+    [Fact]
+    public async Task ThreeMasters_WithDockerExpireWhileTheyRun_ComeBack()
+    {
+        await using var scenario = await Scenario.BeginAsync(4);
+        var doctor = await CreateAsync(scenario, "1.17", 3);
+
+        await ExpireAsync(scenario, doctor, 4, restarts: []);
+
+        await doctor.IsHealthyAsync();
+    }
+
+    private static async Task<Doctor> CreateAsync(Scenario scenario, string version, int masters)
+    {
+        var package = await (version == "1.17" ? RealPackage.WithDockerAsync(version) : RealPackage.OfAsync(version));
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, masters, package);
+        var doctor = new Doctor(scenario, await scenario.ApiAsync(), id);
+        await doctor.IsHealthyAsync();
+        return doctor;
+    }
+
+    private static async Task ExpireAsync(Scenario scenario, Doctor doctor, int nodes, string[] restarts)
+    {
+        var key = await scenario.Lab.RunAsync("h1", "cat /etc/kubernetes/pki/ca.key");
+        foreach (var host in Enumerable.Range(1, nodes).Select(n => $"h{n}"))
+        {
+            await scenario.Lab.RunAsync(host, "cat > /root/ca.key", key);
+            await scenario.Lab.RunAsync(host, "bash -s", BadDay.Expire);
+        }
+
+        await Task.WhenAll(restarts.Select(h => scenario.Lab.DoAsync("reboot", h)));
+        await doctor.FindsAsync("^h.: the certificate in .* expired", "RenewCertificates");
+        var seconds = await doctor.HealsAsync();
+        await doctor.NoteAsync($"renewed in {seconds:0} s");
+        Durations.Record($"an expired cluster of {nodes} nodes comes back", seconds);
+    }
+}

@@ -1,0 +1,73 @@
+using System.Diagnostics;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+
+namespace ClusterPanel.EndToEnd.Tests.Fixtures;
+
+/// <summary>Treats a cluster as its user would on the command line: reads the first finding, and runs the command below it.</summary>
+internal sealed class Doctor(Scenario scenario, HttpClient api, Guid id)
+{
+    private static readonly CancellationToken None = CancellationToken.None;
+    private readonly string _log = Path.Combine(Repository.Output, $"doctor-{id:N}.log");
+
+    public Guid Id => id;
+
+    /// <summary>Waits until the first finding matches, and returns the seconds. No page shows the cluster meanwhile.</summary>
+    public async Task<double> FindsAsync(string pattern, string remedy)
+    {
+        var watch = Stopwatch.StartNew();
+        await UntilAsync($"\"{pattern}\" with {remedy}", health =>
+            health["findings"] is JsonArray and [{ } first, ..]
+            && Regex.IsMatch($"{first["text"]}", pattern)
+            && $"{first["remedy"]}" == remedy
+        );
+        return watch.Elapsed.TotalSeconds;
+    }
+
+    /// <summary>Runs the first command that doctor prints, and returns its seconds.</summary>
+    public async Task<double> HealsAsync()
+    {
+        var (code, output) = await RunAsync("doctor");
+        Assert.Equal(1, code);
+        var watch = Stopwatch.StartNew();
+        var command = output.Split('\n').First(l => l.StartsWith("  clusterpanel ", StringComparison.Ordinal)).Trim().Split(' ');
+        (code, output) = await RunAsync([.. command[1..], "--yes"]);
+        Assert.True(code == 0, output);
+        return watch.Elapsed.TotalSeconds;
+    }
+
+    public async Task IsHealthyAsync()
+    {
+        await UntilAsync("Healthy", health => $"{health["level"]}" == "Healthy");
+        var (code, output) = await RunAsync("doctor");
+        Assert.True(code == 0, output);
+    }
+
+    public async Task<(int Code, string Output)> RunAsync(params string[] arguments)
+    {
+        string[] login =
+        [
+            $"CLUSTERPANEL_URL={scenario.Panel.Address}",
+            $"CLUSTERPANEL_TOKEN={api.DefaultRequestHeaders.Authorization!.Parameter}",
+        ];
+        var (code, output, error) = await Shell.TryAsync(
+            "env",
+            [.. login, "dotnet", PanelProcess.Program, .. arguments],
+            TimeSpan.FromMinutes(12)
+        );
+        await NoteAsync($"clusterpanel {string.Join(' ', arguments)}: {code}\n{output}{error}");
+        return (code, output + error);
+    }
+
+    public Task NoteAsync(string text) => File.AppendAllTextAsync(_log, $"{DateTimeOffset.UtcNow:HH:mm:ss} {text}\n", None);
+
+    private Task UntilAsync(string what, Func<JsonNode, bool> condition) =>
+        Poll.UntilAsync(
+            async () => condition(await ReadAsync()),
+            async () => $"{what}. The API has {await ReadAsync()}",
+            TimeSpan.FromMinutes(3)
+        );
+
+    private async Task<JsonNode> ReadAsync() => (await api.GetFromJsonAsync<JsonNode>($"api/v1/clusters/{id}", None))!["health"]!;
+}
