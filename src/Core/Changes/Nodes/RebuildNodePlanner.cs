@@ -29,12 +29,9 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
 
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var node = old with { Address = await ChooseAddressAsync(spec, old, change.Address, cancellationToken) };
-        var package = await services.Joining.PackageAsync(spec, cancellationToken);
-        if (package is not { Obstacle: null })
-        {
-            throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
-        }
-
+        // Once the host is clean, it is too late to find that the package is for another architecture or runtime.
+        var package = (await services.Joining.FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault(p => p.Obstacle is null)
+            ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, [old], state);
         var isReady = state.Nodes.Any(n => n.Name == old.NodeName && n.Ready == true) && node.Address == old.Address;

@@ -192,7 +192,7 @@ internal sealed class WatchedCluster(
             Set(v => v with { Error = e.Reason, NodesBeganAt = began, Work = null });
             if (before.Error is null)
             {
-                Certificates.Outdate();
+                LookForCause(Certificates);
             }
         }
 
@@ -214,8 +214,8 @@ internal sealed class WatchedCluster(
         Set(v => v with { Health = health });
         if (before is not null && Faults(before) != Faults(health))
         {
-            // Either can be the cause.
-            Changed(Probes, Nodes, Certificates, Edits);
+            Changed(Probes, Nodes);
+            LookForCause(Certificates, Edits);
         }
 
         if (health.Unreachable.Count < before?.Unreachable.Count)
@@ -318,7 +318,17 @@ internal sealed class WatchedCluster(
         if (last is null ? !probe.IsGood : !probe.Agrees(last))
         {
             // The other masters may have lost their quorum with it.
-            Changed(Probes, Nodes, Hosts, Certificates);
+            Changed(Probes, Nodes, Hosts);
+            LookForCause(Certificates);
+        }
+    }
+
+    // These readings log in to every host, and one that refuses the password may lock the account.
+    private void LookForCause(params ReadOnlySpan<PeriodicReading> readings)
+    {
+        if (View.Probes.All(p => p.Error is null) && View.Health is { Unreachable.Count: 0 })
+        {
+            Changed(readings);
         }
     }
 

@@ -44,6 +44,14 @@ public sealed class RemedyPlannerTests
         Assert.Equal("host", Assert.Single(e.Errors).Field);
     }
 
+    [Fact]
+    public async Task Rebuild_NoPackageFitsTheRuntime_IsRefusedBeforeTheHostIsCleaned()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { PackageId = Guid.NewGuid(), Runtime = Core.Packages.RuntimeKind.Docker };
+
+        await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PlanAsync(Rebuild(4)));
+    }
+
     [Theory]
     [InlineData("10.0.0.54", null, "10.0.0.54")]
     [InlineData("10.0.0.54 172.17.0.1", "172.17.0.1", "172.17.0.1")]

@@ -61,12 +61,14 @@ internal sealed class RunnerBench
     /// <summary>Adds a stage on hosts h1 to hN.</summary>
     public RunnerBench Stage(string key, int width, int hosts, Func<StepContext, CancellationToken, Task> work, bool withPrevious = false)
     {
-        var step = new FakeStep(key, async (context, stop) =>
+        async Task RunAsync(StepContext context, CancellationToken stop)
         {
             Events.Add($"{key} {context.Target.HostName} begins");
             await work(context, stop);
             Events.Add($"{key} {context.Target.HostName} ends");
-        }) { Impact = _impacts.GetValueOrDefault(key) };
+        }
+
+        var step = new FakeStep(key, RunAsync) { Impact = _impacts.GetValueOrDefault(key) };
         _steps.Add(step);
         var members = Samples.Spec().Members.Take(hosts).Select(m => new StageHost(m, step.Commands(Samples.Input(), m)));
         _stages.Add(

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -36,24 +37,33 @@ public sealed class BadDayTests
             });
         }
 
-        await TryAsync("kubernetes/kubeadm#338", async () =>
-        {
-            var address = hosts[4].Address[..^2] + "55";
-            await lab.RunAsync("h5", $"ip -4 addr flush dev eth0; ip addr add {address}/24 brd + dev eth0; systemctl restart kubelet");
-            await doctor.FindsAsync("^Worker h5 does not respond", "Remove");
-            await scenario.Backend.Hosts.ChangeAsync(hosts[4].Id, new(address, 22, null, hosts[4].CredentialId), null, None);
-            await doctor.FindsAsync("h5.* no longer has the node's address", "Rebuild");
-            await doctor.HealsAsync();
-            await lab.RunAsync("h1", $"{Life.Kubectl} get node h5 -o wide | grep -F {address}");
-        });
+        await TryAsync("kubernetes/kubeadm#338 on a worker", () => MoveAsync(hosts[4], "Remove"));
+        await TryAsync("kubernetes/kubeadm#338 on a master", () => MoveAsync(hosts[2], "Replace"));
+        await TryAsync("a worker that is Ready", async () => Assert.Equal(0, (await doctor.RunAsync("rebuild", "h4", "--yes")).Code));
         await TryAsync("expired certificates", () => ExpireAsync(scenario, doctor, 5, restarts: ["h1", "h2", "h3"]));
         Assert.True(mismatches.Count == 0, string.Join("\n\n", mismatches));
 
         Task OnAsync(BadDay day, string script) => Task.WhenAll(day.Hosts.Split(' ').Select(h => lab.RunAsync(h, script)));
 
+        async Task MoveAsync(Host host, string whileLost)
+        {
+            var address = $"{host.Address[..^2]}5{host.Address[^1]}";
+            await lab.RunAsync(host.Name, $"ip -4 addr flush dev eth0; ip addr add {address}/24 brd + dev eth0; systemctl restart kubelet");
+            await doctor.FindsAsync($"{host.Name} does not respond", whileLost);
+            await scenario.Backend.Hosts.ChangeAsync(host.Id, new(address, 22, null, host.CredentialId), null, None);
+            await doctor.FindsAsync($"{host.Name}.* no longer has the node's address", "Rebuild");
+            await doctor.HealsAsync();
+            await lab.RunAsync("h1", $"{Life.Kubectl} get node {host.Name} -o wide | grep -F {address}");
+        }
+
         // A run takes too long to find only one mismatch.
         async Task TryAsync(string name, Func<Task> happen)
         {
+            if (Scenario.Faults?.Any(f => name.Contains(f, StringComparison.Ordinal)) == false)
+            {
+                return;
+            }
+
             await doctor.NoteAsync($"=== {name}");
             try
             {

@@ -1,3 +1,4 @@
+. environment.sh
 . read-containerd-function.sh
 read_containerd
 case $unfit in

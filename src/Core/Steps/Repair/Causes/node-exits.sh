@@ -1,4 +1,5 @@
 ## Prints "exits PROGRAM WORDS" for each program of Kubernetes that should run on this node and does not, with its last error.
+. environment.sh
 . container-functions.sh
 . last-words-functions.sh
 ## Structured logs wrap the error: klog in err="…", etcd in JSON.
