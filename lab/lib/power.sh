@@ -28,6 +28,8 @@ power_on() { # HOST: does not wait for it
   image > /dev/null
   make_key
   bridge_up
+  # A new host is empty, also if the lab's directory was deleted or replaced without a purge.
+  [ -d "$home" ] || rm -rf --one-file-system "${FAST:?}/$ID-$host"
   mkdir -p "$home"/{upper,work,merged,data}
   # The host's disk fits only the image that it was created on.
   [ -e "$home/image" ] || echo "$IMAGE" > "$home/image"

@@ -110,6 +110,10 @@ selftest_checks() {
   check "stop" "$SELF" stop h2
   check "wipe" "$SELF" wipe h2
   check "  … is not listed" not says h2 "$SELF" status
+  mkdir -p "$FAST/$lab_id-h2/member"
+  "$SELF" start h2 > /dev/null
+  check "a new host has no etcd data of a deleted lab" by_key h2 '[ ! -e /var/lib/etcd/member ]'
+  "$SELF" kill h2 > /dev/null
   check "an unknown host is refused" not "$SELF" stop h99
 
   # a trap for Ctrl-C must handle hosts that are starting, and a command outside that still runs
