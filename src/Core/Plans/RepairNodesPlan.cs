@@ -19,6 +19,7 @@ public static class RepairNodesPlan
         plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
         plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
         plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));
+        plan.Run(new OpenFirewall()).On(needs.With(NodeFaults.Firewall));
         plan.Run(new AcceptPodPackets()).On(needs.With(NodeFaults.Forwarding));
         plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))
             .On(needs.ExpiredKubelets)

@@ -30,8 +30,13 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
             throw new InvalidInputException("hosts", RepairMessages.AddressNeedsRebuild(moved.NodeName, moved.Address));
         }
 
+        // Only the package knows the ports of the pod network.
+        var package = needs.With(NodeFaults.Firewall) is []
+            ? null
+            : (await services.Joining.FittingPackagesAsync(cluster.Spec, cancellationToken)).FirstOrDefault()
+                ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(cluster.Spec)]);
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
-        return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, null), nodes, edits, needs) with
+        return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, package), nodes, edits, needs) with
         {
             Warning = ChangesMessages.Together([
                 Naming(NodeFaults.Containerd, RepairMessages.ContainerdFileReplaced),

@@ -19,6 +19,7 @@ public sealed class CauseTests
     [InlineData("hostname h4.novalocal", "has changed to h4.novalocal", Remedy.Repair)]
     [InlineData("containerd cri", "disables containerd's CRI", Remedy.Repair)]
     [InlineData("forward dropped", "FORWARD chain", Remedy.Repair)]
+    [InlineData("firewall ufw", "The firewall ufw is on", Remedy.Repair)]
     [InlineData("swap on\nunit kubelet.service activating enabled\nexits kubelet no swap", "Swap is on", Remedy.Repair)]
     [InlineData("addresses 10.0.0.54", "no longer has the node's address 10.0.0.14", Remedy.Rebuild)]
     [InlineData("unit kubelet.service activating enabled\nexits kubelet bad file", "kubelet exits with \"bad file\"", Remedy.Rebuild)]

@@ -3,7 +3,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A failure from a public report, and what the panel must make of it. h1 to h3 are masters, h4 and h5 workers.</summary>
-/// <param name="Report">The issue on GitHub.</param>
+/// <param name="Report">The issue on GitHub, or a name.</param>
 /// <param name="Hosts">Where the script runs.</param>
 /// <param name="Plant">The script.</param>
 /// <param name="Finding">A pattern for the first finding.</param>
@@ -94,6 +94,10 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 "RenewCertificates"
             ),
             new("kubernetes/kubernetes#40182", "h5", "iptables -w -P FORWARD DROP", "^Worker h5: The FORWARD chain", "Repair"),
+            new("a firewall that is turned on later", "h4", "ufw allow 22/tcp; ufw --force enable", "^Worker h4: The firewall ufw", "Repair")
+            {
+                Afterwards = "ufw status | grep 10250; ufw disable",
+            },
             new(
                 "kubernetes/kubernetes#94314",
                 "h4",

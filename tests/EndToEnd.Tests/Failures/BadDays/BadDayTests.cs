@@ -17,6 +17,9 @@ public sealed class BadDayTests
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, await RealPackage.OfAsync("1.34"));
         using var api = await scenario.ApiAsync();
         var doctor = new Doctor(scenario, api, id);
+        await using var browser = await scenario.BrowseAsync();
+        await browser.SignInAsync(scenario.AdministratorPassword);
+        await lab.InstallAsync("h4", null, "ufw");
         List<string> mismatches = [];
         await doctor.IsHealthyAsync();
 
@@ -26,6 +29,7 @@ public sealed class BadDayTests
             {
                 await OnAsync(day, day.Plant);
                 await doctor.NoteAsync($"found after {await doctor.FindsAsync(day.Finding, day.Remedy):0} s");
+                await ShootAsync(day);
                 if (day.RefusesRepair)
                 {
                     var (code, output) = await doctor.RunAsync("repair", day.Hosts, "--yes");
@@ -44,6 +48,23 @@ public sealed class BadDayTests
         Assert.True(mismatches.Count == 0, string.Join("\n\n", mismatches));
 
         Task OnAsync(BadDay day, string script) => Task.WhenAll(day.Hosts.Split(' ').Select(h => lab.RunAsync(h, script)));
+
+        // Leaves the page again, because the panel reads a cluster more often while somebody looks at it.
+        async Task ShootAsync(BadDay day)
+        {
+            var name = $"bad-day-{day.Report.Split('#', ' ')[^1]}";
+            await browser.Page.GotoAsync($"/clusters/{id}");
+            await browser.Page.GetByText("Degraded").First.WaitForAsync();
+            await browser.ShootAsync(name);
+            if (day.Remedy == "Rebuild")
+            {
+                await browser.Page.GotoAsync($"/clusters/{id}/nodes/{hosts.Single(h => h.Name == day.Hosts).Id}/rebuild");
+                await browser.Button("Rebuild node").WaitForAsync(new() { Timeout = 120_000 });
+                await browser.ShootAsync($"{name}-plan", whole: true);
+            }
+
+            await browser.Page.GotoAsync("/about");
+        }
 
         async Task MoveAsync(Host host, string whileLost)
         {

@@ -49,4 +49,6 @@ internal static class CauseMessages
     public static Message AuthorityExpired(string host, string file, DateTimeOffset ended) => Texts.Get([host, file, ended]);
 
     public static Message Cause => Texts.Get();
+
+    public static Message FirewallClosed(string name) => Texts.Get([name]);
 }

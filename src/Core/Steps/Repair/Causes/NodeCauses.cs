@@ -99,6 +99,11 @@ internal static class NodeCauses
             yield return (NodeFaults.Kernel, words is [_, var file] ? text + " " + CauseMessages.FileSetsIt(Text(file)) : text);
         }
 
+        foreach (var name in lines["firewall"].Take(1))
+        {
+            yield return (NodeFaults.Firewall, CauseMessages.FirewallClosed(Text(name)));
+        }
+
         // The panel does not know the rules of the owner's pod network.
         if (lines["forward"].Any() && !spec.HasOwnNetwork)
         {

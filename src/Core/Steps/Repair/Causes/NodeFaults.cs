@@ -24,4 +24,7 @@ public enum NodeFaults
 
     /// <summary>A kernel setting differs.</summary>
     Kernel = 32,
+
+    /// <summary>A firewall is on, and lacks the cluster's rules.</summary>
+    Firewall = 64,
 }
