@@ -13,7 +13,7 @@ using Microsoft.Extensions.DependencyInjection;
 // Creates a cluster with the panel on new lab hosts, with three masters and otherwise workers. Prints the same lines as by-hand.
 // Arguments: number of hosts, path of the package. With "replace" after them, the last host replaces a dead master, and the lines are about
 // this, for ../replace/run. With "read" and the paths of two packages, it only reads them, for ../packages/run. It prints how many seconds
-// the second one took, elapsed and of CPU time.
+// the second one took, elapsed and of CPU time. With "first", the creation includes the splitting of the package.
 CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
 if (args[0] == "read")
 {
@@ -34,7 +34,16 @@ await scenario.StopProcessWatchAsync();
 var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
 var limit = TimeSpan.FromMinutes(25);
 var isReplacement = args is [_, _, "replace"];
-var deployment = await scenario.StartAsync(await scenario.RequestAsync([.. hosts.SkipLast(isReplacement ? 1 : 0)], 3, args[1]));
+var request = await scenario.RequestAsync([.. hosts.SkipLast(isReplacement ? 1 : 0)], 3, args[1]);
+var package = (await scenario.Backend.Packages.FindAsync(request.PackageId!.Value, CancellationToken.None))!;
+if (args is not [_, _, "first"])
+{
+    var begin = Stopwatch.GetTimestamp();
+    await scenario.Backend.Pieces.GetAsync(package, PieceCompression.Zstd, () => Task.CompletedTask, CancellationToken.None);
+    Console.WriteLine($"split {Stopwatch.GetElapsedTime(begin).TotalSeconds:F1}");
+}
+
+var deployment = await scenario.StartAsync(request);
 var ended = await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, limit);
 if (isReplacement)
 {
@@ -44,6 +53,11 @@ if (isReplacement)
 }
 
 Console.WriteLine(await StageTimes.ReadAsync(scenario, ended));
+var received = await scenario.Lab.RunAsync(hosts[^1].Name, "cat /sys/class/net/eth0/statistics/rx_bytes");
+Console.WriteLine(
+    $"received {double.Parse(received, CultureInfo.InvariantCulture) / package.Size:F2} of the package's size, on the last host"
+);
+Console.Write($"left {await scenario.Lab.RunAsync(hosts[^1].Name, "du -sh /var/lib/clusterpanel")}");
 Console.WriteLine($"picture {await TimeLine.DrawAsync(scenario, ended, isReplacement ? "replace" : "create")}");
 if ((await scenario.LogAsync(deployment)).Any(l => l.Text.Contains("the disk size yet; restarting kubelet", StringComparison.Ordinal)))
 {

@@ -22,5 +22,6 @@ install_packages() { # HOST [--from RELEASE] PACKAGE…: with all that they need
   "${apt[@]}" --no-install-recommends --download-only install "$@" >&2
   # shellcheck disable=SC2016  # the host's variables
   (cd "$work/cache/archives" && tar -cf - -- *.deb) |
-    "$SELF" exec "$host" sh -ec 'd=$(mktemp -d); tar -C "$d" -xf -; DEBIAN_FRONTEND=noninteractive dpkg -i "$d"/*.deb; rm -r "$d"'
+    "$SELF" exec "$host" sh -ec 'd=$(mktemp -d); tar -C "$d" -xf -; export DEBIAN_FRONTEND=noninteractive
+      dpkg --unpack --force-depends "$d"/*.deb; dpkg --configure -a; rm -r "$d"'
 }

@@ -140,12 +140,20 @@ internal static class Samples
     public static IReadOnlyList<Stage> Stages(string version = OldVersion, int masters = 3) =>
         BuiltStages.GetOrAdd((version, masters), key => [.. BuildStages(key.Version, key.Masters)]);
 
-    // Those that only a broken cluster needs.
+    // Those that only a broken cluster needs, or one with optional settings.
     private static IEnumerable<Stage> RemedyStages(PlanInput input)
     {
         var plan = new PlanBuilder(input);
         IStep[] steps = [new KeepNodeName(), new RepairContainerd(), new AcceptPodPackets(), new SetEtcdDataAside()];
         Array.ForEach([.. steps, new RestartWithNewCertificates(), new AwaitControlPlane()], s => plan.Run(s).On(input.Spec.Members[0]));
+        var odd = input.Spec with
+        {
+            DataDirectory = "/data",
+            ImageProxy = new("http://proxy.example:3128") { NoProxy = [".example.org"] },
+        };
+        var optional = plan.For(new(ClusterId, odd, input.Package));
+        optional.Run(new MountDataDirectory()).On(odd.Members[0]);
+        optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
         return plan.Stages();
     }
 

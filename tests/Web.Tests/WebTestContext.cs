@@ -53,6 +53,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<PackageService>()
             .AddScoped<IncomingPackageService>();
         Services
+            .AddSingleton<IPackagePieces, FakePackagePieces>()
             .AddSingleton<IPackageFolders, FakePackageFolders>()
             .AddSingleton<IIncomingPackages>(Incoming)
             .AddSingleton<PackageIntake>();

@@ -20,11 +20,8 @@ internal sealed record PlannerServices(
 {
     public EncryptionGuard Encryption => new(Health, Secrets);
 
-    /// <summary>Spares kubeadm's dry runs on nodes whose files are as the panel last saw them. For plans that overwrite no edit.</summary>
-    public bool ReusesComparisons { get; init; }
-
     public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>
-        FoundEdits.ReadAsync(clusterId, spec, Health, Secrets, cancellationToken, ReusesComparisons ? Edits : null);
+        FoundEdits.ReadAsync(clusterId, spec, Health, Secrets, cancellationToken);
 
     /// <summary>A master that the panel cannot read can still serve the cluster, so a witness tries it too.</summary>
     public async Task ThrowIfUnreadRespondAsync(HostsHealth health, ClusterMember witness, CancellationToken cancellationToken)

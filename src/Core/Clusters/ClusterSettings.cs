@@ -84,6 +84,14 @@ public record ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<Registry>? Registries { get; init; }
 
+    /// <summary>The HTTP proxy through which the container runtimes pull images, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public ImageProxy? ImageProxy { get; init; }
+
+    /// <summary>A directory on another disk of each node, for images and the data of kubelet, etcd and the panel. Null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? DataDirectory { get; init; }
+
     /// <summary>Splits a text field into names, which line breaks, blanks or commas separate.</summary>
     public static IReadOnlyList<string> SplitSans(string? text) =>
         [.. (text ?? "").Split([' ', ',', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)];

@@ -97,6 +97,7 @@ public sealed record ClusterSpec : ClusterSettings
         (Files ?? [])
             .Select(f => f.Content)
             .Concat((Registries ?? []).Select(r => r.Password))
+            .Append(ImageProxy?.Password)
             .Append(EncryptionKey)
             .OfType<ClusterSecret>();
 

@@ -45,11 +45,12 @@ public static class EarlierPlans
         return System.Convert.ToHexStringLower(SHA256.HashData(JsonSerializer.SerializeToUtf8Bytes(previewed)));
     }
 
+    // Format 2 has only added Stage.After, which an earlier panel would ignore.
     private static Plan Convert(Plan plan) =>
         plan with
         {
             Format = Plan.CurrentFormat,
-            Stages = [.. plan.Stages.Select(stage => Convert(plan, stage))],
+            Stages = plan.Format > 0 ? plan.Stages : [.. plan.Stages.Select(stage => Convert(plan, stage))],
         };
 
     private static Stage Convert(Plan plan, Stage stage)

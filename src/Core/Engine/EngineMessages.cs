@@ -219,4 +219,6 @@ internal static class EngineMessages
     public static Message TitleWithCluster(DeploymentKind kind, string cluster) => Texts.Variant(kind.ToString(), [cluster]);
 
     public static Message SecretNotStored(string name) => Texts.Get([name]);
+
+    public static Message StagesWaitForEachOther => Texts.Get();
 }

@@ -27,6 +27,9 @@ public static class HostDirectories
     /// <summary>The unpacked package, which contains <c>bin</c>, <c>conf</c>, <c>images</c> and so on.</summary>
     public static string Unpacked(OfflinePackage package) => $"{Folder(package)}/kube";
 
+    /// <summary>The archives with a package's images.</summary>
+    public static string Images(OfflinePackage package) => $"{Unpacked(package)}/images";
+
     /// <summary>The folder with all that is unpacked or derived from a package.</summary>
     public static string Folder(OfflinePackage package) => $"{Root}/package/{package.Sha256[..16]}";
 }

@@ -8,6 +8,7 @@ public static class PackageImages
     private const string OldRegistry = "k8s.gcr.io";
     private const string NewRegistry = "registry.k8s.io";
     private static readonly string[] ControlPlane = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"];
+    private static readonly string[] StaticPods = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
 
     // Of later versions only the names are checked, because patch releases can still change the tags. Deployments ask kubeadm.
     private const int LastMinorWithFixedTags = 23;
@@ -32,6 +33,20 @@ public static class PackageImages
             ?? images.FirstOrDefault(i => i.Contains("/pause:", StringComparison.Ordinal))
             ?? needed
             ?? repository + "3.2";
+    }
+
+    /// <summary>The images that a node gets. Workers get all but those of the static pods.</summary>
+    public static IReadOnlyList<string> For(PackageManifest package, NodeRole role)
+    {
+        var repository = Repository(package);
+        return role == NodeRole.ControlPlane
+            ? package.Images
+            :
+            [
+                .. package.Images.Where(i =>
+                    !StaticPods.Any(p => ImageName.Full(i).StartsWith($"{repository}/{p}:", StringComparison.Ordinal))
+                ),
+            ];
     }
 
     /// <summary>Images that kubeadm needs but the package lacks. Names without a tag stand for any tag.</summary>

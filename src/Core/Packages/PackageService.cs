@@ -3,7 +3,13 @@ using ClusterPanel.Core.Access;
 namespace ClusterPanel.Core.Packages;
 
 /// <summary>Registers offline packages and checks them before a host uses them.</summary>
-public sealed class PackageService(IAccess access, IPackageStore store, IPackageReader reader, IPackageFolders folders)
+public sealed class PackageService(
+    IAccess access,
+    IPackageStore store,
+    IPackageReader reader,
+    IPackageFolders folders,
+    IPackagePieces pieces
+)
 {
     // PATH_MAX of Linux.
     private const int MaximumPathLength = 4096;
@@ -107,6 +113,7 @@ public sealed class PackageService(IAccess access, IPackageStore store, IPackage
                 cancellationToken
             );
             folders.DeleteOwn(package.Path);
+            pieces.Delete(package);
         }
     }
 

@@ -24,6 +24,7 @@ public static class AddNodesPlan
         plan.StoreEdits(edits, added[0]);
         plan.Then().CheckBeforeJoin(added);
         plan.Then().Join(added, members);
+        plan.FreeDisks(added);
         return plan.Build(PlanMessages.AddNodes(added, input.Spec));
     }
 

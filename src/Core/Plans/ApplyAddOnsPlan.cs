@@ -12,8 +12,9 @@ internal static class ApplyAddOnsPlan
     public static Plan Build(PlanInput input, ClusterMember master, IReadOnlyList<AddOn> addOns, bool overwrite, bool isNewPackage)
     {
         var plan = new PlanBuilder(input);
-        plan.SendPackageTo(input.Spec.Members).Optional(!isNewPackage);
+        plan.SendPackageTo(input.Spec.Members, withPrograms: false).Optional(!isNewPackage);
         plan.Run(new ImportImages()).On(input.Spec.Members).Optional(!isNewPackage);
+        plan.FreeDisks(input.Spec.Members);
         plan.ThenApply(addOns, master, overwrite, optional: false);
         return plan.Build(AddOnMessages.Plan(addOns, input.Spec));
     }

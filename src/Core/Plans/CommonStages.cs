@@ -14,24 +14,32 @@ internal static class CommonStages
 
     public static List<ClusterMember> Workers(this IEnumerable<ClusterMember> nodes) => [.. nodes.Where(n => n.Role == NodeRole.Worker)];
 
-    /// <summary>Gives claimed hosts all that they need before they join.</summary>
-    public static void Prepare(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
+    /// <summary>Gives claimed hosts all that they need before they join. Returns the stage that sends the package.</summary>
+    public static StageBuilder Prepare(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
     {
+        plan.Run(new MountDataDirectory()).On(hosts).When(plan.Input.Spec.DataDirectory is not null);
         plan.Run(new ConfigureKernel()).On(hosts);
         plan.Run(new DisableSwap()).On(hosts);
         plan.Run(new OpenFirewall()).On(hosts);
         plan.Run(new ConfigureApiServerName()).On(hosts);
-        plan.SendPackageTo(hosts);
+        var send = plan.SendPackageTo(hosts);
+        // Before the runtime starts, which spares a restart.
+        plan.WriteProxy(hosts);
         plan.Run(new InstallContainerRuntime()).On(hosts);
         plan.Run(new InstallKubernetes()).On(hosts);
         plan.Run(new ImportImages()).On(hosts);
         plan.WriteRegistries(hosts);
         plan.WriteFiles(hosts);
+        return send;
     }
 
     /// <summary>To few hosts at once, because they share the panel's network.</summary>
-    public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts) =>
-        plan.Run(new SendPackage()).On(hosts).AtOnce(5);
+    public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts, bool withPrograms = true) =>
+        plan.Run(new SendPackage(withPrograms)).On(hosts).AtOnce(5);
+
+    /// <summary>For nodes on which no later stage needs the package's programs or images.</summary>
+    public static void FreeDisks(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new DeleteStagedFiles()).On(nodes).Optional();
 
     /// <summary>
     /// Checks the settings that new nodes get: somebody can have edited the ConfigMaps, and flags can be older than the cluster's version.
@@ -40,11 +48,11 @@ internal static class CommonStages
         plan.Run(new CheckSettings(), SettingsCheck.Join).On(plan.Input.Spec.KubeadmConfiguration is null ? nodes.Masters() : nodes);
 
     /// <summary>One by one, because etcd accepts only one new member at a time.</summary>
-    public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters)
+    public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, string? after = null)
     {
         var spec = plan.Input.Spec;
         var hadOneMaster = spec.ControlPlane.Count() - masters.Count == 1;
-        plan.Run(new JoinControlPlane()).On(masters).OneByOne();
+        plan.Run(new JoinControlPlane()).On(masters).OneByOne().After(after);
         // Lets new leaders start at once after the second master has joined.
         plan.Run(new ReleaseExpiredLeases())
             .On(masters.Take(1))

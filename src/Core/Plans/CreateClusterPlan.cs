@@ -15,21 +15,30 @@ public static class CreateClusterPlan
         var plan = new PlanBuilder(input);
         plan.Run(new ClaimHost()).On(all);
 
-        // The first master does not wait until the last host has the package.
-        plan.Then().Prepare(all);
+        // The first master has the panel's network to itself, and the others get the package during its kubeadm init.
+        var send = plan.Then().Prepare([.. masters, .. workers]);
         plan.Run(new CheckSettings()).On(masters[0]).OneByOne();
+        if (input.Package.HostAddress is null && all.Count > 1)
+        {
+            // Masters join one by one, so they must not wait for the workers' transfers. Many workers take longer than all joins.
+            send.After(plan.LastKey).AtOnce(workers.Count < 10 ? 2 : 5);
+        }
+
         plan.Run(new RunKubeadmInit()).On(masters[0]).OneByOne();
         plan.PatchKubeadmAddOns(masters[0]);
         plan.Run(new InstallPodNetwork()).On(masters[0]).OneByOne().When(!input.Spec.HasOwnNetwork);
 
-        plan.Then().JoinMasters(masters[1..]);
-        plan.Run(new InstallLoadBalancer()).On(workers);
+        var initialized = plan.LastKey;
+        plan.JoinMasters(masters[1..], after: initialized);
+        plan.Run(new InstallLoadBalancer()).On(workers).After(initialized);
         plan.Run(new JoinWorker()).On(workers);
         plan.PatchKubelets(all);
         plan.Label(all);
         plan.Run(new ConfigureKubectl()).On(masters);
         plan.Run(new IssueKubeletCertificates()).On(all);
-        plan.Run(new VerifyNode()).On(all);
+        plan.FreeDisks(all);
+        // Its time limits assume that the nodes for cluster DNS are about to join.
+        plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? new ImportImages().Key : null);
 
         plan.Then().KeepEtcdRunning().On(masters);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();

@@ -17,6 +17,9 @@ internal sealed class PlanBuilder(PlanInput input)
     /// <summary>The cluster from which the stages are computed.</summary>
     public PlanInput Input => input;
 
+    /// <summary>Key of the last stage so far that has work.</summary>
+    public string LastKey => _entries.Last(e => e.Stage is { HasWork: true }).Stage!.Key;
+
     /// <summary>The same plan, for stages that are computed from another state of the cluster.</summary>
     public PlanBuilder For(PlanInput other) => new(other) { _entries = _entries, _restarts = _restarts };
 

@@ -37,6 +37,7 @@ public static class RebuildNodePlan
         plan.StoreEdits(edits, node);
         plan.Then().CheckBeforeJoin(node);
         plan.Then().Join([node], others);
+        plan.FreeDisks([node]);
         return plan.Build(RepairMessages.Rebuild(old.NodeName, input.Spec.Name));
     }
 }

@@ -35,6 +35,7 @@ public static class RepairNodesPlan
         plan.Run(new UseOwnApiServer()).On(nodes.Masters());
         plan.Run(new IssueKubeletCertificates()).On(nodes);
         plan.WriteRegistries(nodes).OneByOne();
+        plan.WriteProxy(nodes).OneByOne();
         plan.Run(new VerifyNode()).On(nodes);
         plan.StoreEdits(edits, nodes[0]);
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));

@@ -68,6 +68,7 @@ public static class ReplaceMasterPlan
             plan.Then().Join([added], without.Spec.Members);
         }
 
+        plan.FreeDisks([added]);
         return plan.Build(PlanMessages.ReplaceMaster(old, added, input.Spec));
     }
 }

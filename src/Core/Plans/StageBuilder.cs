@@ -15,6 +15,11 @@ internal sealed class StageBuilder(
     private Stage _stage = new(step.Key, step.Key, step.Title, 50, []) { Effect = step.Effect, Arguments = arguments };
     private bool _isNeeded = true;
 
+    public string Key => _stage.Key;
+
+    /// <summary>False if the stage has no hosts, or a condition is not met.</summary>
+    public bool HasWork => _isNeeded && _stage.Hosts.Count > 0;
+
     public StageBuilder On(params IEnumerable<ClusterMember> hosts) =>
         Set(_stage with { Hosts = [.. hosts.Select(h => new StageHost(h, []))] });
 
@@ -48,16 +53,14 @@ internal sealed class StageBuilder(
 
     public StageBuilder MayRepeat() => Set(_stage with { MayRepeat = true });
 
+    /// <inheritdoc cref="Stage.After"/>
+    public StageBuilder After(string? key) => Set(_stage with { After = key });
+
     public StageBuilder UndoneBy(string key) => Set(_stage with { UndoneBy = key });
 
-    /// <summary>The stage with its commands. Null if it has no hosts, or a condition is not met.</summary>
+    /// <summary>The stage with its commands. Null if it has no work.</summary>
     public Stage? Build() =>
-        _isNeeded && _stage.Hosts.Count > 0
-            ? _stage with
-            {
-                Hosts = [.. _stage.Hosts.Select(h => new StageHost(h.Member, commands(input, h.Member)))],
-            }
-            : null;
+        HasWork ? _stage with { Hosts = [.. _stage.Hosts.Select(h => new StageHost(h.Member, commands(input, h.Member)))] } : null;
 
     private StageBuilder Set(Stage stage)
     {

@@ -6,6 +6,8 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.PodNetworks;
+using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -51,6 +53,7 @@ public static partial class ClusterRequestRules
         }
 
         errors.AddRange(EtcdQuota.Check(request.Settings.EtcdQuotaGiB));
+        errors.AddRange([.. DataDirectory.Check(request.Settings.DataDirectory), .. ImageProxyRules.Check(request.Settings.ImageProxy)]);
         errors.AddRange(CheckNetwork(request.Settings));
         errors.AddRange(PodNetworkRules.CheckSettings(request));
         return errors;

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -15,6 +16,9 @@ internal sealed record PreflightReading(Host Host)
 
     /// <summary>Why the host cannot get the cluster's registries, or null.</summary>
     public RegistryConflict? Registries { get; init; }
+
+    /// <summary>What the host has at the cluster's data directory. Null if the cluster has none.</summary>
+    public DataDisk? DataDisk { get; init; }
 
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();

@@ -6,6 +6,7 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -98,7 +99,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 await window.WaitAsync(cancellationToken);
                 try
                 {
-                    var reading = await ReadAsync(hostId, request, mounted, registries, inventory, cancellationToken);
+                    var reading = await ReadAsync(hostId, request, package!, mounted, registries, inventory, cancellationToken);
                     reading = reading with { DownMembers = await down.FindAsync(reading.Network, cancellationToken) };
                     onRow?.Invoke(Judge(reading, package!, request, inventory, []));
                     return reading;
@@ -118,6 +119,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     private async Task<PreflightReading> ReadAsync(
         Guid hostId,
         ClusterRequest request,
+        OfflinePackage package,
         IReadOnlyList<string> mounted,
         HostCommand? registries,
         List<Host> all,
@@ -139,13 +141,21 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             await using var session = await sessions.OpenAsync(host, cancellationToken);
             if (request.RoleOf(hostId) == NodeRole.ControlPlane)
             {
-                var result = await session.RunAsync(EtcdDiskScript.Command, cancellationToken);
+                var result = await session.RunAsync(EtcdDiskScript.For(request.Settings.DataDirectory), cancellationToken);
                 reading = reading with { EtcdDiskSync = EtcdDiskScript.Parse(host.Name, result) };
                 if (mounted.Count > 0)
                 {
                     result = await session.RunAsync(MountedPathsScript.For(mounted), cancellationToken);
                     reading = reading with { MissingPaths = MountedPathsScript.Parse(mounted, result) };
                 }
+            }
+
+            if (request.Settings.DataDirectory is { } directory)
+            {
+                var script = DataDirectory.Examine(directory, ContainerRuntimes.Of(package.Manifest.Runtime), request.RoleOf(hostId));
+                var command = new HostCommand(DataDirectoryMessages.Examine(directory), script, TimeSpan.FromSeconds(30));
+                var result = await session.RunAsync(command, cancellationToken);
+                reading = reading with { DataDisk = DataDisk.Parse(host.Name, directory, result.Output) };
             }
 
             if (PortsCheck.Taken(host.Facts, request.RoleOf(hostId)) is [_, ..] taken)
@@ -224,6 +234,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             EtcdDiskSync = reading.EtcdDiskSync,
             MissingPaths = reading.MissingPaths,
             Registries = reading.Registries,
+            DataDisk = reading.DataDisk,
             Network = reading.Network,
             Networks = networks,
             Listeners = reading.Listeners,

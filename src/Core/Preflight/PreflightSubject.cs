@@ -4,6 +4,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -31,6 +32,9 @@ public sealed record PreflightSubject(
 
     /// <summary>Why the host cannot get the cluster's registries, or null.</summary>
     internal RegistryConflict? Registries { get; init; }
+
+    /// <summary>What the host has at the cluster's data directory. Null if the cluster has none.</summary>
+    internal DataDisk? DataDisk { get; init; }
 
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();

@@ -124,18 +124,14 @@ internal sealed class Containerd : IContainerRuntime
         );
     }
 
-    public string MissingFunction(PackageManifest package) =>
-        ShellScript.Text(
-            "missing-image-function",
-            ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i)))))
-        );
+    public string MissingFunction(IEnumerable<string> images) =>
+        ShellScript.Text("missing-image-function", ("IMAGES", string.Join(' ', images.Select(i => ShellText.Quote(ImageName.Full(i))))));
 
-    // A worker never runs the control plane's images. containerd unpacks the others when a pod first needs them.
-    public string Import(PackageManifest package, string archive, NodeRole role) =>
+    // A worker may never run some of its images. containerd unpacks them when a pod first needs them.
+    public string Import(PackageManifest package, NodeRole role) =>
         ShellScript.Text(
             "import-images",
             ("ARCHITECTURE", package.Architecture),
-            ("ARCHIVE", archive),
             ("IMPORT", role == NodeRole.Worker ? "import --no-unpack" : "import"),
             ("PAUSE", ShellText.Quote(ImageName.Full(PackageImages.Pause(package))))
         );

@@ -65,17 +65,17 @@ internal interface IContainerRuntime
     /// <summary>A command that prints the names of all images, as <see cref="RemoveImage"/> accepts them.</summary>
     string ListImages { get; }
 
+    /// <summary>A command that prints the IDs of all images, unless <see cref="ListImages"/> does.</summary>
+    string ListImageIds => ":";
+
     /// <summary>A command that prints the cluster's images on a host that had the runtime before.</summary>
     string ClusterImages { get; }
 
     /// <summary>The shell function <c>missing</c>, which prints the name of an image that the host lacks, or nothing.</summary>
-    string MissingFunction(PackageManifest package);
+    string MissingFunction(IEnumerable<string> images);
 
-    /// <summary>A script that imports the package's images.</summary>
-    /// <param name="package">The package.</param>
-    /// <param name="archive">Path of the archive on the host.</param>
-    /// <param name="role">The host's role.</param>
-    string Import(PackageManifest package, string archive, NodeRole role);
+    /// <summary>A script that imports the package's images. It needs the functions <c>each_archive</c> and <c>decompress</c>.</summary>
+    string Import(PackageManifest package, NodeRole role);
 
     /// <summary>
     /// A script for a runtime that stays during an upgrade. It lets the runtime use the package's pause image, unless others may need its

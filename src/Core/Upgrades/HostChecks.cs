@@ -23,7 +23,7 @@ internal static class HostChecks
     private static readonly TimeSpan Soon = TimeSpan.FromDays(30);
 
     /// <summary>The commands that read a host.</summary>
-    public static IReadOnlyList<PlannedCommand> Commands(PlanInput input) =>
+    public static IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember member) =>
         [
             ReadFacts.Plan(HostFactsScript.Command.Summary, HostFactsScript.Command.Script),
             ReadFlags.Plan(
@@ -35,7 +35,7 @@ internal static class HostChecks
                 UpgradesMessages.ReadUsedDisk,
                 ShellScript.Text(
                     "used-disk",
-                    ("MISSING", ContainerRuntimes.Of(input.Spec).MissingFunction(input.Package.Manifest)),
+                    ("MISSING", ContainerRuntimes.Of(input.Spec).MissingFunction(PackageImages.For(input.Package.Manifest, member.Role))),
                     (
                         "UNPACKED",
                         ShellScript.Text("is-unpacked", ("FOLDER", HostDirectories.Folder(input.Package)), ("SHA256", input.Package.Sha256))

@@ -39,7 +39,8 @@ internal sealed record ImageDocument(IReadOnlyList<ImageReference> Children, IRe
                 )
             );
 
-    private static ImageReference Reference(JsonElement descriptor)
+    /// <summary>Reads an entry of an index, a list or a manifest.</summary>
+    public static ImageReference Reference(JsonElement descriptor)
     {
         var platform = Property(descriptor, "platform");
         var annotations = Property(descriptor, "annotations");

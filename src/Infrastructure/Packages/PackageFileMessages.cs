@@ -199,4 +199,8 @@ internal static class PackageFileMessages
     public static Message OnlyPlatformList => Texts.Get();
 
     public static Message FileInArchive(string file, string archive) => Texts.Get([file, archive]);
+
+    public static Message PiecesNotWritten(string folder, string reason) => Texts.Get([folder, reason]);
+
+    public static Message NotAsRegistered(string path) => Texts.Get([path]);
 }

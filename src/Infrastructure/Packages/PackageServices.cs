@@ -15,6 +15,7 @@ public static class PackageServices
         services.TryAddSingleton(TimeProvider.System);
         services.AddSingleton<IPackageReader, PackageReader>();
         services.AddSingleton<IPackageFolders, PackageFolders>();
+        services.AddSingleton<IPackagePieces, PackagePieces>();
         services.AddSingleton<IncomingFolder>();
         services.AddSingleton<IIncomingPackages>(provider => provider.GetRequiredService<IncomingFolder>());
         services.AddSingleton<PackageIntake>();

@@ -13,7 +13,9 @@ internal static class ClusterStateApi
 {
     public static void Map(RouteGroupBuilder group)
     {
-        group.MapGet("/{id:guid}/state", StateAsync).WithSummary("Get the cluster's nodes and what needs attention");
+        group
+            .MapGet("/{id:guid}/state", StateAsync)
+            .WithSummary("Get the cluster's nodes and what needs attention; with quick=true, do not wait for its edits by hand");
         group.MapGet("/{id:guid}/labels", LabelsAsync).WithSummary("Get the labels and taints of all nodes");
         group.MapGet("/{id:guid}/history", HistoryAsync).WithSummary("List health and deployments of the last 90 days, newest first");
         group.MapGet("/{id:guid}/etcd", EtcdAsync).WithSummary("Get the etcd members");
@@ -25,7 +27,13 @@ internal static class ClusterStateApi
             .WithMetadata(new NeedsRole(Role.Operator));
     }
 
-    private static async Task<StateAnswer> StateAsync(Guid id, ClusterService clusters, TimeProvider time, CancellationToken stop)
+    private static async Task<StateAnswer> StateAsync(
+        Guid id,
+        bool? quick,
+        ClusterService clusters,
+        TimeProvider time,
+        CancellationToken stop
+    )
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
         // While no page shows the cluster, its edits are read much less often than its nodes.
@@ -36,8 +44,7 @@ internal static class ClusterStateApi
                 v.Error is not null
                 || (
                     v is { State: not null, Report.ReadAt: not null }
-                    && v.Edits?.ReadAt > recently
-                    && v.Edits.ClusterVersion >= cluster.Version
+                    && (quick == true || (v.Edits?.ReadAt > recently && v.Edits.ClusterVersion >= cluster.Version))
                 ),
             stop
         );

@@ -40,10 +40,12 @@ internal static class ClustersApi
     /// <param name="AllowCgroupV1">
     /// True to accept hosts with cgroup v1 from Kubernetes 1.35 on, which does not start there by default.
     /// </param>
+    /// <param name="DataDirectory">A directory on another disk of each node, such as /data, for images and data. Default: none.</param>
     /// <param name="KubeadmConfiguration">
     /// Your own kubeadm configuration: YAML documents whose settings are added to the generated ones. It must not contain secrets.
     /// </param>
     /// <param name="Registries">Mirrors, CAs and passwords of container registries, for all nodes.</param>
+    /// <param name="ImageProxy">The HTTP proxy through which nodes pull images.</param>
     /// <param name="AuditLog">The audit log of the API servers.</param>
     /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
     /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
@@ -80,8 +82,10 @@ internal static class ClustersApi
         string? PodInterface,
         int? PodMtu,
         bool? AllowCgroupV1,
+        string? DataDirectory,
         string? KubeadmConfiguration,
         IReadOnlyList<RegistrySetting>? Registries,
+        ImageProxySetting? ImageProxy,
         AuditLogSetting? AuditLog,
         bool? EncryptsSecrets,
         bool? WithoutKubeProxy,
@@ -108,6 +112,7 @@ internal static class ClustersApi
                 KubeProxyMode = KubeProxyMode?.ToCore() ?? settings.KubeProxyMode,
                 CertificateYears = CertificateYears ?? settings.CertificateYears,
                 EtcdQuotaGiB = EtcdQuotaGiB ?? settings.EtcdQuotaGiB,
+                DataDirectory = DataDirectory ?? settings.DataDirectory,
                 AllowsCgroupV1 = AllowCgroupV1 ?? settings.AllowsCgroupV1,
             };
     }

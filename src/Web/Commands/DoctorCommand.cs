@@ -93,7 +93,10 @@ internal sealed class DoctorCommand(ClientCommands commands)
         for (var i = 0; i < Attempts && cluster.Status == ClusterStatus.Ready && (i == 0 || cluster.Health.ReadAt is null); i++)
         {
             await (i == 0 ? Task.CompletedTask : session.Api.PauseAsync());
-            state = await session.Api.GetAsync<StateAnswer>($"/clusters/{cluster.Id}/state");
+            state = await Terminal.WaitAsync(
+                "Reading the nodes, and comparing their files with the settings…",
+                session.Api.GetAsync<StateAnswer>($"/clusters/{cluster.Id}/state")
+            );
             cluster = await session.Api.GetAsync<ClusterAnswer>($"/clusters/{cluster.Id}");
         }
 

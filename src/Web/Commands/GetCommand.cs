@@ -47,7 +47,10 @@ internal sealed class GetCommand(ClientCommands commands)
                 );
                 break;
             case "nodes":
-                var state = await api.GetAsync<StateAnswer>($"/clusters/{cluster!.Id}/state");
+                var state = await Terminal.WaitAsync(
+                    "Reading the nodes…",
+                    api.GetAsync<StateAnswer>($"/clusters/{cluster!.Id}/state?quick=true")
+                );
                 var nodes = state is { Error: null, Nodes: { } fresh }
                     ? fresh
                     : throw new CommandException(state.Error ?? "The panel has not read the nodes yet.", CommandException.Failed);

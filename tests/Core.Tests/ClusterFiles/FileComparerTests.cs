@@ -248,7 +248,12 @@ public sealed class FileComparerTests
 
             Assert.DoesNotContain("canary", text, StringComparison.Ordinal);
             Assert.Empty((await CompareAsync(new ApplyRequest(text) { Prune = true })).Changes);
-            var stored = new ClusterSettings { Files = _cluster.Spec.Files, Registries = _cluster.Spec.Registries };
+            var stored = new ClusterSettings
+            {
+                Files = _cluster.Spec.Files,
+                Registries = _cluster.Spec.Registries,
+                ImageProxy = _cluster.Spec.ImageProxy,
+            };
             Assert.Equal(Json(_cluster.Spec).ToJsonString(), Json(FileSettings.Read(new(text), stored, null)).ToJsonString());
             varied.UnionWith(Json(_cluster.Spec).Where(f => !JsonNode.DeepEquals(f.Value, Json(new())[f.Key])).Select(f => f.Key));
         }
@@ -326,6 +331,17 @@ public sealed class FileComparerTests
                 }
             ),
             EncryptsSecrets = Any(true, false),
+            DataDirectory = Any(null, "/data"),
+            ImageProxy = Any(
+                null,
+                new("http://a.example"),
+                new ImageProxy("http://b.example:3128")
+                {
+                    User = "me",
+                    Password = secret,
+                    NoProxy = [".lan"],
+                }
+            ),
             Registries = Any<Registry[]?>(
                 null,
                 [

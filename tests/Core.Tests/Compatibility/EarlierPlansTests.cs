@@ -3,6 +3,7 @@ using System.Text.Json;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Engine;
 
 namespace ClusterPanel.Core.Tests.Compatibility;
@@ -50,6 +51,12 @@ public sealed class EarlierPlansTests
         if (step.GetType().GetInterface(typeof(IStep<>).Name) is not { } typed)
         {
             return step.Commands(input, host);
+        }
+
+        if (step is SendPackage)
+        {
+            // Earlier plans send the whole package, and have a download only if it has a URL.
+            return [.. WholePackage.Commands(input, host, "https://files.example", withPrograms: true).Where(c => c.Key != "fetch")];
         }
 
         var arguments = stage.Arguments?.Deserialize(typed.GenericTypeArguments[0], JsonSerializerOptions.Web);

@@ -7,8 +7,9 @@ public sealed class PackageServiceTests
     private readonly FakePackageStore _store = new();
     private readonly FakePackageReader _reader = new(() => Samples.Package());
     private readonly FakePackageFolders _files = new();
+    private readonly FakePackagePieces _pieces = new();
 
-    private PackageService Service => new(new FakeAccess(), _store, _reader, _files);
+    private PackageService Service => new(new FakeAccess(), _store, _reader, _files, _pieces);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

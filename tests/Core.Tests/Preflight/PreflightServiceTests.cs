@@ -173,7 +173,7 @@ public sealed class PreflightServiceTests
     {
         var respond = _sessions.Respond;
         _sessions.Respond = (host, command, stop) =>
-            command == EtcdDiskScript.Command ? Task.FromResult(FakeSessions.Ok("sync 0.025\nend ok\n")) : respond(host, command, stop);
+            command == EtcdDiskScript.For(null) ? Task.FromResult(FakeSessions.Ok("sync 0.025\nend ok\n")) : respond(host, command, stop);
 
         var report = await _service.RunAsync(_request, null, Stop);
 

@@ -8,10 +8,13 @@ public sealed class ImageImportTests : IDisposable
     private const string Kube = "var/lib/clusterpanel/package/0123456789abcdef/kube/";
     private readonly Sandbox _box = new();
 
+    public ImageImportTests() => _box.Folder.Write(Kube + "images/images.tar", "whole");
+
     public void Dispose() => _box.Dispose();
 
     [Theory]
     [InlineData("   --platform value  Imports content for specific platform", "--platform linux/amd64 ")]
+    [InlineData("   --local  Run import locally", "--local ")]
     [InlineData("   --base-name value", "")]
     public async Task Import_EachVersionOfCtr_GetsThePlatformIfItSupportsTheOption(string help, string platform)
     {
@@ -32,8 +35,7 @@ public sealed class ImageImportTests : IDisposable
 
         // Also contains the image that an existing containerd requests.
         Assert.Equal(
-            $"-n k8s.io images import {platform}{_box.Folder.Path}/{Kube}images/images.tar\n"
-                + "-n k8s.io images tag k8s.gcr.io/pause:3.2 k8s.gcr.io/pause:3.6\n",
+            $"-n k8s.io images import {platform}-\n" + "-n k8s.io images tag k8s.gcr.io/pause:3.2 k8s.gcr.io/pause:3.6\n",
             _box.Folder.Read("calls")
         );
     }
@@ -49,29 +51,23 @@ public sealed class ImageImportTests : IDisposable
         Assert.Contains("-n k8s.io images import --no-unpack ", _box.Folder.Read("calls"), StringComparison.Ordinal);
     }
 
-    // Like ctr 2.1 without a terminal: for each image, a table of all.
     [Fact]
-    public async Task Import_TableForEveryImage_IsOneLineThatChanges()
+    public async Task Import_CompressedPiece_ReachesCtrUnpackedAndCountsAsImported()
     {
         _box.Containerd("");
-        _box.Folder.Program(
-            "ctr",
-            """
-            saved() { printf '%-40.40s\tsaved\t\n' "$1"; }
-            end() {
-              echo 'application/vnd.oci.image.manifest.v1+json sha256:aa'
-              printf 'Importing\telapsed: 1.1 s\ttotal:   0.0 B\t(0.0 B/s)\t\n'
-            }
-            case "$*" in
-              *--help* | *" ls -q"*) ;;
-              *) saved k8s.gcr.io/pause:3.2; end; saved k8s.gcr.io/pause:3.2; saved k8s.gcr.io/etcd:3.4.13-0; end; echo finished ;;
-            esac
-            """
+        await File.WriteAllBytesAsync(
+            _box.Folder[Kube + "images/images-1.tar.gz"],
+            TarFiles.Gzip([.. "piece"u8]),
+            TestContext.Current.CancellationToken
         );
+        var images = string.Join(' ', Samples.Package().Manifest.Images);
+        _box.Folder.Program("ctr", $"case \"$*\" in *\" ls -q\"*) printf '%s\\n' {images} ;; *-) cat >> {_box.Folder["read"]} ;; esac\n");
+        Assert.Equal("images.tar is not imported\n", (await _box.RunPlannedAsync("import-images", "h1", "images")).Output);
 
-        var result = await _box.RunPlannedAsync("import-images", "h1", "import");
+        Assert.Equal(0, (await _box.RunPlannedAsync("import-images", "h1", "import")).ExitCode);
 
-        Assert.Equal((0, "1 imported\r2 imported\r\nfinished\n"), (result.ExitCode, result.Output));
+        Assert.Equal("wholepiece", _box.Folder.Read("read"));
+        Assert.Equal("complete\n", (await _box.RunPlannedAsync("import-images", "h1", "images")).Output);
     }
 
     // Like ctr 1.5 and 1.6.9 on amd64, which can also run programs for 386.

@@ -46,7 +46,7 @@ public sealed partial class OldProgramsTests
         mv Tfn
         od ANjtvw
         readlink efm
-        rm fr
+        rm fr one-file-system
         sha256sum c status
         sort Vknrstu
         stat Lcf

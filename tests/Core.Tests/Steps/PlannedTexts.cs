@@ -47,13 +47,14 @@ internal static class PlannedTexts
             }
         }
 
-        // A package that hosts download themselves.
+        // A package that hosts download themselves, for its add-ons.
         var package = Samples.Package();
         package.HostAddress = "https://files.example.org/kube1.20.2-amd64.tar.gz";
         var send = Samples.Stages().First(s => s.Step == "send-package");
-        var commands = AllSteps
-            .Catalog.Find(send.Step)
-            .Commands(new PlanInput(Samples.ClusterId, Samples.Spec(), package), send.Hosts[0].Member);
+        var commands = ((IStep)new SendPackage(withPrograms: false)).Commands(
+            new PlanInput(Samples.ClusterId, Samples.Spec(), package),
+            send.Hosts[0].Member
+        );
         yield return ("step.send-package.h1.from-address", send, send.Hosts[0] with { Commands = commands });
 
         // A forced drain.

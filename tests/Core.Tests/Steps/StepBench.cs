@@ -59,6 +59,8 @@ internal sealed class StepBench
 
     public FakeKubeconfigStore Kubeconfigs { get; } = new();
 
+    public FakePackagePieces Pieces { get; } = new();
+
     public FakeSessions Sessions { get; } = new();
 
     /// <summary>The hosts that the plan adds to the cluster.</summary>
@@ -157,6 +159,7 @@ internal sealed class StepBench
                 Clusters = Clusters,
                 Backups = Vault,
                 Kubeconfigs = Kubeconfigs,
+                Pieces = Pieces,
                 Log = log,
                 Sessions = pool,
                 Requests = requests,

@@ -83,6 +83,7 @@ public sealed class PackageUpkeepTests(SqliteDatabases databases) : DatabaseTest
             .AddSingleton(Panel.Packages)
             .AddSingleton(reader)
             .AddSingleton<IAccess, Nobody>()
+            .AddSingleton<IPackagePieces, FakePackagePieces>()
             .AddSingleton<IPackageFolders>(new PackageFolders(Options.Create(new PanelOptions())))
             .AddScoped<PackageService>()
             .BuildServiceProvider();

@@ -42,6 +42,7 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
             EncryptionKey = Opened(spec.EncryptionKey),
             Files = spec.Files?.Select(f => f with { Content = Opened(f.Content)! }).ToList(),
             Registries = spec.Registries?.Select(r => r with { Password = Opened(r.Password) }).ToList(),
+            ImageProxy = spec.ImageProxy is { } proxy ? proxy with { Password = Opened(proxy.Password) } : null,
         };
 
     /// <param name="to">Receives the archive.</param>

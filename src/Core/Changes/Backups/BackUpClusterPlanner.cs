@@ -42,7 +42,7 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
 
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var reading = services.Health.ReadEtcdAsync(spec, cancellationToken);
-        var edited = await WithEditsAsync(services with { ReusesComparisons = true }, change, spec, cancellationToken);
+        var edited = await WithEditsAsync(services, change, spec, cancellationToken);
         var members = await reading;
         var master = WithQuorum(spec, members)
             ?? throw new ConflictException(BackupChangeMessages.NoHealthyMember(EtcdMemberList.Describe(members)));

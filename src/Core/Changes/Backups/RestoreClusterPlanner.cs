@@ -190,6 +190,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             HasKeptMasters = false,
             // Workers that are kept have them.
             Registries = present.Registries,
+            ImageProxy = present.ImageProxy,
         };
     }
 

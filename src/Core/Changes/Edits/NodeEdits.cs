@@ -24,7 +24,16 @@ internal static class NodeEdits
         CancellationToken cancellationToken
     )
     {
-        var found = await services.ReadEditsAsync(change.ClusterId, spec with { Members = present }, cancellationToken);
+        // These changes overwrite no edit, so kubeadm runs only on nodes whose files differ from the last comparison.
+        var nodes = spec with { Members = present };
+        var found = await FoundEdits.ReadAsync(
+            change.ClusterId,
+            nodes,
+            services.Health,
+            services.Secrets,
+            cancellationToken,
+            services.Edits
+        );
         var cluster = found.Cluster;
         // An edit of a ConfigMap that nodes have yet to get stays there. As a setting, it would make those nodes look edited.
         var applied = cluster.Edits.Where(d => !d.IsOfMap && cluster.IsEverywhere(d)).Select(d => cluster.Origin(d).Id).ToHashSet();

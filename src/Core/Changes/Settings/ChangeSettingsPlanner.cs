@@ -78,6 +78,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             AuditLog = settings.AuditLog,
             EncryptsSecrets = settings.EncryptsSecrets,
             Registries = settings.Registries,
+            ImageProxy = settings.ImageProxy,
         };
     }
 }

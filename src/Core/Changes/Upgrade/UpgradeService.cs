@@ -96,12 +96,16 @@ public sealed class UpgradeService(
 
     private async Task<IReadOnlyList<Finding>> CheckHostsAsync(PlanInput input, CancellationToken cancellationToken)
     {
-        var commands = HostChecks.Commands(input);
         var results = await sessions.ReadAllAsync(
             hosts,
             input.Spec.Members,
             (member, session) =>
-                ReadAsync(session, commands, read => HostChecks.CheckAsync(input, member, read, time.GetUtcNow()), cancellationToken),
+                ReadAsync(
+                    session,
+                    HostChecks.Commands(input, member),
+                    read => HostChecks.CheckAsync(input, member, read, time.GetUtcNow()),
+                    cancellationToken
+                ),
             cancellationToken
         );
         return

@@ -27,6 +27,7 @@ internal sealed class SettingChanges
         "loadBalancer",
         "kubeProxyMode",
         "certificateYears",
+        "dataDirectory",
     ];
 
     private readonly ClusterFile _file;

@@ -38,6 +38,7 @@ public sealed class ClusterFile
             .. (Spec.Registries ?? [])
                 .Select(r => r.PasswordFrom)
                 .Concat((Spec.Files ?? []).Select(f => f.ContentFrom))
+                .Append(Spec.ImageProxy?.PasswordFrom)
                 .OfType<string>()
                 .Distinct(),
         ];

@@ -39,6 +39,10 @@ internal static class FileSettings
                         new FileSpec.Registry(r.Host, Some(r.Mirrors), r.Ca, r.User, Name(r.Password, $"env:REGISTRY_PASSWORD_{i + 1}"))
                 ),
             ],
+            ImageProxy = settings.ImageProxy is { } proxy
+                ? new(proxy.Url, proxy.User, Name(proxy.Password, "env:PROXY_PASSWORD"), Some(proxy.NoProxy))
+                : null,
+            DataDirectory = settings.DataDirectory,
             Files = Some(settings.Files?.Select(f => new FileSpec.File(f.Path, Name(f.Content, $"file:{f.Path.TrimStart('/')}")))),
             Patches = Some(settings.Patches?.Select(p => new FileSpec.Patch(p.Target, p.Type == default ? null : p.Type, p.Nodes, p.Text))),
             KubeadmConfiguration = Filled(settings.KubeadmConfiguration),
@@ -72,6 +76,8 @@ internal static class FileSettings
             WithoutCoreDns = spec.WithoutCoreDns ?? basis.WithoutCoreDns,
             AuditLog = spec.AuditLog is { } audit ? Read(audit, basis.AuditLog ?? new()) : basis.AuditLog,
             Registries = spec.Registries is null ? basis.Registries : Some(spec.Registries.Select(Registry)),
+            ImageProxy = spec.ImageProxy is { } proxy ? Proxy(proxy) : basis.ImageProxy,
+            DataDirectory = spec.DataDirectory ?? basis.DataDirectory,
             Files = spec.Files is null ? basis.Files : Some(spec.Files.Select(File)),
             Patches = spec.Patches is null
                 ? basis.Patches
@@ -82,17 +88,34 @@ internal static class FileSettings
         Registry Registry(FileSpec.Registry entry, int index)
         {
             var stored = basis.Registries?.FirstOrDefault(r => r.Host == entry.Host)?.Password;
-            var password = (Filled(entry.User) ?? entry.PasswordFrom) is null
-                ? null
-                : Secret($"spec.registries[{index}].passwordFrom", entry.PasswordFrom, stored);
             return new(entry.Host)
             {
                 Mirrors = entry.Mirrors ?? [],
                 Ca = Filled(entry.Ca),
                 User = Filled(entry.User),
-                // Editors end a file with a line break.
-                Password = password is { Id: "", Content: { } given } ? ClusterSecret.Of([.. given.AsSpan().TrimEnd("\r\n"u8)]) : password,
+                Password = Password($"spec.registries[{index}]", entry.User, entry.PasswordFrom, stored),
             };
+        }
+
+        ImageProxy? Proxy(FileSpec.Proxy entry)
+        {
+            var stored = basis.ImageProxy?.Url == entry.Url ? basis.ImageProxy.Password : null;
+            return entry.Url == ""
+                ? null
+                : new(entry.Url)
+                {
+                    User = Filled(entry.User),
+                    Password = Password("spec.imageProxy", entry.User, entry.PasswordFrom, stored),
+                    NoProxy = entry.NoProxy ?? [],
+                };
+        }
+
+        ClusterSecret? Password(string path, string? user, string? name, ClusterSecret? stored)
+        {
+            var password = (Filled(user) ?? name) is null ? null : Secret($"{path}.passwordFrom", name, stored);
+
+            // Editors end a file with a line break.
+            return password is { Id: "", Content: { } given } ? ClusterSecret.Of([.. given.AsSpan().TrimEnd("\r\n"u8)]) : password;
         }
 
         MasterFile File(FileSpec.File entry, int index)

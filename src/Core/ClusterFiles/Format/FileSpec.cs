@@ -32,6 +32,8 @@ internal sealed record FileSpec
     public Audit? AuditLog { get; init; }
     public Schedule? Backups { get; init; }
     public IReadOnlyList<Registry>? Registries { get; init; }
+    public Proxy? ImageProxy { get; init; }
+    public string? DataDirectory { get; init; }
     public IReadOnlyList<File>? Files { get; init; }
     public IReadOnlyList<Patch>? Patches { get; init; }
     public string? KubeadmConfiguration { get; init; }
@@ -45,6 +47,8 @@ internal sealed record FileSpec
     internal sealed record Schedule(string? Cron, string? TimeZone);
 
     internal sealed record Registry(string Host, IReadOnlyList<string>? Mirrors, string? Ca, string? User, string? PasswordFrom);
+
+    internal sealed record Proxy(string Url, string? User, string? PasswordFrom, IReadOnlyList<string>? NoProxy);
 
     internal sealed record File(string Path, string? ContentFrom);
 

@@ -5,31 +5,30 @@ namespace ClusterPanel.Core.Engine;
 /// <summary>Uploads files of the plan to the target.</summary>
 internal sealed class PlannedUpload(AttemptScope scope)
 {
-    /// <summary>Uploads a file and shows the progress as the attempt's activity.</summary>
-    public async Task RunAsync(
-        PlannedCommand command,
-        string localPath,
-        string remotePath,
-        string sha256,
-        CancellationToken cancellationToken
-    )
+    /// <summary>Uploads files one after the other, and shows the progress of all as the attempt's activity.</summary>
+    public async Task RunAsync(PlannedCommand command, IReadOnlyList<UploadFile> files, CancellationToken cancellationToken)
     {
         var session = await scope.SessionAsync(scope.Target, cancellationToken);
         var startTime = scope.Run.Time.GetTimestamp();
-        UploadProgress last = default;
-        var reports = new UploadReports(p =>
-        {
-            last = p;
-            scope.Report(EngineMessages.FileTransferring(p));
-        });
+        var (total, done) = (files.Sum(f => f.Size), 0L);
+        var reports = new UploadReports(p => scope.Report(EngineMessages.FileTransferring(new(done + p.Sent, total))));
         await scope.SayAsync(command.Sentence, cancellationToken);
-        var sent = await SendAsync(
-            command,
-            () => session.UploadAsync(localPath, remotePath, sha256, scope.Run.Fence, reports, cancellationToken),
-            cancellationToken
-        );
+        List<UploadFile> sent = [];
+        foreach (var file in files)
+        {
+            Task<bool> UploadAsync() =>
+                session.UploadAsync(file.LocalPath, file.RemotePath, file.Sha256, scope.Run.Fence, reports, cancellationToken);
+            if (await SendAsync(command, UploadAsync, cancellationToken))
+            {
+                sent.Add(file);
+            }
+
+            done += file.Size;
+        }
+
+        var elapsed = scope.Run.Time.GetElapsedTime(startTime);
         await scope.SayAsync(
-            sent ? EngineMessages.FileSent(last.Total, scope.Run.Time.GetElapsedTime(startTime)) : EngineMessages.FileAlreadySent,
+            sent.Count > 0 ? EngineMessages.FileSent(sent.Sum(f => f.Size), elapsed) : EngineMessages.FileAlreadySent,
             cancellationToken
         );
     }

@@ -34,6 +34,12 @@ internal sealed class SettingSecrets(IClusterStore store)
         {
             Files = spec.Files?.Select(f => f with { Content = identified[f.Content] }).ToList(),
             Registries = spec.Registries?.Select(r => r.Password is null ? r : r with { Password = identified[r.Password] }).ToList(),
+            ImageProxy = spec.ImageProxy is { Password: { } password } proxy
+                ? proxy with
+                {
+                    Password = identified[password],
+                }
+                : spec.ImageProxy,
         };
     }
 
@@ -54,5 +60,6 @@ internal sealed class SettingSecrets(IClusterStore store)
     private static IEnumerable<(string Field, string Name, ClusterSecret Secret)> Given(ClusterSpec spec) =>
         (spec.Files ?? [])
             .Select(f => ("files", f.Path, f.Content))
-            .Concat((spec.Registries ?? []).Where(r => r.Password is not null).Select(r => ("registries", r.Host, r.Password!)));
+            .Concat((spec.Registries ?? []).Where(r => r.Password is not null).Select(r => ("registries", r.Host, r.Password!)))
+            .Concat(spec.ImageProxy is { Password: { } password } proxy ? [("imageProxy", proxy.Url, password)] : []);
 }

@@ -19,6 +19,13 @@ public sealed record Stage(string Key, string Step, Message Title, int Width, IR
     /// </summary>
     public bool WithPrevious { get; init; }
 
+    /// <summary>
+    /// Key of another stage of the same group, or null. Hosts start this stage only after all have completed that one, except those for
+    /// which that one is still to come.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? After { get; init; }
+
     /// <summary>The arguments of an <see cref="IStep{TArguments}"/>. Null for other steps.</summary>
     public JsonElement? Arguments { get; init; }
 

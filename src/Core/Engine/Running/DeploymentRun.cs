@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.ObjectModel;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Engine;
@@ -45,6 +46,8 @@ internal sealed class DeploymentRun
     public required BackupVault Backups { get; init; }
 
     public required IKubeconfigStore Kubeconfigs { get; init; }
+
+    public required IPackagePieces Pieces { get; init; }
 
     public DateTimeOffset RequestedAt { get; init; }
 

@@ -25,7 +25,8 @@ public sealed class DeploymentRunner(
     TimeProvider time,
     RsaKeys keys,
     BackupVault backups,
-    IKubeconfigStore kubeconfigs
+    IKubeconfigStore kubeconfigs,
+    IPackagePieces pieces
 )
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
@@ -113,6 +114,7 @@ public sealed class DeploymentRunner(
             Clusters = clusters,
             Backups = backups,
             Kubeconfigs = kubeconfigs,
+            Pieces = pieces,
             RequestedAt = (await store.FindAsync(lease.DeploymentId, stop))?.CreatedAt ?? default,
             Log = log,
             Sessions = pool,

@@ -1,8 +1,8 @@
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>
-/// Runs a group of stages that do not depend on other hosts. Every host goes through them at its own speed. If one fails, the others
-/// continue, and it can be retried in the meantime.
+/// Runs a group of stages. Every host goes through them at its own speed. If one fails, the others continue unless they wait for it, and
+/// it can be retried in the meantime.
 /// </summary>
 /// <param name="run">The state of the deployment.</param>
 /// <param name="group">The stages.</param>
@@ -13,6 +13,7 @@ namespace ClusterPanel.Core.Engine;
 internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, StepCatalog steps, bool undoes = false)
 {
     private readonly List<StageWindow> _windows = [.. group.Select(stage => new StageWindow(stage))];
+    private readonly WaitingHosts _waiting = new(run, group);
     private Message? _whyWaiting;
 
     /// <summary>Runs the group. Returns the reason for a failure, or null. Some hosts may then wait for the maintenance window.</summary>
@@ -23,11 +24,24 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
         try
         {
             StartHosts(active, running);
-            // One list for both: if the last host ended between two looks, this would wait only for a request, and so forever.
-            while (active.Values.Where(t => !t.IsCompleted).ToList() is [_, ..] unfinished)
+            while (true)
             {
-                var changed = run.Requests.Changed;
-                await Task.WhenAny([.. unfinished, changed]);
+                var (changed, completed) = (run.Requests.Changed, _waiting.Changed);
+
+                // One list for all: if the last host ended between two looks, this would wait only for a request, and so forever.
+                var unfinished = active.Where(a => !a.Value.IsCompleted).Select(a => a.Key).ToHashSet();
+                foreach (var host in active.Keys.Intersect(_waiting.Ready).Except(unfinished).ToList())
+                {
+                    active[host] = RunHostAsync(host, running);
+                    unfinished.Add(host);
+                }
+
+                if (unfinished.Count == 0)
+                {
+                    break;
+                }
+
+                await Task.WhenAny([.. unfinished.Select(h => active[h]), changed, completed]);
                 if (changed.IsCompleted)
                 {
                     StartHosts(active, running);
@@ -42,7 +56,10 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
             _windows.ForEach(w => w.Dispose());
         }
 
-        return _windows.Select(w => w.Failure).FirstOrDefault(f => f is not null);
+        var failure = _windows.Select(w => w.Failure).FirstOrDefault(f => f is not null);
+        return failure is not null || _waiting.IsEmpty || run.Requests.CanceledBy is not null
+            ? failure
+            : throw new PlanNotRunnableException(EngineMessages.StagesWaitForEachOther);
     }
 
     // Also called again after a request, because failed hosts can then be retried. Does not restart hosts that are done, running, or have
@@ -61,6 +78,7 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
     // True if the host has completed or skipped all stages.
     private async Task<bool> RunHostAsync(Guid host, CancellationTokenSource running)
     {
+        _waiting.Remove(host);
         await _windows[0].EnterWaveAsync(running.Token);
         try
         {
@@ -106,10 +124,12 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
     {
         foreach (var window in _windows)
         {
-            if (window.Find(host) is { } target && !await RunHostAsync(window, target, running))
+            if (window.Find(host) is { } target && (_waiting.Holds(host, window.Stage) || !await RunHostAsync(window, target, running)))
             {
                 return false;
             }
+
+            _waiting.Completed(window.Stage);
         }
 
         return true;

@@ -4,6 +4,7 @@ using System.Text.RegularExpressions;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Engine;
@@ -55,6 +56,9 @@ public sealed class StepContext
 
     /// <summary>The panel's backups.</summary>
     public BackupVault Backups => _scope.Run.Backups;
+
+    /// <summary>The pieces of the panel's packages.</summary>
+    public IPackagePieces Pieces => _scope.Run.Pieces;
 
     internal StreamTransfer Transfer => new(_scope, Stopped);
 
@@ -176,8 +180,8 @@ public sealed class StepContext
         new BackgroundCommands(_scope).ForgetAsync(_scope.UnitOf(command.Key), Stopped);
 
     /// <inheritdoc cref="PlannedUpload.RunAsync"/>
-    public Task UploadAsync(UploadCommand command, string localPath, string remotePath, string sha256) =>
-        new PlannedUpload(_scope).RunAsync(_scope.Find(command), localPath, remotePath, sha256, Stopped);
+    public Task UploadAsync(UploadCommand command, params IReadOnlyList<UploadFile> files) =>
+        new PlannedUpload(_scope).RunAsync(_scope.Find(command), files, Stopped);
 
     /// <summary>Forwards a local port to an address that the member can reach.</summary>
     public async Task<IPortForward> ForwardAsync(ClusterMember from, string address, int port) =>

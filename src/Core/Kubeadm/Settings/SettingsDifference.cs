@@ -32,6 +32,7 @@ public static class SettingsDifference
         new object[]
         {
             new { settings.Registries },
+            new { settings.ImageProxy },
             new { settings.AuditLog },
             new { settings.EncryptsSecrets },
             new { settings.WithoutKubeProxy },

@@ -194,6 +194,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     // A repair starts a stopped unit. One that exits by itself needs more, unless the repair removes the cause.
     private Remedy RemedyOf(NodeDrift drift) =>
         !drift.CanBeRepaired ? Remedy.Remove
+        : drift.Faults.HasFlag(NodeFaults.DataDisk) ? Remedy.Diagnose
         : drift.Faults.HasFlag(NodeFaults.Address) || drift.What.Contains(MonitoringMessages.EtcdMemberMissing) ? Rebuild(drift.Node)
         : (drift.Faults & ~NodeFaults.Kernel) == NodeFaults.None && Crash(drift.Node) is { } exit ? RemedyOf(exit)
         : Remedy.Repair;

@@ -79,6 +79,7 @@ public static class RestorePlan
         plan.Then().Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
         plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
+        plan.FreeDisks(bare);
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
 

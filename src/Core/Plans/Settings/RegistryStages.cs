@@ -5,11 +5,14 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Plans;
 
-/// <summary>The stages for a cluster's registries.</summary>
+/// <summary>The stages for a cluster's registries, and for the proxy to them.</summary>
 internal static class RegistryStages
 {
     public static StageBuilder WriteRegistries(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new ConfigureRegistries()).On(nodes).When(ConfigureRegistries.IsNeeded(plan.Input.Spec));
+
+    public static StageBuilder WriteProxy(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new ConfigureImageProxy()).On(nodes).When(plan.Input.Spec.ImageProxy is not null);
 
     /// <summary>
     /// Workers come first. Unchanged registries are compared too, because a stopped change can have left others, but then no node is
@@ -29,6 +32,14 @@ internal static class RegistryStages
         if (differ)
         {
             plan.Restarts(ContainerRuntimes.Of(after).Registries.Restarts);
+        }
+
+        var proxyDiffers = JsonSerializer.Serialize(before.ImageProxy) != JsonSerializer.Serialize(after.ImageProxy);
+        var proxy = plan.Then().Run(new ConfigureImageProxy()).On(nodes).OneByOne();
+        proxy.Optional(!proxyDiffers).When(proxyDiffers || after.ImageProxy is not null);
+        if (proxyDiffers)
+        {
+            plan.Restarts(RegistryMessages.ProxyRestarts(ContainerRuntimes.Of(after).Name));
         }
     }
 }

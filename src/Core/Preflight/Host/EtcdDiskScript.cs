@@ -14,8 +14,13 @@ internal static class EtcdDiskScript
     private const int MostSeconds = 60;
 
     /// <summary>The command that prints the duration of each write.</summary>
-    public static HostCommand Command { get; } =
-        new(PreflightMessages.MeasureEtcdDisk, ShellScript.Text("measure-etcd-disk", ("WRITES", Writes)), TimeSpan.FromSeconds(30));
+    /// <param name="dataDirectory">The cluster's data directory, or null.</param>
+    public static HostCommand For(string? dataDirectory) =>
+        new(
+            PreflightMessages.MeasureEtcdDisk,
+            ShellScript.Text("measure-etcd-disk", ("WRITES", Writes), ("FOLDER", dataDirectory ?? "/var/lib/etcd")),
+            TimeSpan.FromSeconds(30)
+        );
 
     /// <summary>The 99th percentile of the durations. Null if the host could not measure them.</summary>
     /// <exception cref="HostAnswerException">A value is impossible.</exception>

@@ -1,5 +1,5 @@
 . environment.sh
-p=/var/lib/etcd
+p=@FOLDER@
 while [ ! -d "$p" ]; do p=${p%/*}; [ -n "$p" ] || p=/; done
 if ! file=$(mktemp "$p/.clusterpanel-XXXXXX" 2>/dev/null); then
   echo "end ok"

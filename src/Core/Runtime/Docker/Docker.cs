@@ -23,6 +23,8 @@ internal sealed class Docker : IContainerRuntime
 
     public string ListImages => "docker images --format '{{.Repository}}:{{.Tag}}'";
 
+    public string ListImageIds => "docker images -q --no-trunc";
+
     // Docker has no namespaces for images, so those that the host's owner has built or pulled must stay.
     public string ClusterImages => $"sort -u {HostDirectories.ImportedImages} 2>/dev/null";
 
@@ -77,17 +79,16 @@ internal sealed class Docker : IContainerRuntime
         );
     }
 
-    public string MissingFunction(PackageManifest package) =>
-        ShellScript.Text("missing-docker-image-function", ("IMAGES", string.Join(' ', package.Images.Select(ShellText.Quote))));
+    public string MissingFunction(IEnumerable<string> images) =>
+        ShellScript.Text("missing-docker-image-function", ("IMAGES", string.Join(' ', images.Select(ShellText.Quote))));
 
     // By the package's own names: if the import runs again, the owner may have built or pulled other images meanwhile.
-    public string Import(PackageManifest package, string archive, NodeRole role) =>
+    public string Import(PackageManifest package, NodeRole role) =>
         ShellScript.Text(
             "import-docker-images",
             ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Familiar(i))))),
             ("IMAGES_BEFORE", HostDirectories.ImagesBefore),
-            ("IMPORTED", HostDirectories.ImportedImages),
-            ("ARCHIVE", archive)
+            ("IMPORTED", HostDirectories.ImportedImages)
         );
 
     // Docker gets the image that kubelet's flags name, and kubelet never deletes that one.

@@ -1,3 +1,4 @@
 printf '%s\n' @IMAGES@ |
   sort | comm -13 @IMAGES_BEFORE@ - > @IMPORTED@
-docker load -q -i @ARCHIVE@
+load() { decompress "$1" | docker load -q; }
+each_archive load

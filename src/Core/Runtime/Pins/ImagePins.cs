@@ -18,15 +18,15 @@ internal static class ImagePins
 
     public static bool ExistIn(ClusterSpec spec) => ContainerRuntimes.Of(spec) is Containerd;
 
-    /// <summary>Prints the first image of a package that is not pinned, and ends the script then.</summary>
-    public static string Check(PackageManifest package) =>
-        ShellScript.Text("check-pins", ("UNPINNED", Unpinned(package)), ("NOT_PINNED", RuntimeMessages.NotPinned.English));
+    /// <summary>Prints the first of the images that is not pinned, and ends the script then.</summary>
+    public static string Check(IEnumerable<string> images) =>
+        ShellScript.Text("check-pins", ("UNPINNED", Unpinned(images)), ("NOT_PINNED", RuntimeMessages.NotPinned.English));
 
-    public static string Pin(PackageManifest package) => ShellScript.Text("pin-images", ("UNPINNED", Unpinned(package)));
+    public static string Pin(IEnumerable<string> images) => ShellScript.Text("pin-images", ("UNPINNED", Unpinned(images)));
 
     /// <summary>Prints the images that the panel has pinned, except for the pause image that containerd uses.</summary>
     public static string List { get; } = ShellScript.Text("list-pins");
 
-    private static string Unpinned(PackageManifest package) =>
-        ShellScript.Text("unpinned-images", ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i))))));
+    private static string Unpinned(IEnumerable<string> images) =>
+        ShellScript.Text("unpinned-images", ("IMAGES", string.Join(' ', images.Select(i => ShellText.Quote(ImageName.Full(i))))));
 }

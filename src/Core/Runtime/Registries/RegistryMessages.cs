@@ -37,4 +37,22 @@ internal static class RegistryMessages
     public static Message HidesDefault(string folder) => Texts.Get([folder]);
 
     public static Message Conflict => Texts.Get();
+
+    public static Message ProxyUrlInvalid => Texts.Get();
+
+    public static Message ProxyLoginInvalid(int longest) => Texts.Get([longest]);
+
+    public static Message NoProxyInvalid(int most) => Texts.Get([most]);
+
+    public static Message ConfigureProxyTitle => Texts.Get();
+
+    public static Message CompareProxy => Texts.Get();
+
+    public static Message WriteProxy(string runtime) => Texts.Get([runtime]);
+
+    public static Message ProxyInput => Texts.Get();
+
+    public static Message ProxyRestarts(string runtime) => Texts.Get([runtime]);
+
+    public static Message ProxyStopsContainers => Texts.Get();
 }

@@ -9,6 +9,9 @@ if [ -e /etc/systemd/system/clusterpanel-hosts.path ]; then
   systemctl disable -q --now clusterpanel-hosts.path clusterpanel-hosts.service || :
 fi
 our_mounts | sort -r | while read -r m; do umount -l "$m" || :; done
+. unmount-data-function.sh
+if [ -e /etc/systemd/system/clusterpanel-data.service ]; then systemctl disable -q --now clusterpanel-data || :; fi
+unmount_data containerd docker kubelet etcd
 for n in /run/netns/cni-*; do
   if [ -e "$n" ] && ! was "netns ${n##*/}"; then ip netns delete "${n##*/}" || :; fi
 done
@@ -64,6 +67,10 @@ fi
 # An interrupted command can have left these files.
 rm -f "$(readlink -f /etc/hosts).clusterpanel" "$(readlink -f /etc/fstab).clusterpanel"
 systemctl daemon-reload
+# A runtime that stays has the cluster's proxy until it restarts. Docker's containers would stop.
+if grep -qs clusterpanel-proxy "$before/kept" && systemctl is-active -q @RUNTIME@; then
+  if ! systemctl is-active -q docker || [ -z "$(docker ps -q)" ]; then systemctl restart @RUNTIME@ || :; fi
+fi
 while read -r u; do systemctl unmask -q "$u" || :; done 2>/dev/null < "$before/masked-swap" || :
 tail -n +2 "$before/swaps" 2>/dev/null | while read -r s _; do
   if ! grep -q "^${s}[[:space:]]" /proc/swaps; then swapon "$s" || echo "swap $s could not be turned on" >&2; fi

@@ -121,7 +121,7 @@ our_chains() {
     case $name in
       filter | nat | mangle | raw)
         nft -s list table "$family" "$name" | awk '
-          /^[ \t]*chain / { chain = $2; empty = 1; next }
+          /^[ \t]*chain / { chain = $2; empty = chain ~ /^(INPUT|FORWARD|OUTPUT|PREROUTING|POSTROUTING)$/ || chain ~ /@CHAINS@/; next }
           /policy drop/ || (chain && !/^[ \t]*(type .* hook .*|[}]|#.*|)$/) { empty = 0 }
           /^[ \t]*[}]$/ { if (chain && empty) print chain; chain = "" }' | while read -r chain; do
           was "nft $family $name: chain $chain" || echo "$family $name $chain"

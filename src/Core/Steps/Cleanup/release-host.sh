@@ -3,6 +3,8 @@ if [ "$(ls /var/lib/clusterpanel/fixes 2>/dev/null)" ]; then
   echo "a fix of the preflight checks could not be undone" >&2
   exit 1
 fi
+. unmount-data-function.sh
+unmount_data clusterpanel
 # If the owner has made it a link to another disk or a mount point, it stays, but empty.
 find -H /var/lib/clusterpanel -mindepth 1 -delete
 rmdir /var/lib/clusterpanel 2>/dev/null || :

@@ -21,7 +21,7 @@ internal sealed class ImportImages : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var runtime = ContainerRuntimes.Of(input.Spec);
-        var archive = $"{HostDirectories.Unpacked(input.Package)}/images/images.tar";
+        var images = PackageImages.For(input.Package.Manifest, target.Role);
         var pins = ImagePins.ExistIn(input.Spec);
         return
         [
@@ -29,18 +29,20 @@ internal sealed class ImportImages : IStep
                 HostStepMessages.CheckImages(runtime),
                 ShellScript.Text(
                     "images-state",
-                    ("MISSING_FUNCTION", runtime.MissingFunction(input.Package.Manifest)),
-                    ("CHECK_PINS", pins ? ImagePins.Check(input.Package.Manifest) : "")
+                    ("MISSING_FUNCTION", runtime.MissingFunction(images)),
+                    ("IMAGES", HostDirectories.Images(input.Package)),
+                    ("CHECK_PINS", pins ? ImagePins.Check(images) : "")
                 )
             ),
             Import.Plan(
-                HostStepMessages.ImportPackageImages(input.Package.Manifest.Images.Count),
+                HostStepMessages.ImportPackageImages(images.Count),
                 ShellScript.Text(
                     "import-package-images",
                     ("IMAGES_BEFORE", HostDirectories.ImagesBefore),
                     ("LIST_IMAGES", runtime.ListImages),
-                    ("IMPORT", runtime.Import(input.Package.Manifest, archive, target.Role)),
-                    ("PIN", pins ? ImagePins.Pin(input.Package.Manifest) : "")
+                    ("IMAGES", HostDirectories.Images(input.Package)),
+                    ("IMPORT", runtime.Import(input.Package.Manifest, target.Role)),
+                    ("PIN", pins ? ImagePins.Pin(images) : "")
                 ),
                 minutes: 30
             ),

@@ -4,5 +4,9 @@ if [ ! -e @IMAGES_BEFORE@ ]; then
   @LIST_IMAGES@ | sort > @IMAGES_BEFORE@.new
   mv -f @IMAGES_BEFORE@.new @IMAGES_BEFORE@
 fi
+. decompress-function.sh
+. each-archive-function.sh
 @IMPORT@
+mark() { : > "$1.imported"; }
+each_archive mark
 @PIN@

@@ -13,7 +13,7 @@ internal sealed class CheckHostForUpgrade : IStep
 
     public StepImpact Impact => StepImpact.Prepares;
 
-    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => HostChecks.Commands(input);
+    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => HostChecks.Commands(input, target);
 
     public async Task RunAsync(StepContext context) =>
         await UpgradeFindings.ReportAsync(

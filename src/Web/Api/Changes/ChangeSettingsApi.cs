@@ -10,6 +10,7 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="Revision">revision of the settings that you have read. The panel then refuses to overwrite later ones.</param>
 /// <param name="KubeadmConfiguration">Your whole kubeadm configuration, without secrets. An empty text removes it.</param>
 /// <param name="Registries">Mirrors, CAs and passwords of container registries, for all nodes.</param>
+/// <param name="ImageProxy">The HTTP proxy through which nodes pull images.</param>
 /// <param name="AuditLog">The audit log of the API servers.</param>
 /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
 /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
@@ -23,6 +24,7 @@ internal sealed record NewClusterSettings(
     string? Revision,
     string? KubeadmConfiguration,
     IReadOnlyList<RegistrySetting>? Registries,
+    ImageProxySetting? ImageProxy,
     AuditLogSetting? AuditLog,
     bool? EncryptsSecrets,
     bool? WithoutKubeProxy,

@@ -7,6 +7,7 @@ internal interface ISettingsBody
 {
     string? KubeadmConfiguration { get; }
     IReadOnlyList<RegistrySetting>? Registries { get; }
+    ImageProxySetting? ImageProxy { get; }
     AuditLogSetting? AuditLog { get; }
     bool? EncryptsSecrets { get; }
     bool? WithoutKubeProxy { get; }

@@ -14,6 +14,7 @@ internal static class SettingsBody
         {
             KubeadmConfiguration = body.KubeadmConfiguration ?? stored.KubeadmConfiguration,
             Registries = List("registries", body.Registries, stored.Registries, r => Read(r, stored)),
+            ImageProxy = body.ImageProxy is { } proxy ? Read(proxy, stored.ImageProxy) : stored.ImageProxy,
             AuditLog = body.AuditLog is { } audit ? Read(audit, stored.AuditLog ?? new()) : stored.AuditLog,
             EncryptsSecrets = body.EncryptsSecrets ?? stored.EncryptsSecrets,
             WithoutKubeProxy = body.WithoutKubeProxy ?? stored.WithoutKubeProxy,
@@ -50,6 +51,19 @@ internal static class SettingsBody
                 : Filled(registry.User) is null ? null
                 : stored.Registries?.FirstOrDefault(r => r.Host == registry.Host)?.Password,
         };
+
+    private static ImageProxy? Read(ImageProxySetting proxy, ImageProxy? stored) =>
+        proxy.Url == ""
+            ? null
+            : new(proxy.Url ?? "")
+            {
+                User = Filled(proxy.User),
+                Password =
+                    Filled(proxy.Password) is { } password ? ClusterSecret.Of(Encoding.UTF8.GetBytes(password))
+                    : Filled(proxy.User) is not null && stored?.Url == proxy.Url ? stored?.Password
+                    : null,
+                NoProxy = WithoutNull("imageProxy", proxy.NoProxy) ?? [],
+            };
 
     private static AuditLog? Read(AuditLogSetting audit, AuditLog stored) =>
         audit.Enabled == false

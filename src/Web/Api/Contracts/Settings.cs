@@ -4,6 +4,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Revision">Changes with the settings.</param>
 /// <param name="KubeadmConfiguration">Your own kubeadm configuration. Empty if there is none.</param>
 /// <param name="Registries">Container registries.</param>
+/// <param name="ImageProxy">The proxy for image pulls. Its url is empty if there is none.</param>
 /// <param name="AuditLog">The audit log of the API servers.</param>
 /// <param name="EncryptsSecrets">True if Secrets are encrypted in etcd with the panel's key.</param>
 /// <param name="WithoutKubeProxy">True if the cluster has no kube-proxy.</param>
@@ -14,6 +15,7 @@ internal sealed record ClusterSettingsAnswer(
     string Revision,
     string KubeadmConfiguration,
     IReadOnlyList<RegistrySetting> Registries,
+    ImageProxySetting ImageProxy,
     AuditLogSetting AuditLog,
     bool EncryptsSecrets,
     bool WithoutKubeProxy,
@@ -29,6 +31,7 @@ internal sealed record ClusterSettingsAnswer(
             Core.Kubeadm.SettingsDifference.Revision(settings),
             settings.KubeadmConfiguration ?? "",
             [.. (settings.Registries ?? []).Select(r => new RegistrySetting(r.Host, r.Mirrors, r.Ca, r.User, null))],
+            new(settings.ImageProxy?.Url ?? "", settings.ImageProxy?.User, null, settings.ImageProxy?.NoProxy ?? []),
             new(settings.AuditLog is not null, audit.Policy ?? "", audit.MaxAgeDays, audit.MaxBackups, audit.MaxSizeMiB),
             settings.EncryptsSecrets,
             settings.WithoutKubeProxy,
@@ -46,6 +49,13 @@ internal sealed record ClusterSettingsAnswer(
 /// <param name="User">The user. Without one, the stored password is removed.</param>
 /// <param name="Password">Never returned. Default: the stored one of this host.</param>
 internal sealed record RegistrySetting(string? Host, IReadOnlyList<string>? Mirrors, string? Ca, string? User, string? Password);
+
+/// <summary>The HTTP proxy through which nodes pull images.</summary>
+/// <param name="Url">Its URL without a login, such as http://proxy.example.com:3128. Empty for no proxy.</param>
+/// <param name="User">The user. Without one, the stored password is removed.</param>
+/// <param name="Password">Never returned. Default: the stored one of this URL.</param>
+/// <param name="NoProxy">Names, domains and networks that nodes reach directly, besides those of the cluster.</param>
+internal sealed record ImageProxySetting(string? Url, string? User, string? Password, IReadOnlyList<string>? NoProxy);
 
 /// <summary>The audit log of the API servers. An omitted limit or policy stays as it is.</summary>
 /// <param name="Enabled">False to switch it off. Default: true.</param>

@@ -20,6 +20,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
         ["extraSans"] = "--cert-sans",
         ["cniManifest"] = "--network",
         ["podInterface"] = "--interface",
+        ["dataDirectory"] = "--data-dir",
         ["podMtu"] = "--mtu",
         ["kubeadmConfiguration"] = "--kubeadm-config",
     };
@@ -146,7 +147,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
     {
         try
         {
-            return await _api.PostAsync<ApplyAnswer>("/applies", approved);
+            return await Terminal.WaitAsync(Session.ChecksAgain, _api.PostAsync<ApplyAnswer>("/applies", approved));
         }
         catch (CommandException e) when (e.Risks.Count > 0)
         {
@@ -158,7 +159,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
     // Hosts come first, because packages must have their architecture.
     private async Task<DiffAnswer> SupplyAsync(ApplyBody body)
     {
-        var diff = await _api.PostAsync<DiffAnswer>("/applies/diff", body);
+        var diff = await Terminal.WaitAsync("Comparing the request with the cluster…", _api.PostAsync<DiffAnswer>("/applies/diff", body));
         if (diff.Joining.Count > 0 && body.File is { } file)
         {
             await hosts.PrepareAsync(session, file, diff);

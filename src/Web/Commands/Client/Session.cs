@@ -7,6 +7,8 @@ namespace ClusterPanel.Web.Commands;
 /// <summary>One run of a command, and what all changes have in common: they show a plan, take the user's consent, and follow it.</summary>
 internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
 {
+    public const string ChecksAgain = "Checking that the plan still fits the cluster…";
+
     public bool Yes { get; init; } = Line.GetValue(Flags.Yes) || Line.GetValue(Flags.Force);
 
     public List<string> Accepted { get; } = [.. Line.GetValue(Flags.Accept) ?? []];
@@ -28,7 +30,10 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
         {
             try
             {
-                plan = await Api.PostAsync<PlanAnswer>($"{path}?dryRun=true", body);
+                plan = await Terminal.WaitAsync(
+                    "Checking the cluster, and planning…",
+                    Api.PostAsync<PlanAnswer>($"{path}?dryRun=true", body)
+                );
             }
             catch (CommandException e) when (e.Risks.Any(r => !Accepted.Contains(r.Name)))
             {
@@ -41,7 +46,7 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
         {
             var approved = JsonSerializer.SerializeToNode(body, PanelClient.Json)!;
             approved["planHash"] = plan.Hash;
-            await FollowAsync(await Api.PostAsync<DeploymentAnswer>(path, approved));
+            await FollowAsync(await Terminal.WaitAsync(ChecksAgain, Api.PostAsync<DeploymentAnswer>(path, approved)));
         }
     }
 

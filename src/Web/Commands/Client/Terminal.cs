@@ -57,6 +57,17 @@ internal static partial class Terminal
 
     public static void Say(string text) => Console.Error.WriteLine(Plain(text));
 
+    /// <summary>Says what the command waits for, if that takes long enough to wonder.</summary>
+    public static async Task<T> WaitAsync<T>(string what, Task<T> work)
+    {
+        if (await Task.WhenAny(work, Task.Delay(TimeSpan.FromSeconds(2))) != work)
+        {
+            Say(what);
+        }
+
+        return await work;
+    }
+
     public static int Stop(string command, CommandException reason)
     {
         Say($"{command} stopped: {reason.Message}");

@@ -28,6 +28,7 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _network = Flags.New<string>("--network", "NAME", "calico or flannel [default: the package's]");
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
     private readonly Option<int?> _mtu = Flags.New<int?>("--mtu", "N", "The MTU of pods [default: what the network allows]");
+    private readonly Option<string> _data = Flags.New<string>("--data-dir", "PATH", "A directory on another disk, for images and data");
     private readonly Option<bool?> _ipip = new("--ipip") { Hidden = true };
     private readonly Option<bool> _bgp = new("--bgp") { Hidden = true };
     private readonly (Option<string> Option, string Why)[] _needless =
@@ -51,6 +52,7 @@ internal sealed class InitFlags(Flags flags)
             _network,
             _interface,
             _mtu,
+            _data,
             _ipip,
             _bgp,
             .. _needless.Select(n => n.Option),
@@ -74,6 +76,7 @@ internal sealed class InitFlags(Flags flags)
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));
         spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);
+        spec["dataDirectory"] = line.GetValue(_data)?.TrimEnd('/');
         if (template is not null)
         {
             SealosTemplate.AddTo(spec, template, masters, Network(line) ?? "calico");

@@ -75,7 +75,7 @@ public sealed class ReplaceMasterPlannerTests
             plan.Stages.Select(s => s.Key).Take(5)
         );
         Assert.Equal(
-            ["kubectl", "kubelet-certificates-of-masters", "verify-masters", "etcd-probes", "enter-load-balancer-lists"],
+            ["kubelet-certificates-of-masters", "verify-masters", "etcd-probes", "enter-load-balancer-lists", "delete-staged-files"],
             plan.Stages.Select(s => s.Key).TakeLast(5)
         );
         Assert.Equal(plan.Stages.Count, plan.Stages.Select(s => s.Key).Distinct().Count());

@@ -197,7 +197,8 @@ internal sealed class RunnerBench
             Time,
             Samples.Keys,
             Backups.SampleBackup.Vault(),
-            new FakeKubeconfigStore()
+            new FakeKubeconfigStore(),
+            new FakePackagePieces()
         );
         Virtual.Run(Time, () => runner.RunAsync(Lease, Time.GetTimestamp(), shutdown));
     }

@@ -36,6 +36,19 @@ public sealed class CauseTests
     }
 
     [Fact]
+    public void Judge_DataDiskIsMissing_NamesOnlyThatAndOffersNoRepair()
+    {
+        var spec = _cluster.Cluster.Spec with { DataDirectory = "/data" };
+        var reading = HostsHealthScript.ParseNode(spec, _cluster[4], $"disk missing\nswap on\n{HostsHealthTests.RightWorker}");
+        _cluster.Hosts(h => h with { Drift = [reading.Drift] });
+
+        var finding = Assert.Single(Judge().Findings);
+
+        Assert.EndsWith("Mount it, and then repair the node.", finding.Text.English, StringComparison.Ordinal);
+        Assert.Equal(Remedy.Diagnose, finding.Remedy);
+    }
+
+    [Fact]
     public void Judge_NodeIsNotReady_QuotesItsCondition()
     {
         _cluster.Nodes(_cluster.View.State!.Nodes.Select(n => n.Name == "h4" ? n with { Ready = false, WhyNotReady = "no CNI" } : n));

@@ -42,7 +42,7 @@ public sealed class EtcdDiskTests
         using var box = new Sandbox();
         Directory.CreateDirectory(box.Folder["var/lib/etcd"]);
 
-        var result = await box.RunAsync(EtcdDiskScript.Command.Script);
+        var result = await box.RunAsync(EtcdDiskScript.For(null).Script);
 
         Assert.Equal((0, ""), (result.ExitCode, result.Error));
         Assert.InRange(EtcdDiskScript.Parse("here", FakeSessions.Ok(result.Output))!.Value.TotalSeconds, 0.0000001, 30);

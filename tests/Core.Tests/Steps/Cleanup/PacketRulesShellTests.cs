@@ -40,9 +40,10 @@ public sealed class PacketRulesShellTests : IDisposable
     public void Dispose() => _box.Dispose();
 
     [Theory]
-    [InlineData(Own)]
-    [InlineData(Own + "\n" + Earlier)]
-    public async Task Clean_WithoutIptables_LeavesExactlyTheEarlierRules(string before)
+    [InlineData(Own, "")]
+    [InlineData(Own + "\n" + Earlier, "")]
+    [InlineData(Own, "nft add chain ip filter ufw-track-input; nft add rule ip filter INPUT jump ufw-track-input")]
+    public async Task Clean_WithoutIptables_LeavesExactlyTheRulesOfOthers(string before, string addedLater)
     {
         Tool.Require("iptables-nft");
         Assert.SkipUnless(
@@ -56,14 +57,16 @@ public sealed class PacketRulesShellTests : IDisposable
                 $"""
                 set -eu
                 {before}
-                nft -s list ruleset > before
                 {ShellScript.Text("state-function")}
                 state > /var/lib/clusterpanel/before/state || :
+                {addedLater}
+                nft -s list ruleset > before
                 {Cluster}
                 {HostRestore.Functions(Samples.Spec())}
                 tools=
                 {ShellScript.Text("remove-nft-rules")}
                 nft -s list ruleset > after
+                our_chains
                 """
             )
         );
@@ -71,6 +74,7 @@ public sealed class PacketRulesShellTests : IDisposable
         var result = await _box.RunAsync($"unshare -n sh {script}");
 
         Assert.True(result.ExitCode == 0, result.Error);
+        Assert.Empty(result.Output);
         Assert.Equal(_box.Folder.Read("before"), _box.Folder.Read("after"));
     }
 }

@@ -120,12 +120,12 @@ public sealed class HostStepShellTests : IDisposable
     public async Task SendPackage_Unpack_IsUnpackedAndDeletesTheArchive()
     {
         await MakePackageAsync("bin/kubeadm", "bin/kubelet", "bin/kubectl", "images/images.tar");
-        Assert.Equal("missing\n", (await _box.RunPlannedAsync("send-package", "h1", "unpacked")).Output);
+        Assert.Equal("missing\n", (await RunForWholePackageAsync("unpacked")).Output);
 
-        var result = await _box.RunPlannedAsync("send-package", "h1", "unpack");
+        var result = await RunForWholePackageAsync("unpack");
 
         Assert.Equal((0, ""), (result.ExitCode, result.Error));
-        Assert.Equal("unpacked\n", (await _box.RunPlannedAsync("send-package", "h1", "unpacked")).Output);
+        Assert.Equal("unpacked\n", (await RunForWholePackageAsync("unpacked")).Output);
         Assert.Equal(
             ["0123456789abcdef"],
             Directory.GetFileSystemEntries(_box.Folder["var/lib/clusterpanel/package"]).Select(Path.GetFileName)
@@ -137,7 +137,7 @@ public sealed class HostStepShellTests : IDisposable
     {
         await MakePackageAsync("bin/kubeadm", "bin/kubelet", "bin/kubectl", "images/images.tar");
 
-        await _box.RunPlannedAsync("send-package", "h1", "unpack");
+        await RunForWholePackageAsync("unpack");
 
         var kubeadm = _box.Folder["var/lib/clusterpanel/package/0123456789abcdef/kube/bin/kubeadm"];
         Assert.Equal(0, (await Tool.RunAsync("test", "-x", kubeadm)).ExitCode);
@@ -148,10 +148,10 @@ public sealed class HostStepShellTests : IDisposable
     {
         await MakePackageAsync("bin/kubeadm", "bin/kubectl", "images/images.tar");
 
-        var result = await _box.RunPlannedAsync("send-package", "h1", "unpack");
+        var result = await RunForWholePackageAsync("unpack");
 
         Assert.Equal((1, "the package lacks kube/bin/kubelet\n"), (result.ExitCode, result.Error));
-        Assert.Equal("missing\n", (await _box.RunPlannedAsync("send-package", "h1", "unpacked")).Output);
+        Assert.Equal("missing\n", (await RunForWholePackageAsync("unpacked")).Output);
     }
 
     [Theory]
@@ -318,6 +318,12 @@ public sealed class HostStepShellTests : IDisposable
         Assert.Equal("mine\n", _box.Folder.Read($"var/lib/clusterpanel/before/files{_box.Folder.Path}/root/.kube/config"));
         Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_box.Folder["root/.kube/config"]));
         Assert.Equal("# completion of completion bash\n", _box.Folder.Read("etc/bash_completion.d/kubectl"));
+    }
+
+    private Task<ToolResult> RunForWholePackageAsync(string key)
+    {
+        var commands = WholePackage.Commands(Samples.Input(), Samples.Spec().Members[0], "https://files.example", withPrograms: true);
+        return _box.RunAsync(Samples.Fence.Guard(commands.Single(c => c.Key == key).Script));
     }
 
     private async Task MakePackageAsync(params string[] files)

@@ -94,7 +94,13 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 "RenewCertificates"
             ),
             new("kubernetes/kubernetes#40182", "h5", "iptables -w -P FORWARD DROP", "^Worker h5: The FORWARD chain", "Repair"),
-            new("a firewall that is turned on later", "h4", "ufw allow 22/tcp; ufw --force enable", "^Worker h4: The firewall ufw", "Repair")
+            new(
+                "a firewall that is turned on later",
+                "h4",
+                "ufw allow 22/tcp; ufw --force enable",
+                "^Worker h4: The firewall ufw",
+                "Repair"
+            )
             {
                 Afterwards = "ufw status | grep 10250; ufw disable",
             },

@@ -94,6 +94,7 @@ public sealed class BadDayTests
             {
                 mismatches.Add($"{name}: {e.Message}");
                 await doctor.NoteAsync($"MISMATCH {e.Message}");
+                await browser.ShootAsync($"bad-day-mismatch-{mismatches.Count}");
             }
 
             await doctor.IsHealthyAsync();

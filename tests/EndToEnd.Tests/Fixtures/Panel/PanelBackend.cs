@@ -34,6 +34,8 @@ internal sealed class PanelBackend : IAsyncDisposable
 
     public PackageService Packages => _services.GetRequiredService<PackageService>();
 
+    public IPackagePieces Pieces => _services.GetRequiredService<IPackagePieces>();
+
     public PreflightService Preflight => _services.GetRequiredService<PreflightService>();
 
     public HostFixService Fixes => _services.GetRequiredService<HostFixService>();

@@ -32,7 +32,8 @@ internal static class EarlierDatabase
             TimeProvider.System,
             new RsaKeys(),
             new(new FakeBackupStore(), new MemoryFolder(), panel.Hosts, TimeProvider.System),
-            panel.Get<IKubeconfigStore>()
+            panel.Get<IKubeconfigStore>(),
+            new FakePackagePieces()
         );
 
         await runner.RunAsync(lease, TimeProvider.System.GetTimestamp(), Stop);

@@ -27,4 +27,7 @@ public enum NodeFaults
 
     /// <summary>A firewall is on, and lacks the cluster's rules.</summary>
     Firewall = 64,
+
+    /// <summary>The disk of the data directory is not mounted. Only the host's owner can help.</summary>
+    DataDisk = 128,
 }

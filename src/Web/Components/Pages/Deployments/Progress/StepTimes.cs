@@ -62,6 +62,7 @@ public sealed class StepTimes(IReadOnlyDictionary<string, double> seconds)
         var (end, unknown) = (0.0, seconds.Values.Average());
         var wave = new PriorityQueue<double, double>();
         var busy = group.ToDictionary(s => s.Key, _ => new PriorityQueue<double, double>());
+        var ends = group.ToDictionary(s => s.Key, _ => 0.0);
         foreach (var host in grid.Hosts)
         {
             var at = NextTurn(wave, group[0].Wave ?? int.MaxValue);
@@ -69,8 +70,10 @@ public sealed class StepTimes(IReadOnlyDictionary<string, double> seconds)
             {
                 var spent = cell.Status == StepStatus.Running ? cell.Duration(now)!.Value.TotalSeconds : 0;
                 at = Math.Max(at, NextTurn(busy[cell.Stage.Key], cell.Stage.Width));
+                at = Math.Max(at, ends.GetValueOrDefault(cell.Stage.After ?? ""));
                 at += Math.Max(0, seconds.GetValueOrDefault(cell.Stage.Step, unknown) - spent);
                 busy[cell.Stage.Key].Enqueue(at, at);
+                ends[cell.Stage.Key] = Math.Max(ends[cell.Stage.Key], at);
             }
 
             wave.Enqueue(at, at);

@@ -30,6 +30,13 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
             Patches = settings.Patches?.Select(p => p with { Text = "" }).ToList(),
             Files = settings.Files?.Select(f => f with { Content = new("") }).ToList(),
             Registries = settings.Registries?.Select(WithoutSecrets).ToList(),
+            ImageProxy = settings.ImageProxy is { } proxy
+                ? proxy with
+                {
+                    Password = null,
+                    Url = HasLogin(proxy.Url) ? "" : proxy.Url,
+                }
+                : null,
         };
         var omitted =
             model.Omitted
@@ -37,6 +44,7 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
             | When(intake?.HasInvalidLines(), Omitted.Lines)
             | When(!string.IsNullOrWhiteSpace(settings.KubeadmConfiguration), Omitted.Kubeadm)
             | When(settings.Patches?.Count > 0, Omitted.Patches)
+            | When(request.Settings.ImageProxy != settings.ImageProxy, Omitted.Proxy)
             | When(settings.Files?.Count > 0, Omitted.Files)
             | When(settings.Registries?.Any(r => WithoutSecrets(r) != r), Omitted.Registries);
         var hosts = HostList.ValidPart(intake?.Text ?? "") is { Hosts.Count: > 0 } list ? list.ToText() : "";

@@ -12,4 +12,5 @@ internal enum Omitted
     Patches = 8,
     Files = 16,
     Registries = 32,
+    Proxy = 64,
 }

@@ -2,41 +2,33 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Transfers the offline package to the host and unpacks it. The panel sends it over SSH, or the host downloads it from the package's URL.
-/// If the download fails, the panel sends the missing part. The archive is deleted after unpacking to save space. The argument is the URL,
-/// or empty if there is none.
+/// Lets a host download a package from its URL, and unpacks it. If the download fails, the panel sends the missing part. Plans of earlier
+/// versions send every package this way.
 /// </summary>
-internal sealed class SendPackage : IStep<string>
+internal static class WholePackage
 {
     private static readonly CheckCommand IsUnpacked = new("unpacked", expected: "unpacked");
     private static readonly UploadCommand Send = new("send");
     private static readonly BackgroundCommand Unpack = new("unpack");
     private static readonly BackgroundCommand Download = new("fetch");
 
-    public string Key => "send-package";
-
-    public Message Title => HostStepMessages.SendPackageTitle;
-
-    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.Restore ? StepPhase.Prepare : StepPhase.Install;
-
-    public StepImpact Impact => StepImpact.Prepares;
-
-    public string DefaultArguments(PlanInput input) => input.Package.HostAddress ?? "";
-
-    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string arguments)
+    public static IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string address, bool withPrograms)
     {
         var folder = HostDirectories.Folder(input.Package);
         var isUnpacked = ShellScript.Text("is-unpacked", ("FOLDER", folder), ("SHA256", input.Package.Sha256));
+        var missing = ContainerRuntimes.Of(input.Spec).MissingFunction(PackageImages.For(input.Package.Manifest, target.Role));
+        var isInstalled = withPrograms ? "" : ShellScript.Text("package-installed", ("MISSING", missing), ("FOLDER", folder)) + "\n";
         var archive = HostDirectories.Archive(input.Package);
         return
         [
-            IsUnpacked.Plan(HostStepMessages.CheckPackage, ShellScript.Text("package-state", ("IS_UNPACKED", isUnpacked))),
-            .. arguments.Length > 0 ? [PlanDownload(input.Package, arguments, archive)] : Array.Empty<PlannedCommand>(),
-            Send.Plan(HostStepMessages.UploadPackage(input.Package, archive, arguments.Length > 0), ""),
+            IsUnpacked.Plan(HostStepMessages.CheckPackage, isInstalled + ShellScript.Text("package-state", ("IS_UNPACKED", isUnpacked))),
+            PlanDownload(input.Package, address, archive),
+            Send.Plan(HostStepMessages.UploadPackage(input.Package, archive, true), ""),
             Unpack.Plan(
                 HostStepMessages.UnpackPackage,
                 ShellScript.Text("unpack-package", ("FOLDER", folder), ("ARCHIVE", archive), ("SHA256", input.Package.Sha256)),
@@ -45,7 +37,9 @@ internal sealed class SendPackage : IStep<string>
         ];
     }
 
-    public async Task RunAsync(StepContext context)
+    public static bool IsPlanned(StepContext context) => context.HasCommand(IsUnpacked);
+
+    public static async Task RunAsync(StepContext context)
     {
         if (await context.HoldsAsync(IsUnpacked))
         {
@@ -53,14 +47,13 @@ internal sealed class SendPackage : IStep<string>
             return;
         }
 
-        // The package's URL can have changed since the plan was made.
-        var package = context.Input.Package;
-        if (context.Arguments<string>().Length > 0)
+        if (context.HasCommand(Download))
         {
             await DownloadAsync(context);
         }
 
-        await context.UploadAsync(Send, package.Path, HostDirectories.Archive(package), package.Sha256);
+        var package = context.Input.Package;
+        await context.UploadAsync(Send, new UploadFile(package.Path, HostDirectories.Archive(package), package.Size, package.Sha256));
         await context.EnsureAsync(IsUnpacked, Unpack);
     }
 

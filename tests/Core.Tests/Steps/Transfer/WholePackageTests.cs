@@ -4,9 +4,10 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Tests.Steps;
 
-public sealed class SendPackageTests
+public sealed class WholePackageTests
 {
-    private readonly StepBench _bench = new("send-package", "h4");
+    // As earlier versions have planned it without a URL.
+    private readonly StepBench _bench = FromAddress().StoredEarlier(c => c.Key == "fetch" ? null : c);
 
     [Fact]
     public void RunAsync_Missing_SendsUnpacksAndChecksAgain()
@@ -16,7 +17,7 @@ public sealed class SendPackageTests
         Assert.Equal(["h4 unpack"], _bench.Changes);
         var upload = Assert.Single(_bench.Sessions.Uploads);
         Assert.Equal(("h4", "/var/lib/clusterpanel/package/0123456789abcdef.tar.gz", Samples.Package().Sha256), upload);
-        Assert.Contains(_bench.Store.LogTexts, t => t.StartsWith("Sent 4 MiB", StringComparison.Ordinal));
+        Assert.Contains(_bench.Store.LogTexts, t => t.StartsWith("Sent 250 MiB", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -100,7 +101,7 @@ public sealed class SendPackageTests
     [InlineData(true, new[] { "h4 fetch", "h4 unpack" })]
     public void RunAsync_PlanOfAnEarlierVersion_IsDownloadedIfThePlanSaysSo(bool fromAddress, string[] changes)
     {
-        var bench = (fromAddress ? FromAddress() : _bench).StoredEarlier();
+        var bench = fromAddress ? FromAddress().StoredEarlier() : _bench;
 
         bench.On("h4", "unpacked", "missing", "missing", "unpacked").Run();
 

@@ -1,0 +1,32 @@
+unit() {
+  cat <<'UNIT'
+[Unit]
+Description=Folders of Kubernetes on the disk of @DIRECTORY@
+RequiresMountsFor=@DIRECTORY@
+Before=kubelet.service @RUNTIME@.service
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/sh /usr/local/lib/clusterpanel/mount-data
+
+[Install]
+RequiredBy=kubelet.service @RUNTIME@.service
+UNIT
+}
+script() {
+  cat <<'SCRIPT'
+set -e
+data=@DIRECTORY@/clusterpanel
+[ -d "$data/kubelet" ] || { echo "$data is missing: mount its disk" >&2; exit 1; }
+for folder in @FOLDERS@; do
+  if [ "$folder" -ef "$data/${folder##*/}" ]; then continue; fi
+  mkdir -p "$folder"
+  mount --bind "$data/${folder##*/}" "$folder"
+  # Otherwise the volumes of pods would also appear below $data, and kubelet would not detach a volume with two mounts.
+  mount --make-private "$folder"
+  mount --make-shared "$folder"
+done
+SCRIPT
+}
+folders='@FOLDERS@'

@@ -1,0 +1,1 @@
+[ -d @DIRECTORY@/clusterpanel/kubelet ] || echo "disk missing"

@@ -1,0 +1,3 @@
+. environment.sh
+@MISSING@
+if [ -e @FOLDER@/has-files ] && [ -z "$(missing)" ]; then echo unpacked; exit 0; fi
