@@ -63,3 +63,20 @@ if ((await scenario.LogAsync(deployment)).Any(l => l.Text.Contains("the disk siz
 {
     Console.WriteLine("race yes");
 }
+
+using var api = await scenario.ApiAsync();
+Environment.SetEnvironmentVariable("CLUSTERPANEL_URL", scenario.Panel.Address);
+Environment.SetEnvironmentVariable("CLUSTERPANEL_TOKEN", api.DefaultRequestHeaders.Authorization!.Parameter);
+
+// The first command waits for the panel's first reading of the new cluster. The others run after it has compared the edits too.
+await TimeAsync("get", "nodes");
+await api.GetStringAsync(new Uri($"api/v1/clusters/{ended.ClusterId}/state", UriKind.Relative));
+await TimeAsync("get", "nodes");
+await TimeAsync("repair", hosts[0].Name, "--dry-run");
+
+static async Task TimeAsync(params string[] command)
+{
+    var begin = Stopwatch.GetTimestamp();
+    await PanelProcess.RunCommandAsync(command);
+    Console.WriteLine($"command {Stopwatch.GetElapsedTime(begin).TotalSeconds:F1} {string.Join(' ', command)}");
+}

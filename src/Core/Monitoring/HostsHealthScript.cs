@@ -14,7 +14,8 @@ internal static class HostsHealthScript
 {
     /// <summary>Script for all members: systemd units, the panel's lines in the hosts file, and the load balancer of a worker.</summary>
     public static string Node(ClusterSpec spec, ClusterMember member) =>
-        ShellScript.Text(
+        (spec.DataDirectory is { } data ? ShellScript.Text("data-disk-health", ("DIRECTORY", data)) + "\n" : "")
+        + ShellScript.Text(
             "node-health",
             ("HAS_JOINED", StartNodeServices.HasJoined),
             ("UNITS", string.Join(' ', Units(spec, member))),
@@ -55,7 +56,7 @@ internal static class HostsHealthScript
             Drift = reading.Drift with
             {
                 What = [.. faults.Select(f => f.Text), .. reading.Drift.What],
-                Faults = faults.Aggregate(NodeFaults.None, (all, f) => all | f.Fault),
+                Faults = faults.Aggregate(reading.Drift.Faults, (all, f) => all | f.Fault),
             },
             Exits = NodeCauses.Exits(spec, member, lines),
             OtherAddresses = NodeCauses.OtherAddresses(lines),
@@ -65,12 +66,18 @@ internal static class HostsHealthScript
 
     private static NodeReading ParseNode(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
     {
+        var noBalancer = member.Role == NodeRole.Worker ? new BalancerState(member, "", []) : null;
+        if (lines["disk"].Any() && spec.DataDirectory is { } directory)
+        {
+            var (what, faults) = lines["disk"].Contains("missing")
+                ? (DataDirectoryMessages.NotMounted(directory), NodeFaults.DataDisk)
+                : (DataDirectoryMessages.FoldersNotMounted(directory), NodeFaults.None);
+            return new(new NodeDrift(member, [what]) { Faults = faults }, noBalancer);
+        }
+
         if (lines["joined"].Any())
         {
-            return new(
-                new NodeDrift(member, [HostStepMessages.NotJoined]) { CanBeRepaired = false },
-                member.Role == NodeRole.Worker ? new BalancerState(member, "", []) : null
-            );
+            return new(new NodeDrift(member, [HostStepMessages.NotJoined]) { CanBeRepaired = false }, noBalancer);
         }
 
         var drift = new List<Message>();

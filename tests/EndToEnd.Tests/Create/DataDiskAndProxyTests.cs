@@ -13,8 +13,15 @@ namespace ClusterPanel.EndToEnd.Tests;
 [Slow]
 public sealed class DataDiskAndProxyTests
 {
-    // The lab's hosts have an overlay as their root, and this folder on a real disk.
-    private const string Disk = "/var/lib/docker/disk";
+    // The lab's hosts have Docker's folder on a real disk. They have no udev, without which systemd does not mount it from /etc/fstab.
+    private const string AddDisk = """
+        mkdir /data /var/lib/docker/disk; echo own > /var/lib/docker/disk/notes
+        echo '/var/lib/docker/disk /data none bind,noauto' >> /etc/fstab
+        printf '%s\n' '[Unit]' DefaultDependencies=no Before=sysinit.target '[Service]' Type=oneshot 'ExecStart=/bin/mount /data' \
+          '[Install]' WantedBy=sysinit.target > /etc/systemd/system/disk.service
+        systemctl enable --now disk
+        """;
+
     private const string Password = "p@ss \"for\" the $proxy";
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
@@ -25,12 +32,13 @@ public sealed class DataDiskAndProxyTests
     {
         await using var scenario = await Scenario.BeginAsync(2);
         var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
-        await OnBothAsync($"mkdir /data {Disk}; echo '{Disk} /data none bind,nofail' >> /etc/fstab; systemctl daemon-reload; mount /data");
-        await OnBothAsync("echo own > /data/notes; systemctl start data.mount");
+        await OnBothAsync(AddDisk);
         await lab.RunAsync("h2", "rm /usr/bin/zstd; echo own > /var/lib/kubelet/notes");
         using var proxy = new TcpListener(IPAddress.Parse(hosts[0].Address[..^1]), 0);
         proxy.Start();
         scenario.Canaries.Add("the password of the proxy", Password);
+        // A runtime takes its proxy only from its environment, which only root can read.
+        await scenario.StopProcessWatchAsync();
         var request = await scenario.RequestAsync(hosts, 1, await RealPackage.OfAsync("1.34"));
         request.Settings = request.Settings with
         {
@@ -54,17 +62,27 @@ public sealed class DataDiskAndProxyTests
             "h2",
             "! grep ' /data/clusterpanel/kubelet/' /proc/mounts && ! ctr -n k8s.io images ls -q | grep -e etcd -e apiserver"
         );
-        await lab.RunAsync("h2", "! grep -a 'HTTPS_PROXY=h' /proc/$(pgrep -x kubelet)/environ && ! systemctl show containerd | grep me:");
+        await lab.RunAsync("h2", "! systemctl show containerd | grep me:");
+        var withProxy = await lab.RunAsync(
+            "h2",
+            "grep -las HTTPS_PROXY=h /proc/[0-9]*/environ | sed s/environ/comm/ | xargs cat | sort -u"
+        );
+        Assert.Equal("containerd\ncontainerd-shim\n", withProxy);
         await PullsThroughProxyAsync();
 
         using var api = await scenario.ApiAsync();
         var doctor = new Doctor(scenario, api, id);
         await doctor.IsHealthyAsync();
-        await lab.RunAsync("h2", "sed -i '\\, /data ,s/^/#/' /etc/fstab");
+        await using var browser = await scenario.BrowseAsync();
+        await browser.SignInAsync(scenario.AdministratorPassword);
+        await browser.Page.GotoAsync($"/clusters/{id}/settings");
+        await browser.Page.GetByLabel("Proxy URL").WaitForAsync();
+        await browser.ShootAsync("settings-proxy");
+        await lab.RunAsync("h2", "systemctl disable disk");
         await lab.DoAsync("reboot", "h2");
         await doctor.FindsAsync("h2.* The disk with /data is not mounted", "Diagnose");
         await lab.RunAsync("h2", "! pgrep -x kubelet && ! pgrep -x containerd && [ -z \"$(ls /data)$(ls /var/lib/containerd)\" ]");
-        await lab.RunAsync("h2", "sed -i '\\, /data ,s/^#//' /etc/fstab; systemctl daemon-reload; mount /data");
+        await lab.RunAsync("h2", "systemctl enable --now disk");
         await doctor.FindsAsync("h2", "Repair");
         await doctor.HealsAsync();
         await lab.DoAsync("reboot", "h1");

@@ -29,4 +29,6 @@ internal static class DataDirectoryMessages
     public static Message NotAtBoot(string mount) => Texts.Get([mount]);
 
     public static Message NotMounted(string directory) => Texts.Get([directory]);
+
+    public static Message FoldersNotMounted(string directory) => Texts.Get([directory]);
 }

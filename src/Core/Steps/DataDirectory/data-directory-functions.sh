@@ -1,8 +1,9 @@
 unit() {
+  printf '[Unit]\nDescription=Folders of Kubernetes on the disk of @DIRECTORY@\n'
+  # A disk with "nofail" can come after all others. RequiresMountsFor would wait for a device that hosts without udev never report.
+  parent=$(readlink -f @DIRECTORY@)
+  while [ "$parent" ]; do printf 'After=%s.mount\n' "$(systemd-escape -p "$parent")"; parent=${parent%/*}; done
   cat <<'UNIT'
-[Unit]
-Description=Folders of Kubernetes on the disk of @DIRECTORY@
-RequiresMountsFor=@DIRECTORY@
 Before=kubelet.service @RUNTIME@.service
 
 [Service]

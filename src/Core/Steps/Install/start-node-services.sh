@@ -1,3 +1,5 @@
+# The disk of a data directory can have come after the boot.
+[ ! -e /usr/local/lib/clusterpanel/mount-data ] || sh /usr/local/lib/clusterpanel/mount-data
 @HAS_JOINED@ || { echo "@NOT_JOINED@" >&2; exit 1; }
 for unit in @RUNTIME@.service kubelet.service; do
   systemctl enable -q "$unit"

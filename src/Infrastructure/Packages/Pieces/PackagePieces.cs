@@ -4,6 +4,7 @@ using System.Text.Json;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Packages.Sources;
+using ClusterPanel.Infrastructure.Secrets;
 using Microsoft.Extensions.Options;
 
 namespace ClusterPanel.Infrastructure.Packages;
@@ -12,10 +13,6 @@ namespace ClusterPanel.Infrastructure.Packages;
 internal sealed class PackagePieces(IOptions<PanelOptions> options, TimeProvider time) : IPackagePieces
 {
     private const string Index = "index.json";
-
-    // The owner's manifests can have secrets.
-    private const UnixFileMode OwnerOnly = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
-
     private static readonly TimeSpan KeptUnused = TimeSpan.FromDays(30);
 
     private readonly string _root = Path.Combine(options.Value.EffectivePackageDirectory, ".pieces");
@@ -113,7 +110,10 @@ internal sealed class PackagePieces(IOptions<PanelOptions> options, TimeProvider
         }
 
         new DiskRoom(options.Value.EffectivePackageDirectory).Check(package.Manifest.UnpackedSize + package.Size, promised: 0);
-        var work = Directory.CreateDirectory($"{folder}.{Guid.NewGuid():N}.new", OwnerOnly).FullName;
+        var work = $"{folder}.{Guid.NewGuid():N}.new";
+
+        // The owner's manifests can have secrets.
+        PrivateFiles.CreateDirectory(work);
         try
         {
             var pieces = PackageSplitter.Split(package, new(work, compression, stop), stop);

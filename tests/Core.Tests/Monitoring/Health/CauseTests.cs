@@ -35,17 +35,19 @@ public sealed class CauseTests
         Assert.Equal((Degraded, remedy), (finding.Level, finding.Remedy));
     }
 
-    [Fact]
-    public void Judge_DataDiskIsMissing_NamesOnlyThatAndOffersNoRepair()
+    [Theory]
+    [InlineData("disk missing", "Mount it, and then repair the node.", Remedy.Diagnose)]
+    [InlineData("disk unused", "lack their data.", Remedy.Repair)]
+    public void Judge_DataDirectoryIsNotMounted_OffersARepairOnceItsDiskIsBack(string line, string end, Remedy remedy)
     {
         var spec = _cluster.Cluster.Spec with { DataDirectory = "/data" };
-        var reading = HostsHealthScript.ParseNode(spec, _cluster[4], $"disk missing\nswap on\n{HostsHealthTests.RightWorker}");
+        var reading = HostsHealthScript.ParseNode(spec, _cluster[4], line);
         _cluster.Hosts(h => h with { Drift = [reading.Drift] });
 
         var finding = Assert.Single(Judge().Findings);
 
-        Assert.EndsWith("Mount it, and then repair the node.", finding.Text.English, StringComparison.Ordinal);
-        Assert.Equal(Remedy.Diagnose, finding.Remedy);
+        Assert.EndsWith(end, finding.Text.English, StringComparison.Ordinal);
+        Assert.Equal(remedy, finding.Remedy);
     }
 
     [Fact]

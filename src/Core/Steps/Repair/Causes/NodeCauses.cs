@@ -27,7 +27,6 @@ internal static class NodeCauses
                 // What replaces kube-proxy can do without it.
                 ("SYSCTLS", spec.WithoutKubeProxy ? Forwarding : $"{Forwarding} {Bridges}")
             ),
-            spec.DataDirectory is { } data ? ShellScript.Text("data-disk-health", ("DIRECTORY", data)) : "",
             ContainerRuntimes.Of(spec).Health(spec),
             ExitsScript(spec, member),
             spec.WithoutCoreDns || spec.WithoutKubeProxy
@@ -69,13 +68,6 @@ internal static class NodeCauses
         if (lines["addresses"].Any())
         {
             yield return (NodeFaults.Address, CauseMessages.AddressGone(node.Address));
-        }
-
-        if (lines["disk"].Contains("missing") && spec.DataDirectory is { } directory)
-        {
-            // kubelet's files are on that disk, so all else would look wrong.
-            yield return (NodeFaults.DataDisk, DataDirectoryMessages.NotMounted(directory));
-            yield break;
         }
 
         foreach (var name in lines["hostname"].Take(1))

@@ -22,6 +22,7 @@ public sealed class ClusterDraftTests : CreateClusterPageContext
             KubeadmConfiguration = "token: zq7x",
             Patches = [new("etcd", "zq7x")],
             Files = [new("/etc/kubernetes/files/a", secret)],
+            ImageProxy = new("http://u:zq7x@p.example") { Password = secret },
             Registries =
             [
                 new("r.example")
@@ -41,7 +42,7 @@ public sealed class ClusterDraftTests : CreateClusterPageContext
 
         var settings = page.FindComponent<NetworkStep>().Instance.Model.Request.Settings;
         Assert.Equal(("10.8.0.0/16", "u"), (settings.PodSubnet, settings.Registries![0].User));
-        Assert.Equal(4, page.FindAll(".notice.tone-warn li").Count);
+        Assert.Equal(5, page.FindAll(".notice.tone-warn li").Count);
         Assert.EndsWith("step=network", Navigation.Uri, StringComparison.Ordinal);
     }
 

@@ -37,6 +37,35 @@ public sealed class SettingsFieldsTests : WebTestContext
     }
 
     [Fact]
+    public void Proxy_AnotherUrl_DoesNotGetTheStoredPassword()
+    {
+        var step = Open(
+            "Proxy for image pulls",
+            new()
+            {
+                ImageProxy = new("http://one.test") { User = "ci", Password = new("01") },
+            }
+        );
+
+        Field(step, "Proxy URL").Change("http://two.test");
+        Assert.Null(Settings.ImageProxy!.Password);
+
+        Field(step, "Proxy password").Change("swordfish");
+        Assert.Equal("swordfish"u8.ToArray(), Settings.ImageProxy.Password!.Content);
+        Assert.DoesNotContain("swordfish", step.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void DataDirectory_TypedWithASlashAtItsEnd_IsStoredWithoutIt()
+    {
+        var step = Open("Disk", new());
+
+        Field(step, "Data directory").Change(" /data/ ");
+
+        Assert.Equal("/data", Settings.DataDirectory);
+    }
+
+    [Fact]
     public void Password_Typed_IsNotSentBack()
     {
         var step = Open("Registries", new() { Registries = [new("one.test")] });
