@@ -90,8 +90,8 @@ internal sealed class FaultTrigger(FaultPlan plan)
         switch (point.Action)
         {
             case FaultAction.Kill:
-                // Running commands of other hosts lose the panel at the same moment.
-                foreach (var other in _running.Keys.Where(p => p.Action == FaultAction.Kill))
+                // Running commands of other hosts lose the panel at the same moment. The next panel would not start them again.
+                foreach (var other in _running.Keys)
                 {
                     plan.TryReach(other);
                 }
