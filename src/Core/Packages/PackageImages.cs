@@ -8,7 +8,6 @@ public static class PackageImages
     private const string OldRegistry = "k8s.gcr.io";
     private const string NewRegistry = "registry.k8s.io";
     private static readonly string[] ControlPlane = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "kube-proxy"];
-    private static readonly string[] StaticPods = ["kube-apiserver", "kube-controller-manager", "kube-scheduler", "etcd"];
 
     // Of later versions only the names are checked, because patch releases can still change the tags. Deployments ask kubeadm.
     private const int LastMinorWithFixedTags = 23;
@@ -38,15 +37,14 @@ public static class PackageImages
     /// <summary>The images that a node gets. Workers get all but those of the static pods.</summary>
     public static IReadOnlyList<string> For(PackageManifest package, NodeRole role)
     {
+        if (role == NodeRole.ControlPlane)
+        {
+            return package.Images;
+        }
+
         var repository = Repository(package);
-        return role == NodeRole.ControlPlane
-            ? package.Images
-            :
-            [
-                .. package.Images.Where(i =>
-                    !StaticPods.Any(p => ImageName.Full(i).StartsWith($"{repository}/{p}:", StringComparison.Ordinal))
-                ),
-            ];
+        var ofMasters = ControlPlane.Except(["kube-proxy"]).Append("etcd").Select(name => $"{repository}/{name}:").ToList();
+        return [.. package.Images.Where(i => !ofMasters.Any(m => ImageName.Full(i).StartsWith(m, StringComparison.Ordinal)))];
     }
 
     /// <summary>Images that kubeadm needs but the package lacks. Names without a tag stand for any tag.</summary>

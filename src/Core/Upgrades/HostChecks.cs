@@ -6,6 +6,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Upgrades;
 
@@ -36,10 +37,7 @@ internal static class HostChecks
                 ShellScript.Text(
                     "used-disk",
                     ("MISSING", ContainerRuntimes.Of(input.Spec).MissingFunction(PackageImages.For(input.Package.Manifest, member.Role))),
-                    (
-                        "UNPACKED",
-                        ShellScript.Text("is-unpacked", ("FOLDER", HostDirectories.Folder(input.Package)), ("SHA256", input.Package.Sha256))
-                    )
+                    ("UNPACKED", WholePackage.IsUnpackedOnHost(input.Package))
                 )
             ),
         ];

@@ -6,8 +6,6 @@ namespace ClusterPanel.Tests.Fakes;
 /// <summary>One piece of 1 MiB for the files, for the programs and for each image, whose ID is <c>sha256:NAME</c>.</summary>
 public sealed class FakePackagePieces : IPackagePieces
 {
-    public List<Guid> Deleted { get; } = [];
-
     /// <summary>Why the package cannot be split, or null.</summary>
     public Message? Obstacle { get; set; }
 
@@ -31,5 +29,5 @@ public sealed class FakePackagePieces : IPackagePieces
             new(name, $"/pieces/{name}.tar.{(compression == PieceCompression.Zstd ? "zst" : "gz")}", 1 << 20, package.Sha256, images);
     }
 
-    public void Delete(OfflinePackage package) => Deleted.Add(package.Id);
+    public void Delete(OfflinePackage package) { }
 }

@@ -18,6 +18,11 @@ internal sealed class WaitingHosts(DeploymentRun run, IReadOnlyList<Stage> group
     /// <summary>True if the host cannot start the stage yet. It then waits until <see cref="Remove"/>.</summary>
     public bool Holds(Guid host, Stage stage)
     {
+        if (stage.After is null)
+        {
+            return false;
+        }
+
         var isToCome = group.SkipWhile(s => s != stage).Any(s => s.Key == stage.After && s.Hosts.Any(h => h.Member.HostId == host));
         if (isToCome || group.FirstOrDefault(s => s.Key == stage.After) is not { } awaited || IsComplete(awaited))
         {

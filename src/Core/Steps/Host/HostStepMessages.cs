@@ -63,8 +63,8 @@ internal static class HostStepMessages
 
     public static Message DownloadPackage(string address) => Texts.Get([address]);
 
-    public static Message UploadPackage(OfflinePackage package, string archive, bool isDownloadedFirst) =>
-        Texts.Get([package.FileName, package.Size / 1048576, archive, isDownloadedFirst ? Texts.Variant("Fallback") : ""]);
+    public static Message UploadPackage(OfflinePackage package, string archive) =>
+        Texts.Get([package.FileName, package.Size / 1048576, archive, Texts.Variant("Fallback")]);
 
     public static Message UnpackPackage => Texts.Get();
     public static Message PackageAlreadyUnpacked => Texts.Get();

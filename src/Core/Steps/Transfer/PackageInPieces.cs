@@ -25,7 +25,7 @@ internal static class PackageInPieces
         var present = ShellScript.Text(
             "present-pieces",
             ("FOLDER", folder),
-            ("IS_UNPACKED", ShellScript.Text("is-unpacked", ("FOLDER", folder), ("SHA256", package.Sha256))),
+            ("IS_UNPACKED", WholePackage.IsUnpackedOnHost(package)),
             ("LIST_IMAGES", runtime.ListImages),
             ("LIST_IDS", runtime.ListImageIds)
         );

@@ -17,10 +17,14 @@ internal static class WholePackage
     private static readonly BackgroundCommand Unpack = new("unpack");
     private static readonly BackgroundCommand Download = new("fetch");
 
+    /// <summary>A shell condition: the host has unpacked the whole package.</summary>
+    public static string IsUnpackedOnHost(OfflinePackage package) =>
+        ShellScript.Text("is-unpacked", ("FOLDER", HostDirectories.Folder(package)), ("SHA256", package.Sha256));
+
     public static IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string address, bool withPrograms)
     {
         var folder = HostDirectories.Folder(input.Package);
-        var isUnpacked = ShellScript.Text("is-unpacked", ("FOLDER", folder), ("SHA256", input.Package.Sha256));
+        var isUnpacked = IsUnpackedOnHost(input.Package);
         var missing = ContainerRuntimes.Of(input.Spec).MissingFunction(PackageImages.For(input.Package.Manifest, target.Role));
         var isInstalled = withPrograms ? "" : ShellScript.Text("package-installed", ("MISSING", missing), ("FOLDER", folder)) + "\n";
         var archive = HostDirectories.Archive(input.Package);
@@ -28,7 +32,7 @@ internal static class WholePackage
         [
             IsUnpacked.Plan(HostStepMessages.CheckPackage, isInstalled + ShellScript.Text("package-state", ("IS_UNPACKED", isUnpacked))),
             PlanDownload(input.Package, address, archive),
-            Send.Plan(HostStepMessages.UploadPackage(input.Package, archive, true), ""),
+            Send.Plan(HostStepMessages.UploadPackage(input.Package, archive), ""),
             Unpack.Plan(
                 HostStepMessages.UnpackPackage,
                 ShellScript.Text("unpack-package", ("FOLDER", folder), ("ARCHIVE", archive), ("SHA256", input.Package.Sha256)),

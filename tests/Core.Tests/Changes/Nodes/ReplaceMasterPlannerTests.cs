@@ -75,8 +75,15 @@ public sealed class ReplaceMasterPlannerTests
             plan.Stages.Select(s => s.Key).Take(5)
         );
         Assert.Equal(
-            ["kubelet-certificates-of-masters", "verify-masters", "etcd-probes", "enter-load-balancer-lists", "delete-staged-files"],
-            plan.Stages.Select(s => s.Key).TakeLast(5)
+            [
+                "kubectl",
+                "kubelet-certificates-of-masters",
+                "verify-masters",
+                "etcd-probes",
+                "enter-load-balancer-lists",
+                "delete-staged-files",
+            ],
+            plan.Stages.Select(s => s.Key).TakeLast(6)
         );
         Assert.Equal(plan.Stages.Count, plan.Stages.Select(s => s.Key).Distinct().Count());
         Assert.Equal(["h1", "h3", "h6"], plan.Spec.ControlPlane.Select(m => m.HostName));
