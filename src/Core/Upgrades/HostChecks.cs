@@ -6,7 +6,6 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Runtime;
-using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Upgrades;
 
@@ -37,7 +36,7 @@ internal static class HostChecks
                 ShellScript.Text(
                     "used-disk",
                     ("MISSING", ContainerRuntimes.Of(input.Spec).MissingFunction(PackageImages.For(input.Package.Manifest, member.Role))),
-                    ("UNPACKED", WholePackage.IsUnpackedOnHost(input.Package))
+                    ("UNPACKED", PackageOnHost.IsUnpacked(input.Package))
                 )
             ),
         ];

@@ -25,7 +25,7 @@ internal static class PackageInPieces
         var present = ShellScript.Text(
             "present-pieces",
             ("FOLDER", folder),
-            ("IS_UNPACKED", WholePackage.IsUnpackedOnHost(package)),
+            ("IS_UNPACKED", PackageOnHost.IsUnpacked(package)),
             ("LIST_IMAGES", runtime.ListImages),
             ("LIST_IDS", runtime.ListImageIds)
         );

@@ -17,14 +17,10 @@ internal static class WholePackage
     private static readonly BackgroundCommand Unpack = new("unpack");
     private static readonly BackgroundCommand Download = new("fetch");
 
-    /// <summary>A shell condition: the host has unpacked the whole package.</summary>
-    public static string IsUnpackedOnHost(OfflinePackage package) =>
-        ShellScript.Text("is-unpacked", ("FOLDER", HostDirectories.Folder(package)), ("SHA256", package.Sha256));
-
     public static IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string address, bool withPrograms)
     {
         var folder = HostDirectories.Folder(input.Package);
-        var isUnpacked = IsUnpackedOnHost(input.Package);
+        var isUnpacked = PackageOnHost.IsUnpacked(input.Package);
         var missing = ContainerRuntimes.Of(input.Spec).MissingFunction(PackageImages.For(input.Package.Manifest, target.Role));
         var isInstalled = withPrograms ? "" : ShellScript.Text("package-installed", ("MISSING", missing), ("FOLDER", folder)) + "\n";
         var archive = HostDirectories.Archive(input.Package);
