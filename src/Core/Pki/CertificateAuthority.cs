@@ -112,7 +112,13 @@ public sealed class CertificateAuthority : IDisposable
             new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyEncipherment, true)
         );
         request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension(Usages(profile.Usage), false));
-        request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromCertificate(_certificate, true, false));
+
+        // The CAs of old versions of kubeadm have no key identifier.
+        if (_certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } identifier)
+        {
+            request.CertificateExtensions.Add(X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(identifier));
+        }
+
         var begin = Later(now - ClockTolerance, _certificate.NotBefore.ToUniversalTime());
         var end = Earlier(until, End);
         var signer = _key is RSA rsa
