@@ -52,6 +52,7 @@ public static class DeploymentServices
         services.AddScoped<HostLeftovers>();
         services.AddScoped<HostsHealthService>();
         services.AddSingleton<EditWatch>();
+        services.AddScoped<AdoptionService>();
         services.AddSingleton<CertificateReader>();
         services.AddScoped<ClusterCertificateService>();
         services.AddScoped<HostService>();

@@ -146,6 +146,7 @@ internal static class Samples
         var plan = new PlanBuilder(input);
         IStep[] steps = [new KeepNodeName(), new RepairContainerd(), new AcceptPodPackets(), new SetEtcdDataAside()];
         Array.ForEach([.. steps, new RestartWithNewCertificates(), new AwaitControlPlane()], s => plan.Run(s).On(input.Spec.Members[0]));
+        plan.Run(new PassOnAdminKubeconfig()).On(input.Spec.Members[0]);
         var odd = input.Spec with
         {
             DataDirectory = "/data",

@@ -61,6 +61,7 @@ public abstract class WebTestContext : BunitContext
         Services.AddSingleton<IMuteStore, FakeMuteStore>().AddScoped<MuteService>();
         Services.AddSingleton<IBackupStore>(Backups).AddSingleton<IBackupFolders>(Folder).AddSingleton<BackupVault>();
         Services.AddScoped<BackupService>().AddScoped<BackupTargetService>().AddScoped<BackupImport>();
+        Services.AddScoped<AdoptionService>();
         Services.AddSingleton(new PanelIdentity(Guid.NewGuid(), "panel-1"));
         Services.AddScoped<BuildService>().AddScoped<PackageSourceService>();
         Services.AddScoped<PreflightService>().AddScoped<HostFixService>().AddScoped<ClusterService>().AddScoped<DeploymentService>();

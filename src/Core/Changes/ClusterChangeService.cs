@@ -191,6 +191,11 @@ public sealed class ClusterChangeService
         }
 
         var planner = change.NewPlanner(_services);
+        if (!planner.Kind.SuitsAdopted())
+        {
+            cluster.ThrowIfAdopted();
+        }
+
         var accepted = AcceptedRisks.Of(change);
         var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
         // In other changes than those of the settings, it shows the kept edits by hand.

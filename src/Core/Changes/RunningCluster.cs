@@ -11,10 +11,11 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
 {
     /// <summary>The current spec. The stored version can be outdated after a manual upgrade.</summary>
-    /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
+    /// <exception cref="ConflictException">The cluster is not ready, was adopted or cannot be read.</exception>
     public async Task<ClusterSpec> ReadSpecAsync(Cluster cluster, CancellationToken cancellationToken)
     {
         cluster.ThrowUnlessReady();
+        cluster.ThrowIfAdopted();
         var running = await ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, cancellationToken), cancellationToken);
         if (running.ControlPlaneEndpoint != cluster.Spec.ControlPlaneEndpoint)
         {
@@ -39,6 +40,15 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
             DnsDomain = running.DnsDomain,
         };
     }
+
+    /// <summary>The same for an adopted cluster too, of which only the version is read: it can lack an endpoint and a Pod CIDR.</summary>
+    public async Task<ClusterSpec> ReadAnySpecAsync(Cluster cluster, CancellationToken stop) =>
+        cluster.Spec.Adopted is null
+            ? await ReadSpecAsync(cluster, stop)
+            : cluster.Spec with
+            {
+                Version = (await ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, stop), stop)).Version,
+            };
 
     /// <summary>The current nodes.</summary>
     /// <exception cref="ConflictException">The cluster cannot be read.</exception>

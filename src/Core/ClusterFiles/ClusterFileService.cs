@@ -20,11 +20,12 @@ public sealed class ClusterFileService(
 )
 {
     /// <summary>The file of a cluster, without secrets.</summary>
-    /// <exception cref="ConflictException">The cluster does not exist.</exception>
+    /// <exception cref="ConflictException">The cluster does not exist, or was adopted.</exception>
     public async Task<string> ExportAsync(Guid clusterId, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var cluster = await clusters.RequireAsync(clusterId, cancellationToken);
+        cluster.ThrowIfAdopted();
         return (await NewExportAsync(cancellationToken)).Of(cluster.Spec, await backups.GetScheduleAsync(clusterId, cancellationToken));
     }
 

@@ -1,6 +1,6 @@
 namespace ClusterPanel.Core.Clusters;
 
-/// <summary>A cluster that the panel created or is creating.</summary>
+/// <summary>A cluster that the panel has created, is creating or has adopted.</summary>
 public sealed class Cluster
 {
     /// <summary>ID of the cluster. Its hosts store it, to recognize commands of another cluster.</summary>
@@ -122,6 +122,16 @@ public sealed class Cluster
             throw new ConflictException(
                 Status == ClusterStatus.Creating ? ClustersMessages.CreationIncomplete(Name) : ClustersMessages.ResetIncomplete(Name)
             );
+        }
+    }
+
+    /// <summary>Refuses changes that need the panel's own layout on the hosts.</summary>
+    /// <exception cref="ConflictException">The cluster was adopted.</exception>
+    public void ThrowIfAdopted()
+    {
+        if (Spec.Adopted is not null)
+        {
+            throw new ConflictException(ClustersMessages.ClusterAdopted(Name));
         }
     }
 

@@ -92,6 +92,10 @@ public sealed record ClusterSpec : ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? KeptEdits { get; init; }
 
+    /// <summary>Null for a cluster that the panel has created.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public AdoptedCluster? Adopted { get; init; }
+
     /// <summary>All secrets of the settings.</summary>
     public IEnumerable<ClusterSecret> Secrets() =>
         (Files ?? [])
@@ -153,5 +157,5 @@ public sealed record ClusterSpec : ClusterSettings
         };
 
     /// <summary>kubeadm's <c>controlPlaneEndpoint</c>.</summary>
-    public string ControlPlaneEndpoint => $"{ApiServerName}:{ApiServerPort}";
+    public string ControlPlaneEndpoint => Adopted?.Endpoint ?? $"{ApiServerName}:{ApiServerPort}";
 }

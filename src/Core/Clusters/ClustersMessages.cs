@@ -11,4 +11,6 @@ internal static class ClustersMessages
     public static Message ResetIncomplete(string cluster) => Texts.Get([cluster]);
 
     public static Message ClusterReset(string cluster) => Texts.Get([cluster]);
+
+    public static Message ClusterAdopted(string cluster) => Texts.Get([cluster]);
 }

@@ -19,6 +19,11 @@ public sealed class EditWatch
         CancellationToken cancellationToken
     )
     {
+        if (cluster.Spec.Adopted is not null)
+        {
+            return new([], [], now);
+        }
+
         var found = await Reader(cluster.Id, health, new(clusters)).ReadAsync(cluster.Spec, cancellationToken);
         return found.Describe(new EditFold(cluster.Spec, found, found.Edits, cluster.Spec.Version).Refused, now);
     }

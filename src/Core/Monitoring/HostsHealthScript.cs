@@ -19,7 +19,12 @@ internal static class HostsHealthScript
             "node-health",
             ("HAS_JOINED", StartNodeServices.HasJoined),
             ("UNITS", string.Join(' ', Units(spec, member))),
-            ("OF_ITS_ROLE", member.Role == NodeRole.Worker ? LoadBalancer : ApiServer),
+            (
+                "OF_ITS_ROLE",
+                member.Role == NodeRole.ControlPlane ? ApiServer
+                : HasBalancer(spec, member) ? LoadBalancer
+                : ""
+            ),
             ("CAUSES", NodeCauses.Script(spec, member)),
             ("PUT_ASIDE", HostDirectories.PutAside),
             ("READ_LINES", HostsFile.Read)
@@ -66,7 +71,7 @@ internal static class HostsHealthScript
 
     private static NodeReading ParseNode(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
     {
-        var noBalancer = member.Role == NodeRole.Worker ? new BalancerState(member, "", []) : null;
+        var noBalancer = HasBalancer(spec, member) ? new BalancerState(member, "", []) : null;
         if (lines["disk"].Any() && spec.DataDirectory is { } directory)
         {
             var (what, faults) = lines["disk"].Contains("missing")
@@ -92,7 +97,7 @@ internal static class HostsHealthScript
             }
         }
 
-        if (!lines["hosts"].SequenceEqual(ConfigureApiServerName.FinalLines(spec, member)))
+        if (spec.Adopted is null && !lines["hosts"].SequenceEqual(ConfigureApiServerName.FinalLines(spec, member)))
         {
             drift.Add(MonitoringMessages.HostsEntriesMissing);
         }
@@ -107,7 +112,7 @@ internal static class HostsHealthScript
             drift.Add(MonitoringMessages.PodLogsForbidden);
         }
 
-        if (member.Role == NodeRole.ControlPlane)
+        if (!HasBalancer(spec, member))
         {
             return new(new NodeDrift(member, drift), null);
         }
@@ -155,11 +160,13 @@ internal static class HostsHealthScript
         return new(new NodeDrift(member, drift), balancer) { HasList = true };
     }
 
+    private static bool HasBalancer(ClusterSpec spec, ClusterMember member) => member.Role == NodeRole.Worker && spec.Adopted is null;
+
     private static string[] Units(ClusterSpec spec, ClusterMember member) =>
         [
             $"{ContainerRuntimes.Of(spec).Unit}.service",
             "kubelet.service",
-            HostsFile.PathUnit,
-            .. member.Role == NodeRole.Worker ? [ApiLoadBalancer.Unit] : Array.Empty<string>(),
+            .. spec.Adopted is null ? [HostsFile.PathUnit] : Array.Empty<string>(),
+            .. HasBalancer(spec, member) ? [ApiLoadBalancer.Unit] : Array.Empty<string>(),
         ];
 }

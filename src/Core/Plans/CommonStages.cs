@@ -70,8 +70,9 @@ internal static class CommonStages
         plan.Run(new RelaxEtcdProbes()).OneByOne().When(plan.Input.Spec.Version.Release.RestartsEtcdOnAlarm);
 
     /// <summary>For workers that stay. One that does not respond causes a warning, and is repaired when it returns.</summary>
+    /// <remarks>An adopted cluster keeps its own load balancing.</remarks>
     public static StageBuilder UpdateLoadBalancers(this PlanBuilder plan, Message title) =>
-        plan.Run(new InstallLoadBalancer()).On(plan.Input.Spec.Workers).Titled(title).Optional();
+        plan.Run(new InstallLoadBalancer()).On(plan.Input.Spec.Workers).Titled(title).Optional().When(plan.Input.Spec.Adopted is null);
 
     /// <summary>Lets the load balancers skip a master until <see cref="ListAllMasters"/>, unless it is the only one.</summary>
     public static StageBuilder Unlist(this PlanBuilder plan, ClusterMember master)

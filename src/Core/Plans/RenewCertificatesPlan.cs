@@ -33,7 +33,7 @@ public static class RenewCertificatesPlan
         if (ofMasters && masters.Count > 0)
         {
             plan.Renew(masters, renewal);
-            plan.Then().Run(new ConfigureKubectl()).On(masters).When(names.Contains(Admin));
+            plan.Then().UpdateKubectl().On(masters).When(names.Contains(Admin));
         }
 
         plan.Then().Run(new IssueKubeletCertificates(), renewal).On(nodes).When(ofKubelets);
@@ -56,7 +56,7 @@ public static class RenewCertificatesPlan
         // A kubelet that starts anew does not wait after the earlier crashes of its pods.
         plan.Run(new IssueKubeletCertificates(), renewal).On(masters).Suffixed("-masters");
         plan.Then().Run(new AwaitControlPlane()).On(masters);
-        plan.Run(new ConfigureKubectl()).On(masters);
+        plan.UpdateKubectl().On(masters);
         plan.Run(new IssueKubeletCertificates(), renewal).On(nodes.Workers());
         plan.Then().Run(new VerifyNode()).On(nodes);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
@@ -78,6 +78,9 @@ public static class RenewCertificatesPlan
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
         return plan.Build(PlanMessages.ChangeApiServerNames(input.Spec));
     }
+
+    private static StageBuilder UpdateKubectl(this PlanBuilder plan) =>
+        plan.Input.Spec.Adopted is null ? plan.Run(new ConfigureKubectl()) : plan.Run(new PassOnAdminKubeconfig()).OneByOne();
 
     // If clients would notice the restart of a component, the workers' load balancers skip that master in the meantime.
     private static void Renew(this PlanBuilder plan, List<ClusterMember> masters, CertificateRenewal renewal)

@@ -32,7 +32,7 @@ public static partial class ClusterRequestRules
             errors.Add(new("clusterId", PreflightMessages.ClusterIdMissing));
         }
 
-        if (!LabelPattern().IsMatch(request.Name))
+        if (!IsName(request.Name))
         {
             errors.Add(new("name", PreflightMessages.ClusterNameInvalid));
         }
@@ -58,6 +58,9 @@ public static partial class ClusterRequestRules
         errors.AddRange(PodNetworkRules.CheckSettings(request));
         return errors;
     }
+
+    /// <summary>True for a valid name of a cluster.</summary>
+    public static bool IsName(string name) => LabelPattern().IsMatch(name);
 
     /// <summary>The invalid network settings.</summary>
     public static IReadOnlyList<FieldError> CheckNetwork(ClusterSettings settings)

@@ -35,6 +35,7 @@ public static class AllSteps
             new InstallLoadBalancer(),
             new JoinWorker(),
             new ConfigureKubectl(),
+            new PassOnAdminKubeconfig(),
             new IssueKubeletCertificates(),
             new VerifyNode(),
             new VerifyCluster(),

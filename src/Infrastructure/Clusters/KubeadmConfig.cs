@@ -39,16 +39,16 @@ internal static class KubeadmConfig
         var networking = root.GetValueOrDefault("networking") as Dictionary<object, object?> ?? [];
         return new RunningConfiguration(
             KubernetesVersion.Parse(Text(root, "kubernetesVersion")),
-            Text(root, "controlPlaneEndpoint"),
-            Text(networking, "podSubnet"),
+            Text(root, "controlPlaneEndpoint", isOptional: true),
+            Text(networking, "podSubnet", isOptional: true),
             Text(networking, "serviceSubnet"),
             Text(networking, "dnsDomain")
         );
     }
 
-    private static string Text<TKey>(Dictionary<TKey, object?> map, object key)
+    private static string Text<TKey>(Dictionary<TKey, object?> map, object key, bool isOptional = false)
         where TKey : notnull =>
-        map.FirstOrDefault(p => key.Equals(p.Key)).Value is string value
-            ? HostAnswer.Text($"{key}", value, MaxTextLength)
-            : throw new MalformedException(ClusterApiMessages.KeyMissing(key));
+        map.FirstOrDefault(p => key.Equals(p.Key)).Value is string value ? HostAnswer.Text($"{key}", value, MaxTextLength)
+        : isOptional ? ""
+        : throw new MalformedException(ClusterApiMessages.KeyMissing(key));
 }

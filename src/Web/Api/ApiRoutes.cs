@@ -47,6 +47,7 @@ internal static class ApiRoutes
         NotificationsApi.Map(api);
         BackupsApi.Map(api);
         AppliesApi.Map(api);
+        AdoptionsApi.Map(api.MapGroup("/adoptions").WithTags("Clusters").WithMetadata(new NeedsRole(Role.Administrator)));
         AccountsApi.Map(api.MapGroup("/accounts").WithTags("Accounts").WithMetadata(new NeedsRole(Role.Administrator)));
         TokensApi.Map(api.MapGroup("/tokens").WithTags("Tokens"));
         AuditApi.Map(api.MapGroup("/audit").WithTags("Audit log").WithMetadata(new NeedsRole(Role.Administrator)));

@@ -7,7 +7,7 @@ namespace ClusterPanel.Web.Commands;
 internal sealed class ClientCommands(LocalPanels local)
 {
     // Only these make a data directory. An empty one would hide that the clusters belong to another user.
-    private static readonly string[] Creating = ["init", "apply", "new-key"];
+    private static readonly string[] Creating = ["init", "adopt", "apply", "new-key"];
 
     // After Ctrl+C, the command gets this long to restore the terminal. One that waits at a prompt never ends.
     private static readonly TimeSpan Tidying = TimeSpan.FromSeconds(1);
@@ -19,6 +19,7 @@ internal sealed class ClientCommands(LocalPanels local)
     public IReadOnlyList<Command> Create() =>
         [
             .. new SealosCommands(this).Create(),
+            new AdoptCommand(this).Create(),
             .. new FileCommands(this).Create(),
             new GetCommand(this).Create(),
             .. new ClusterCommands(this).Create(),

@@ -26,7 +26,9 @@ public sealed class RestoreTests
         _bench.Backups.RecoveryKey = SampleBackup.Key;
         _bench.Sessions.Respond = (host, command, _) =>
             Task.FromResult(
-                FakeSessions.Ok(command.Script == NodeSince.Script ? _nodes.GetValueOrDefault(host.Name, Node()) : _bench.Etcd)
+                FakeSessions.Ok(
+                    command.Script == NodeSince.Script(Samples.Spec()) ? _nodes.GetValueOrDefault(host.Name, Node()) : _bench.Etcd
+                )
             );
     }
 

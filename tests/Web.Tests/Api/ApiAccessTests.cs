@@ -129,6 +129,8 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["DELETE /clusters/{id:guid}/mute"] = Role.Operator,
         ["GET /clusters/{id:guid}/file"] = Role.Viewer,
         ["POST /applies/diff"] = Role.Viewer,
+        ["POST /adoptions"] = Role.Administrator,
+        ["POST /adoptions/hosts"] = Role.Administrator,
         ["POST /applies/hosts"] = Role.Operator,
         ["POST /applies"] = Role.Operator,
         ["GET /applies"] = Role.Viewer,

@@ -1,6 +1,6 @@
 namespace ClusterPanel.Web.Tests.Inputs;
 
-/// <summary>Targets, schedules, imports and restores.</summary>
+/// <summary>Targets, schedules, imports, restores and adoptions.</summary>
 internal static class BadBackups
 {
     private const string Targets = "/backups/targets";
@@ -60,6 +60,9 @@ internal static class BadBackups
             .. Each(Import, "file", "null", "'../master.key'", "'/etc/passwd'", "'.hidden'"),
             .. Each(Import, "recoveryKey", "null", "'canary'"),
             .. Each(ApiRequest.Post("/clusters/{prod}/restore?dryRun=true"), "backup", "null", "'{package}'"),
+            .. Each(ApiRequest.Post("/adoptions"), "name", "null", "'Old cluster'"),
+            .. Each(ApiRequest.Post("/adoptions?dryRun=true"), "hosts", "null", "[]", "[null]", "['nowhere']"),
+            .. Each(ApiRequest.Post("/adoptions/hosts"), "hostId", "null", "'{package}'"),
             .. Each(ApiRequest.Post("/backups/recovery-key/test"), "recoveryKey", "''", "'a canary'"),
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "role", "'admin'", "''"),
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "days", "0", "3651"),

@@ -24,7 +24,7 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
     {
         try
         {
-            return (await services.KeepEditsAsync(change, spec, spec.Members, cancellationToken)).Spec;
+            return spec.Adopted is null ? (await services.KeepEditsAsync(change, spec, spec.Members, cancellationToken)).Spec : spec;
         }
         catch (ConflictException)
         {
@@ -40,7 +40,7 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
             throw new ConflictException(cluster.Spec.IsSimulator ? BackupChangeMessages.Simulated : BackupMessages.RecoveryKeyMissing);
         }
 
-        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var spec = await services.Running.ReadAnySpecAsync(cluster, cancellationToken);
         var reading = services.Health.ReadEtcdAsync(spec, cancellationToken);
         var edited = await WithEditsAsync(services, change, spec, cancellationToken);
         var members = await reading;

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -12,14 +13,17 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="Age">How long it has been a node.</param>
 internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion? Kubelet, long Join, TimeSpan Age)
 {
-    public static string Script { get; } = ShellScript.Text("node-since");
+    /// <summary>The version of a master's API server, or null.</summary>
+    public KubernetesVersion? ApiServer { get; init; }
+
+    public static string Script(ClusterSpec spec) => ShellScript.Text("node-since", ("JOINED_AT", SaveBackup.JoinedAt(spec)));
 
     /// <summary>True if it is the very node that a backup knows. Its age decides only if the backup has not seen it.</summary>
     /// <param name="backup">The backup.</param>
     /// <param name="node">The node.</param>
     /// <param name="before">A moment before the host was read.</param>
     public bool IsIn(BackupManifest backup, ClusterMember node, DateTimeOffset before) =>
-        Kubelet == backup.Spec.Version
+        HasVersionOf(backup.Spec)
         && (backup.Joins is { } joins && joins.TryGetValue(node.NodeName, out var join) ? join == Join : Age >= before - backup.TakenAt);
 
     public static NodeSince Parse(string output)
@@ -30,6 +34,15 @@ internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion?
             KubernetesVersion.TryParse(lines["kubelet"].FirstOrDefault(""), out var version) ? version : null,
             HostAnswer.Number("joined", lines["joined"].FirstOrDefault("0"), 0, long.MaxValue),
             TimeSpan.FromSeconds(HostAnswer.Number("age", lines["age"].FirstOrDefault("0"), 0, uint.MaxValue))
-        );
+        )
+        {
+            ApiServer = KubernetesVersion.TryParse(lines["api-server"].FirstOrDefault(""), out var served) ? served : null,
+        };
     }
+
+    // With packages of apt or dnf, kubelet often has another patch than the control plane.
+    private bool HasVersionOf(ClusterSpec spec) =>
+        spec.Adopted is null
+            ? Kubelet == spec.Version
+            : Kubelet?.Minor <= spec.Version.Minor && (ApiServer ?? spec.Version) == spec.Version;
 }

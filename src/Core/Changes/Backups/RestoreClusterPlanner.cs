@@ -42,6 +42,12 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 : null,
         };
 
+        if (present.Adopted is not null && (nodes.Cleaned.Count > 0 || change.MasterHostIds.Count > 0 || nodes.Kept.Masters().Count == 0))
+        {
+            var changed = change.MasterHostIds.Count > 0 ? [] : nodes.Cleaned.Select(n => n.NodeName).ToList();
+            throw new ConflictException(AdoptionMessages.RestoresOnlyInPlace(cluster.Name, changed));
+        }
+
         // A panel that knows the cluster only from a backup lacks the masters that have joined since.
         if (health.StrangeMembers(present).Where(m => m.Healthy).ToList() is [_, ..] unknown)
         {
@@ -110,7 +116,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var read = await services.Health.RunAsync(
             spec.Members,
             BackupChangeMessages.ReadNode,
-            _ => NodeSince.Script,
+            _ => NodeSince.Script(spec),
             (node, result) => HostAnswer.Read(node.HostName, BackupChangeMessages.NodeState, result.Output, NodeSince.Parse),
             cancellationToken
         );

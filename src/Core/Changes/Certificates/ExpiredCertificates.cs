@@ -12,6 +12,13 @@ internal static class ExpiredCertificates
         HostsHealthService health,
         IEnumerable<ClusterMember> nodes,
         CancellationToken cancellationToken
+    ) => (await ReadAllAsync(health, nodes, cancellationToken)).FindAll(c => CertificateFindings.Stops(c, health.Now));
+
+    /// <summary>The same with the valid certificates too.</summary>
+    public static async Task<List<NodeCertificate>> ReadAllAsync(
+        HostsHealthService health,
+        IEnumerable<ClusterMember> nodes,
+        CancellationToken cancellationToken
     )
     {
         var answers = await health.RunAsync(
@@ -22,8 +29,6 @@ internal static class ExpiredCertificates
             cancellationToken
         );
         List<NodeCertificate> all = [.. answers.SelectMany(a => a.Answer ?? [])];
-        return CertificateFindings.WhyNotRenew(all, health.Now) is { } why
-            ? throw new ConflictException(why)
-            : all.FindAll(c => CertificateFindings.Stops(c, health.Now));
+        return CertificateFindings.WhyNotRenew(all, health.Now) is { } why ? throw new ConflictException(why) : all;
     }
 }

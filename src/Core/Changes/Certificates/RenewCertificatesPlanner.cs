@@ -38,10 +38,19 @@ internal sealed class RenewCertificatesPlanner(HostsHealthService health)
 
         InvalidInputException.ThrowIfAny(errors);
         var input = new PlanInput(cluster.Id, cluster.Spec, null);
-        var expired = await ExpiredCertificates.ReadAsync(health, cluster.Spec.ControlPlane, cancellationToken);
-        return await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
+        var present = await ExpiredCertificates.ReadAllAsync(health, cluster.Spec.ControlPlane, cancellationToken);
+        var expired = present.FindAll(c => CertificateFindings.Stops(c, health.Now));
+        var plan = await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
             ? RenewCertificatesPlan.BuildForLostQuorum(input)
             : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => expired.Any(c => c.HostId == n.HostId)));
+
+        // kubeadm's CAs last ten years, and the panel's own as long as all other certificates.
+        return cluster.Spec.Adopted is not null && FoundCluster.FirstAuthorityToEnd(present) is { } ca
+            ? plan with
+            {
+                Warning = ChangesMessages.Together(plan.Warning, AdoptionMessages.EndWithAuthority(ca.File, ca.Ends)),
+            }
+            : plan;
     }
 
     // Both must hold: the panel cannot ask etcd for its quorum with an expired client certificate either.

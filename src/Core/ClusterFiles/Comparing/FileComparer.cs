@@ -26,6 +26,7 @@ public sealed class FileComparer(
         var file = new ClusterFile(request.File);
         var all = await clusters.ListAsync(cancellationToken);
         var cluster = all.FirstOrDefault(c => c.Name == file.Name && c.Status != ClusterStatus.Removed);
+        cluster?.ThrowIfAdopted();
         var inventory = await hosts.ListAsync(cancellationToken);
         var listed = new FileHosts(file, inventory, cluster?.Spec).Find();
         InvalidInputException.ThrowIfAny([

@@ -14,6 +14,10 @@ public static class DeploymentKinds
     /// <summary>The role that starts it, and that resumes it, retries it or skips one of its hosts.</summary>
     public static Role NeededRole(this DeploymentKind kind) => kind == DeploymentKind.Restore ? Role.Administrator : Role.Operator;
 
+    /// <summary>True if it works on a cluster that another tool has made, and leaves its endpoint, units and load balancing.</summary>
+    public static bool SuitsAdopted(this DeploymentKind kind) =>
+        kind is DeploymentKind.BackUp or DeploymentKind.Restore or DeploymentKind.RenewCertificates;
+
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>
         kind

@@ -48,8 +48,23 @@ public static class HealthJudge
             .DistinctBy(f => f.Key)
             .ToList();
         findings = CertificateFindings.AsCause(findings, cluster.Spec, view, now);
+        findings = cluster.Spec.Adopted is null ? findings : ForAdopted(findings);
         return readings.Remember(new(findings.FirstOrDefault()?.Level ?? HealthLevel.Healthy, readAt, findings));
     }
+
+    // Only buttons that work are offered. An older kubelet is no stopped upgrade there.
+    private static List<HealthFinding> ForAdopted(List<HealthFinding> findings) =>
+        findings
+            .FindAll(f => f.Remedy != Remedy.Upgrade)
+            .ConvertAll(f =>
+                f.Remedy switch
+                {
+                    Remedy.Replace or Remedy.Remove or Remedy.Clean => f with { Remedy = Remedy.CheckAccess },
+                    Remedy.Repair or Remedy.Rebuild or Remedy.RevertEdits or Remedy.FreeSpace => f with { Remedy = Remedy.Diagnose },
+                    Remedy.RecoverEtcd => f with { Remedy = Remedy.Backups },
+                    _ => f,
+                }
+            );
 
     // The clock may have been set back.
     private static bool IsOld(DateTimeOffset? readAt, DateTimeOffset now) => (now - readAt)?.Duration() > MaximumAge;

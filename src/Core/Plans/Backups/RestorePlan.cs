@@ -62,7 +62,7 @@ public static class RestorePlan
 
         // Commands for a master run on another one, and the last is the one that may not have joined yet.
         var stored = new EarlierSettings(built.Count > 0 ? null : EffectiveConfiguration.Of(then));
-        plan.Then().Run(new StoreSettings(), stored).On(spec.ControlPlane.Last());
+        plan.Then().Run(new StoreSettings(), stored).On(spec.ControlPlane.Last()).When(spec.Adopted is null);
         if (built.Count == 0)
         {
             plan.Then().Run(new UpdateApiServerNames(), then.ExtraSans).On(first).When(!spec.ExtraSans.SequenceEqual(then.ExtraSans));

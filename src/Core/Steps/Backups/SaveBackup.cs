@@ -48,7 +48,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
             Size.Plan(BackupStepMessages.ReadSize, $"wc -c < {Snapshot}"),
             ReadManifest.Plan(FileMessages.ReadEncryption, EncryptionManifest.Script),
             ReadFiles.Plan(BackupStepMessages.ReadMasterFiles, ShellScript.Text("pack-master-files"), input: BackupStepMessages.NamedPaths),
-            ReadJoin.Plan(BackupStepMessages.ReadJoins, ShellScript.Text("joined-at")),
+            ReadJoin.Plan(BackupStepMessages.ReadJoins, JoinedAt(input.Spec)),
             ReadPart.Plan(
                 BackupStepMessages.ReadSnapshot,
                 $"read -r part; dd if={Snapshot} bs={StreamTransfer.PartSize} skip=\"$part\" count=1",
@@ -78,6 +78,9 @@ internal sealed class SaveBackup : IStep<BackupRequest>
         await context.ChangeAsync(Remove);
         await context.SayAsync(BackupStepMessages.BackupStored(backup.FileName, backup.Size / (1024.0 * 1024)));
     }
+
+    /// <summary>A script that prints when its host has become a node.</summary>
+    public static string JoinedAt(ClusterSpec spec) => ShellScript.Text(spec.Adopted is null ? "joined-at" : "ca-written-at");
 
     public Task AfterStopAsync(StepContext context) => context.ChangeAsync(Remove);
 

@@ -67,4 +67,8 @@ internal static class CertificateStepMessages
     public static Message KeepCertificateValidityTitle => Texts.Get();
     public static Message RenewMasterCertificatesTitle => Texts.Get();
     public static Message UpdateApiServerNamesTitle => Texts.Get();
+
+    public static Message PassOnAdminKubeconfigTitle => Texts.Get();
+
+    public static Message PassOnAdminKubeconfig => Texts.Get();
 }

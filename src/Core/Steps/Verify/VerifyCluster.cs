@@ -31,7 +31,9 @@ internal sealed class VerifyCluster : IStep
         var planned = context.Members.Select(m => m.NodeName).Order(StringComparer.Ordinal).ToList();
         var skipped = context.Spec.Members.Select(m => m.NodeName).Except(planned).ToList();
         var nodes = (await context.ReadAsync(NodeNames)).Except(skipped).Order(StringComparer.Ordinal).ToList();
-        if (!planned.SequenceEqual(nodes))
+
+        // The owner of an adopted cluster joins nodes without the panel.
+        if (context.Spec.Adopted is null ? !planned.SequenceEqual(nodes) : planned.Except(nodes).Any())
         {
             throw context.Failure(NodeStepMessages.NodesDifferFromPlan, NodeStepMessages.PlannedAndFoundNodes(planned, nodes));
         }

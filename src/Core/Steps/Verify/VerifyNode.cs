@@ -47,17 +47,16 @@ internal sealed class VerifyNode : IStep
             ReadNode.Plan(NodeStepMessages.ReadNodeState, KubeadmText.NodeScript("node-readiness", target)).OnAnyMaster(),
             .. input.Spec.HasOwnNetwork ? [PlanOwnNetwork(target)] : Array.Empty<PlannedCommand>(),
             .. target.Role == NodeRole.Worker
-                ? new[] { InstallLoadBalancer.PlanVipCheck(input.Spec) }
+                ? Own(input.Spec, InstallLoadBalancer.PlanVipCheck(input.Spec))
                 :
                 [
                     OwnEtcd.Plan(NodeStepMessages.CheckOwnEtcd, EtcdText.State(target.NodeName)),
                     RestartKubelet.Plan(NodeStepMessages.RestartKubeletForEtcd, """systemctl restart kubelet"""),
-                    OtherMasters.Plan(input.Spec, target),
+                    .. Own(input.Spec, OtherMasters.Plan(input.Spec, target)),
                     PodLog.Plan(NodeStepMessages.ReadPodLog, KubeletAccess.ReadLog(target)),
                     AllowLogs.Plan(NodeStepMessages.AllowPodLogs, KubeletAccess.Grant),
                 ],
-            .. HostSnapshot.PlanRestore,
-            HostSnapshot.PlanSave(NodeStepMessages.ReadHostRecord),
+            .. Own(input.Spec, [.. HostSnapshot.PlanRestore, HostSnapshot.PlanSave(NodeStepMessages.ReadHostRecord)]),
             QueryDns.Plan(
                 NodeStepMessages.QueryDns,
                 ShellScript.Text("dns-query", ("ADDRESS", DnsAddress(input.Spec))),
@@ -108,13 +107,17 @@ internal sealed class VerifyNode : IStep
 
         // kubelet renews the Lease every ten seconds. In the meantime, the step checks everything else.
         await ReadyAsync(withNewLease: false);
-        if (context.Target.Role == NodeRole.Worker)
+        if (context.Spec.Adopted is null)
         {
-            await context.UntilAsync(InstallLoadBalancer.ForTheVip, InstallLoadBalancer.CheckVip);
+            await (
+                context.Target.Role == NodeRole.Worker
+                    ? context.UntilAsync(InstallLoadBalancer.ForTheVip, InstallLoadBalancer.CheckVip)
+                    : context.UntilAsync(OtherMasters.ToEnd(TimeSpan.FromMinutes(1)), OtherMasters.Check)
+            );
         }
-        else
+
+        if (context.Target.Role == NodeRole.ControlPlane)
         {
-            await context.UntilAsync(OtherMasters.ToEnd(TimeSpan.FromMinutes(1)), OtherMasters.Check);
             await WaitForLogsAsync(context);
         }
 
@@ -128,9 +131,16 @@ internal sealed class VerifyNode : IStep
             await WaitForDnsAsync(context);
         }
 
-        await SaveRecordAsync(context);
+        if (context.Spec.Adopted is null)
+        {
+            await SaveRecordAsync(context);
+        }
+
         await ReadyAsync(withNewLease: true);
     }
+
+    // An adopted cluster has its own way to the API, and its hosts have no record of their original state.
+    private static PlannedCommand[] Own(ClusterSpec spec, params PlannedCommand[] commands) => spec.Adopted is null ? commands : [];
 
     private static (Outcome, string) Parse(string line) => (HostAnswer.Word<Outcome>(line), line);
 

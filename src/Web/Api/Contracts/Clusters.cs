@@ -14,6 +14,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="NotCleaned">Hosts that left the cluster and are not cleaned.</param>
 /// <param name="CreatedAt">When it was requested.</param>
 /// <param name="Health">Whether it works now. The status only says whether its creation or reset is complete.</param>
+/// <param name="AdoptedFrom">The tool that has made an adopted cluster. Null if the panel has created it.</param>
 internal sealed record ClusterAnswer(
     Guid Id,
     string Name,
@@ -27,7 +28,8 @@ internal sealed record ClusterAnswer(
     IReadOnlyList<ClusterMember> Members,
     IReadOnlyList<ClusterMember> NotCleaned,
     DateTimeOffset CreatedAt,
-    HealthReport Health
+    HealthReport Health,
+    string? AdoptedFrom
 );
 
 /// <summary>A host as a member of a cluster.</summary>

@@ -29,9 +29,12 @@ internal static partial class ContractMapping
     [MapNestedProperties(nameof(cluster.Spec))]
     [MapProperty("Spec.ControlPlaneEndpoint", nameof(ClusterAnswer.Endpoint))]
     [MapProperty("Spec.IsSimulator", nameof(ClusterAnswer.StandIn))]
+    [MapProperty("Spec.Adopted.Maker", nameof(ClusterAnswer.AdoptedFrom))]
     // The cluster has a Version too: that of its row in the database.
     [MapProperty("Spec.Version", nameof(ClusterAnswer.Version))]
     public static partial ClusterAnswer ToContract(this Core.Clusters.Cluster cluster, Core.Monitoring.HealthReport health);
+
+    public static partial ClusterMember ToContract(this Core.Clusters.ClusterMember member);
 
     public static partial HealthReport ToContract(this Core.Monitoring.HealthReport report);
 

@@ -86,6 +86,15 @@ internal sealed class HostAccess
         ThrowIfAny(failing.Select(h => h.LastError));
     }
 
+    /// <summary>Has the keys of hosts approved, and reads their facts. Returns those to which the panel cannot log in.</summary>
+    public async Task<List<HostAnswer>> ApproveAndProbeAsync(Session session, List<HostAnswer> hosts)
+    {
+        await ApproveAsync(session, hosts.FindAll(h => h.TrustedFingerprint is null));
+        var failing = await ProbeAsync(session.Api, hosts.Select(h => h.Id));
+        Terminal.Hosts = await HostNames.ReadAsync(session.Api);
+        return failing;
+    }
+
     private async Task ApproveAsync(Session session, List<HostAnswer> hosts)
     {
         var path = session.Line.GetValue(_knownHosts) ?? SshLogin.OwnFile("known_hosts");

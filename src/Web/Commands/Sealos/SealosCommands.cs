@@ -125,15 +125,19 @@ internal sealed class SealosCommands(ClientCommands commands)
             ["workers"] = Flags.List(line, _nodes),
         };
 
-    private static List<(string Address, int? Port)> Expand(ParseResult line, Option<string[]> option)
+    private static List<(string Address, int? Port)> Expand(ParseResult line, Option<string[]> option) =>
+        Expand(option.Name, Flags.List(line, option));
+
+    /// <summary>The single hosts in the addresses and ranges of an option.</summary>
+    public static List<(string Address, int? Port)> Expand(string option, string[] words)
     {
         try
         {
-            return [.. Flags.List(line, option).Select(Core.Hosts.HostRange.Parse).SelectMany(r => r.Hosts, (r, host) => (host, r.Port))];
+            return [.. words.Select(Core.Hosts.HostRange.Parse).SelectMany(r => r.Hosts, (r, host) => (host, r.Port))];
         }
         catch (FormatException e)
         {
-            throw new CommandException($"{option.Name}: {e.Message}");
+            throw new CommandException($"{option}: {e.Message}");
         }
     }
 }

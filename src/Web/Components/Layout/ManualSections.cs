@@ -14,7 +14,7 @@ internal static class ManualSections
         word switch
         {
             "new" or "hosts" or "credentials" => Language.IsChinese ? "first-cluster.zh-CN.md" : "first-cluster.md",
-            "add-ons" or "backups" or "certificates" or "diagnosis" or "etcd" or "notifications" or "packages" => $"{word}.md",
+            "add-ons" or "adopt" or "backups" or "certificates" or "diagnosis" or "etcd" or "notifications" or "packages" => $"{word}.md",
             "add" or "remove" or "maintain" => $"daily-work.md#{word}-nodes",
             "repair" or "replace" => $"daily-work.md#{word}-a-node",
             "clusters" => "daily-work.md",

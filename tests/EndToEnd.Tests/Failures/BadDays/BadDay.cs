@@ -162,4 +162,15 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 ByHand = $"{Kubectl} -n kube-system set selector service kube-dns k8s-app=kube-dns",
             },
         ];
+
+    /// <summary>Lets all certificates on the first hosts expire.</summary>
+    public static async Task ExpireAllAsync(LabHosts lab, int nodes)
+    {
+        var key = await lab.RunAsync("h1", "cat /etc/kubernetes/pki/ca.key");
+        foreach (var host in Enumerable.Range(1, nodes).Select(n => $"h{n}"))
+        {
+            await lab.RunAsync(host, "cat > /root/ca.key", key);
+            await lab.RunAsync(host, "bash -s", Expire);
+        }
+    }
 }

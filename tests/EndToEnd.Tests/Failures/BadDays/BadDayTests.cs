@@ -141,13 +141,7 @@ public sealed class BadDayTests
 
     private static async Task ExpireAsync(Scenario scenario, Doctor doctor, int nodes, string[] restarts)
     {
-        var key = await scenario.Lab.RunAsync("h1", "cat /etc/kubernetes/pki/ca.key");
-        foreach (var host in Enumerable.Range(1, nodes).Select(n => $"h{n}"))
-        {
-            await scenario.Lab.RunAsync(host, "cat > /root/ca.key", key);
-            await scenario.Lab.RunAsync(host, "bash -s", BadDay.Expire);
-        }
-
+        await BadDay.ExpireAllAsync(scenario.Lab, nodes);
         await Task.WhenAll(restarts.Select(h => scenario.Lab.DoAsync("reboot", h)));
         await doctor.FindsAsync("^h.: the certificate in .* expired", "RenewCertificates");
         var seconds = await doctor.HealsAsync();

@@ -24,10 +24,10 @@ internal static class NodeCauses
                 ("ADDRESS", member.Address),
                 ("NODE", member.NodeName),
                 ("PODS", spec.PodSubnet),
-                // What replaces kube-proxy can do without it.
-                ("SYSCTLS", spec.WithoutKubeProxy ? Forwarding : $"{Forwarding} {Bridges}")
+                // What replaces kube-proxy can do without it, and so can some pod networks.
+                ("SYSCTLS", spec.WithoutKubeProxy || spec.Adopted is not null ? Forwarding : $"{Forwarding} {Bridges}")
             ),
-            ContainerRuntimes.Of(spec).Health(spec),
+            spec.Adopted is null ? ContainerRuntimes.Of(spec).Health(spec) : "",
             ExitsScript(spec, member),
             spec.WithoutCoreDns || spec.WithoutKubeProxy
                 ? ""
@@ -97,6 +97,12 @@ internal static class NodeCauses
         {
             var text = words[0] == Forwarding ? CauseMessages.ForwardingOff : CauseMessages.BridgesUnfiltered;
             yield return (NodeFaults.Kernel, words is [_, var file] ? text + " " + CauseMessages.FileSetsIt(Text(file)) : text);
+        }
+
+        // Other tools open firewalls in other ways.
+        if (spec.Adopted is not null)
+        {
+            yield break;
         }
 
         foreach (var name in lines["firewall"].Take(1))

@@ -12,7 +12,7 @@ public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
 
     public ClusterView View => view;
 
-    public bool CanChange => !busy && cluster.Status == ClusterStatus.Ready;
+    public bool CanChange => !busy && cluster is { Status: ClusterStatus.Ready, Spec.Adopted: null };
 
     // A cluster that is down may still list its nodes, but they cannot report to it.
     public bool IsOld => view.Error is not null || view.IsUnseen || view.Report.Level == HealthLevel.Down;

@@ -1,0 +1,140 @@
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Pki;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Describes a cluster that another tool has made: what it is, what endangers it, and what stands before an upgrade.</summary>
+internal static class AdoptionFindings
+{
+    private static readonly TimeSpan Soon = TimeSpan.FromDays(90);
+
+    public static AdoptionReport Report(FoundCluster cluster, DateTimeOffset now) =>
+        new(
+            [.. Facts(cluster)],
+            cluster.Members,
+            cluster.Missing,
+            [.. Risks(cluster, now)],
+            [.. BeforeUpgrade(cluster)],
+            [.. AdoptionObstacles.Of(cluster)]
+        );
+
+    private static IEnumerable<(Message, Message)> Facts(FoundCluster cluster)
+    {
+        var (first, stacked) = (cluster.First, cluster.Masters.Count(m => m["etcd-data"] is not null));
+        yield return (AdoptionMessages.Maker, cluster.Maker);
+        yield return ("Kubernetes", List(cluster.All("version")));
+        yield return ("kubelet", List(cluster.All("kubelet")));
+        yield return (AdoptionMessages.Runtime, List([.. cluster.Nodes.Select(RuntimeOf).Distinct()]));
+        yield return ("etcd", stacked == 0 ? AdoptionMessages.EtcdExternal : AdoptionMessages.EtcdStacked(cluster.All("etcd")));
+        yield return (AdoptionMessages.Endpoint, first["endpoint"] ?? AdoptionMessages.NotFound);
+        yield return (
+            AdoptionMessages.LoadBalancing,
+            cluster.All("balancer") is [_, ..] programs ? List([.. programs, .. cluster.All("virtual-ip")])
+            : cluster.EndpointIsMaster ? AdoptionMessages.NoBalancing
+            : AdoptionMessages.BalancedElsewhere
+        );
+        yield return (AdoptionMessages.PodNetwork, List([.. first.Values["network"].Take(1), .. first.Values["pods"]]));
+        yield return ("Service CIDR", List(cluster.All("services")));
+        if (FirstToEnd(cluster) is { } leaf && FoundCluster.FirstAuthorityToEnd(cluster.Certificates) is { } authority)
+        {
+            yield return (AdoptionMessages.Certificates, AdoptionMessages.CertificatesEnd(leaf.Ends, authority.Ends));
+        }
+    }
+
+    private static IEnumerable<Message> Risks(FoundCluster cluster, DateTimeOffset now)
+    {
+        if (CertificateFindings.WhyNotRenew(cluster.Certificates, now) is { } cause)
+        {
+            yield return cause;
+        }
+        else if (FirstToEnd(cluster) is { } leaf && leaf.Ends < now + Soon)
+        {
+            yield return AdoptionMessages.CertificateEnding(leaf, now);
+        }
+
+        if (FoundCluster.FirstAuthorityToEnd(cluster.Certificates) is { } ca && ca.Ends > now && ca.Ends < now.AddYears(1))
+        {
+            yield return AdoptionMessages.EndWithAuthority(ca.File, ca.Ends);
+        }
+
+        if (!cluster.ApiResponds)
+        {
+            yield return AdoptionMessages.ApiDown;
+        }
+
+        if (cluster.Where(n => n["kubelet-state"] != "active") is [_, ..] stopped)
+        {
+            yield return AdoptionMessages.KubeletStopped(stopped);
+        }
+
+        if (cluster.Missing.Except(cluster.All("master-peer")).ToList() is [_, ..] missing)
+        {
+            yield return AdoptionMessages.NodesLeftOut(missing);
+        }
+
+        if (cluster.Masters.Count() < 3 && cluster.Missing.Count == 0)
+        {
+            yield return AdoptionMessages.NoSpareMaster;
+        }
+
+        if (cluster.Version is { Release.SupportEnds: { } end } version && end < DateOnly.FromDateTime(now.UtcDateTime))
+        {
+            yield return AdoptionMessages.Unsupported(version.Minor, end);
+        }
+
+        if (cluster.Version is { } running && KubernetesReleases.Notice(running) is { } notice)
+        {
+            yield return notice;
+        }
+
+        if (cluster.Where(n => n["package"] == "free") is [_, ..] free)
+        {
+            yield return AdoptionMessages.PackagesNotHeld(free);
+        }
+
+        if (cluster.Where(n => n["timer"] is not null) is [_, ..] timed)
+        {
+            yield return AdoptionMessages.RenewalTimer(timed);
+        }
+    }
+
+    private static IEnumerable<Message> BeforeUpgrade(FoundCluster cluster)
+    {
+        if (cluster.Nodes.Any(n => n.Runtime == RuntimeKind.Docker))
+        {
+            yield return AdoptionMessages.DockerEnds(KubernetesReleases.All.First(r => !r.HasDockershim).Minor);
+        }
+
+        var removed = Enumerable.Concat(
+            from flag in cluster.All("flag")
+            select (Name: $"--{flag}", Minor: RemovedNames.ControlPlaneFlags.GetValueOrDefault(flag)),
+            from gate in cluster.All("gate")
+            select (Name: gate, Minor: RemovedNames.FeatureGates.GetValueOrDefault(gate))
+        );
+
+        // kubeadm itself has written these two, and leaves them out when it upgrades.
+        var owners = removed.Where(r => r.Minor > cluster.Version?.Minor && r.Name is not ("--insecure-port" or "--port"));
+        foreach (var names in owners.GroupBy(r => r.Minor, r => r.Name).OrderBy(g => g.Key))
+        {
+            yield return AdoptionMessages.Removed(names.Key, names);
+        }
+    }
+
+    private static NodeCertificate? FirstToEnd(FoundCluster cluster) =>
+        cluster.Certificates.Where(c => c.RenewedAs is not null).MinBy(c => c.Ends);
+
+    private static string RuntimeOf(FoundNode node)
+    {
+        if (node.Runtime?.ToString().ToLowerInvariant() is not { } program)
+        {
+            return node["kubelet-container-runtime-endpoint"]!;
+        }
+
+        var installed = node.Host.Facts!.Runtimes.FirstOrDefault(r => r.Program.StartsWith(program, StringComparison.Ordinal));
+        return $"{program} {installed?.Version}".Trim();
+    }
+
+    private static Message List(IReadOnlyList<string> values) => values.Count == 0 ? AdoptionMessages.NotFound : string.Join(", ", values);
+}

@@ -1,0 +1,82 @@
+using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Why backups, restores and renewals would fail on a cluster, or harm it. Its layout decides, not its maker.</summary>
+internal static class AdoptionObstacles
+{
+    private const int OldestMinor = 16;
+
+    public static IEnumerable<Message> Of(FoundCluster cluster) =>
+        OfNodes(cluster).Where(o => o.Nodes.Count > 0).Select(o => o.Text(o.Nodes)).Concat(OfWhole(cluster));
+
+    private static IEnumerable<(IReadOnlyList<string> Nodes, Func<IReadOnlyList<string>, Message> Text)> OfNodes(FoundCluster cluster)
+    {
+        yield return (cluster.Where(n => n.Values["maker"].Contains("ClusterPanel")), AdoptionMessages.ManagedByPanel);
+        yield return (cluster.Where(n => n.IsMaster && n["etcd-data"] is null), AdoptionMessages.EtcdNotStacked);
+        yield return (cluster.Where(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
+        yield return (cluster.Where(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
+        foreach (var lacking in cluster.All("lacks"))
+        {
+            yield return (cluster.Where(n => n.Values["lacks"].Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
+        }
+
+        (string Path, Func<FoundNode, bool> IsOther)[] paths =
+        [
+            ("/etc/kubernetes/pki", n => n["linked"] is not null || (n.IsMaster && n["client-ca"] != "/etc/kubernetes/pki/ca.crt")),
+            ("/var/lib/etcd", n => n["etcd-data"] is not (null or "/var/lib/etcd") || n["etcd-volume"] is not null),
+            ("/var/lib/kubelet", n => n["kubelet-root-dir"]?.TrimEnd('/') is not (null or "/var/lib/kubelet")),
+            ("/var/lib/kubelet/config.yaml", n => n["kubelet-config"] != "/var/lib/kubelet/config.yaml"),
+        ];
+        foreach (var (path, isOther) in paths)
+        {
+            yield return (cluster.Where(isOther), nodes => AdoptionMessages.OtherPath(nodes, path));
+        }
+
+        var members = cluster.Members;
+        yield return ([.. members.Where(m => !Ipv4Networks.IsIPv4(m.Address)).Select(m => m.NodeName)], AdoptionMessages.AddressNotIPv4);
+        yield return (
+            [.. members.GroupBy(m => m.NodeName).Where(same => same.Count() > 1 || !DnsName.IsDomain(same.Key)).Select(same => same.Key)],
+            AdoptionMessages.NodeNameInvalid
+        );
+    }
+
+    private static IEnumerable<Message> OfWhole(FoundCluster cluster)
+    {
+        var first = cluster.First;
+        if (cluster.Missing.Intersect(cluster.All("master-peer")).ToList() is [_, ..] masters)
+        {
+            yield return AdoptionMessages.MastersMissing(masters);
+        }
+
+        if (cluster.Version?.IsAtLeast(1, OldestMinor) != true)
+        {
+            yield return AdoptionMessages.VersionUnusable(first["version"] ?? "?", OldestMinor);
+        }
+        else if (cluster.All("version") is [_, _, ..] versions)
+        {
+            yield return AdoptionMessages.VersionsDiffer(versions);
+        }
+
+        if (cluster.Nodes.Select(n => n.Runtime).OfType<RuntimeKind>().Distinct().Count() > 1)
+        {
+            yield return AdoptionMessages.RuntimesDiffer;
+        }
+
+        if (!Ipv4Networks.TryParse(first["services"], out _) || (first["pods"] is { } pods && !Ipv4Networks.TryParse(pods, out _)))
+        {
+            yield return AdoptionMessages.NetworksNotIPv4([.. cluster.All("pods"), .. cluster.All("services")]);
+        }
+
+        if (cluster.Port is null || cluster.All("port").Count > 1 || cluster.Endpoint is null)
+        {
+            yield return AdoptionMessages.EndpointUnusable;
+        }
+
+        if (first["kubelet-config"] == "/var/lib/kubelet/config.yaml" && !DnsName.IsDomain(first["domain"] ?? ""))
+        {
+            yield return AdoptionMessages.DomainUnusable(first.Name);
+        }
+    }
+}

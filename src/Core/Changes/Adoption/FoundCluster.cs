@@ -1,0 +1,101 @@
+using System.Globalization;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Pki;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>The nodes of a cluster that another tool has made, and the record that the panel would keep of it.</summary>
+/// <param name="Nodes">The nodes that were read, masters first. There is at least one master.</param>
+/// <param name="Strangers">Hosts at addresses of its Nodes that are no longer nodes of it.</param>
+internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyList<Host> Strangers)
+{
+    public FoundNode First => Nodes[0];
+
+    public IEnumerable<FoundNode> Masters => Nodes.Where(n => n.IsMaster);
+
+    public bool ApiResponds => Masters.Any(m => m["api"] is not null);
+
+    /// <summary>The addresses of all Nodes. Without the API, they come from files, and can include some that have left.</summary>
+    public IReadOnlyList<string> Peers =>
+        [
+            .. Masters
+                .Where(m => !ApiResponds || m["api"] is not null)
+                .SelectMany(m => m.Values["peer"])
+                .Where(Ipv4Networks.IsIPv4)
+                .Distinct()
+                .Order(StringComparer.Ordinal),
+        ];
+
+    /// <summary>Those whose hosts were not read.</summary>
+    public IReadOnlyList<string> Missing =>
+        [.. Peers.Except(Nodes.Select(n => n.Host).Concat(Strangers).SelectMany(FoundNode.AddressesOf))];
+
+    public IReadOnlyList<ClusterMember> Members
+    {
+        get
+        {
+            var peers = Peers.ToHashSet();
+            return [.. Nodes.Select(n => n.AsMember(peers))];
+        }
+    }
+
+    public IReadOnlyList<NodeCertificate> Certificates =>
+        [.. Nodes.SelectMany(n => n.Certificates, (node, certificate) => certificate with { HostName = node.Name })];
+
+    public string Maker => All("maker").FirstOrDefault("kubeadm");
+
+    /// <summary>The version of the first master's API server, or null if its image does not tell it.</summary>
+    public KubernetesVersion? Version => KubernetesVersion.TryParse(First["version"], out var version) ? version : null;
+
+    public int? Port => ushort.TryParse(First["port"], CultureInfo.InvariantCulture, out var port) && port > 0 ? port : null;
+
+    /// <summary>The server in the administrator's kubeconfig, or null if that is no IPv4 address or DNS name.</summary>
+    public Uri? Endpoint =>
+        Uri.TryCreate(First["endpoint"], UriKind.Absolute, out var url) && (Ipv4Networks.IsIPv4(url.Host) || DnsName.IsServer(url.Host))
+            ? url
+            : null;
+
+    /// <summary>True if clients know the cluster by a master's own address, as they do without <c>controlPlaneEndpoint</c>.</summary>
+    public bool EndpointIsMaster => Masters.Any(m => m["master"] == Endpoint?.Host);
+
+    /// <summary>The CA that expires first, or null. During a rotation, a file also has the previous one, which does not count.</summary>
+    public static NodeCertificate? FirstAuthorityToEnd(IEnumerable<NodeCertificate> certificates) =>
+        certificates
+            .Where(c => c.File.EndsWith("ca.crt", StringComparison.Ordinal))
+            .GroupBy(c => (c.HostId, c.File), (_, file) => file.MaxBy(c => c.Ends)!)
+            .MinBy(c => c.Ends);
+
+    /// <summary>The distinct values of a key on all nodes.</summary>
+    public IReadOnlyList<string> All(string key) => [.. Nodes.SelectMany(n => n.Values[key]).Distinct()];
+
+    /// <summary>The names of the nodes that meet a condition.</summary>
+    public IReadOnlyList<string> Where(Func<FoundNode, bool> condition) => [.. Nodes.Where(condition).Select(n => n.Name)];
+
+    /// <summary>Needs a cluster without <see cref="AdoptionObstacles"/>, which check every value that reaches a script.</summary>
+    public ClusterSpec Spec(string name) =>
+        new()
+        {
+            Name = name,
+            Adopted = new(Maker, FormattableString.Invariant($"{Endpoint!.Host}:{Endpoint.Port}")),
+            PackageId = Guid.Empty,
+            CniManifest = "",
+            Version = Version!,
+            Members = Members,
+            Runtime = First.Runtime!.Value,
+            CgroupDriver = First["cgroup-driver"] == "systemd" ? CgroupDriver.Systemd : CgroupDriver.Cgroupfs,
+            // The panel verifies API servers by this name, which kubeadm puts into all their certificates.
+            ApiServerName = "kubernetes",
+            ApiServerPort = Port!.Value,
+            VirtualIp = All("virtual-ip").FirstOrDefault(Ipv4Networks.IsIPv4, ""),
+            // Kubeconfigs can use it. lvscare's name resolves only on the nodes.
+            ExtraSans = !EndpointIsMaster && Endpoint.Port == Port && !All("balancer").Contains("lvscare") ? [Endpoint.Host] : [],
+            PodSubnet = First["pods"] ?? "",
+            ServiceSubnet = First["services"]!,
+            DnsDomain = First["domain"]!,
+            WithoutKubeProxy = !All("pod").Contains("kube-proxy"),
+            WithoutCoreDns = !All("pod").Contains("coredns"),
+        };
+}
