@@ -114,7 +114,7 @@ internal sealed class AdoptCommand(ClientCommands commands)
         );
         List<JoiningAnswer> joining = [.. (await FindAsync()).Zip(wanted, (id, host) => new JoiningAnswer(host.Address, id, null, user))];
         await commands.Hosts.PrepareAsync(session, file, new DiffAnswer(name, false, [], joining, [], []));
-        return [.. (await FindAsync()).Select(id => $"{id}")];
+        return [.. (await FindAsync()).Select(id => $"{id ?? throw new CommandException("Name the hosts by their addresses.")}")];
 
         async Task<IEnumerable<Guid?>> FindAsync()
         {
