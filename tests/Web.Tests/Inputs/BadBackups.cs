@@ -60,7 +60,7 @@ internal static class BadBackups
             .. Each(Import, "file", "null", "'../master.key'", "'/etc/passwd'", "'.hidden'"),
             .. Each(Import, "recoveryKey", "null", "'canary'"),
             .. Each(ApiRequest.Post("/clusters/{prod}/restore?dryRun=true"), "backup", "null", "'{package}'"),
-            .. Each(ApiRequest.Post("/adoptions"), "name", "null", "'Old cluster'"),
+            .. Each(ApiRequest.Post("/adoptions"), "name", "''", "'Old cluster'"),
             .. Each(ApiRequest.Post("/adoptions?dryRun=true"), "hosts", "null", "[]", "[null]", "['nowhere']"),
             .. Each(ApiRequest.Post("/adoptions/hosts"), "hostId", "null", "'{package}'"),
             .. Each(ApiRequest.Post("/backups/recovery-key/test"), "recoveryKey", "''", "'a canary'"),
