@@ -96,6 +96,18 @@ public sealed class CommandLineTests : IDisposable
         Assert.Equal("a.db", Assert.Single(_commands).Argument);
     }
 
+    [Fact]
+    public async Task Commands_All_AreKnownToTheScriptOfAnInstalledPanel()
+    {
+        var script = await File.ReadAllLinesAsync(Path.Combine(SourceTree.Root(), "build/package/clusterpanel"), CancellationToken.None);
+        var known = script.SelectMany(line => line.Split(')')[0].Split('|', StringSplitOptions.TrimEntries));
+
+        var commands = (await RunAsync("completion", "--line", "clusterpanel ")).Text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
+        Assert.Contains("init", commands);
+        Assert.Empty(commands.Except(known));
+    }
+
     private async Task<(int Code, string Text)> RunAsync(params string[] args)
     {
         await using var text = new StringWriter();
