@@ -63,6 +63,10 @@ public sealed record ClusterSpec : ClusterSettings
     /// <param name="hostId">The host.</param>
     public bool IsNotCleaned(Guid hostId) => NotCleaned.Any(m => m.HostId == hostId);
 
+    /// <summary>True for a member that reaches the masters through the panel's load balancer.</summary>
+    /// <param name="member">The member.</param>
+    public bool HasLoadBalancer(ClusterMember member) => member.Role == NodeRole.Worker && Adopted is null;
+
     /// <summary>TCP port of the API server on masters and on the virtual IP.</summary>
     public int ApiServerPort { get; init; } = DefaultApiServerPort;
 

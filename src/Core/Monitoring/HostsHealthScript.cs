@@ -22,7 +22,7 @@ internal static class HostsHealthScript
             (
                 "OF_ITS_ROLE",
                 member.Role == NodeRole.ControlPlane ? ApiServer
-                : HasBalancer(spec, member) ? LoadBalancer
+                : spec.HasLoadBalancer(member) ? LoadBalancer
                 : ""
             ),
             ("CAUSES", NodeCauses.Script(spec, member)),
@@ -71,7 +71,7 @@ internal static class HostsHealthScript
 
     private static NodeReading ParseNode(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
     {
-        var noBalancer = HasBalancer(spec, member) ? new BalancerState(member, "", []) : null;
+        var noBalancer = spec.HasLoadBalancer(member) ? new BalancerState(member, "", []) : null;
         if (lines["disk"].Any() && spec.DataDirectory is { } directory)
         {
             var (what, faults) = lines["disk"].Contains("missing")
@@ -112,7 +112,7 @@ internal static class HostsHealthScript
             drift.Add(MonitoringMessages.PodLogsForbidden);
         }
 
-        if (!HasBalancer(spec, member))
+        if (!spec.HasLoadBalancer(member))
         {
             return new(new NodeDrift(member, drift), null);
         }
@@ -160,13 +160,11 @@ internal static class HostsHealthScript
         return new(new NodeDrift(member, drift), balancer) { HasList = true };
     }
 
-    private static bool HasBalancer(ClusterSpec spec, ClusterMember member) => member.Role == NodeRole.Worker && spec.Adopted is null;
-
     private static string[] Units(ClusterSpec spec, ClusterMember member) =>
         [
             $"{ContainerRuntimes.Of(spec).Unit}.service",
             "kubelet.service",
             .. spec.Adopted is null ? [HostsFile.PathUnit] : Array.Empty<string>(),
-            .. HasBalancer(spec, member) ? [ApiLoadBalancer.Unit] : Array.Empty<string>(),
+            .. spec.HasLoadBalancer(member) ? [ApiLoadBalancer.Unit] : Array.Empty<string>(),
         ];
 }

@@ -37,7 +37,7 @@ internal static class AdoptionFindings
         );
         yield return (AdoptionMessages.PodNetwork, List([.. first.Values["network"].Take(1), .. first.Values["pods"]]));
         yield return ("Service CIDR", List(cluster.All("services")));
-        if (FirstToEnd(cluster) is { } leaf && FoundCluster.FirstAuthorityToEnd(cluster.Certificates) is { } authority)
+        if (FirstToEnd(cluster) is { } leaf && CertificateFindings.FirstAuthorityToEnd(cluster.Certificates) is { } authority)
         {
             yield return (AdoptionMessages.Certificates, AdoptionMessages.CertificatesEnd(leaf.Ends, authority.Ends));
         }
@@ -54,7 +54,7 @@ internal static class AdoptionFindings
             yield return AdoptionMessages.CertificateEnding(leaf, now);
         }
 
-        if (FoundCluster.FirstAuthorityToEnd(cluster.Certificates) is { } ca && ca.Ends > now && ca.Ends < now.AddYears(1))
+        if (CertificateFindings.FirstAuthorityToEnd(cluster.Certificates) is { } ca && ca.Ends > now && ca.Ends < now.AddYears(1))
         {
             yield return AdoptionMessages.EndWithAuthority(ca.File, ca.Ends);
         }

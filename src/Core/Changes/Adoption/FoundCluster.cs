@@ -61,13 +61,6 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
     /// <summary>True if clients know the cluster by a master's own address, as they do without <c>controlPlaneEndpoint</c>.</summary>
     public bool EndpointIsMaster => Masters.Any(m => m["master"] == Endpoint?.Host);
 
-    /// <summary>The CA that expires first, or null. During a rotation, a file also has the previous one, which does not count.</summary>
-    public static NodeCertificate? FirstAuthorityToEnd(IEnumerable<NodeCertificate> certificates) =>
-        certificates
-            .Where(c => c.File.EndsWith("ca.crt", StringComparison.Ordinal))
-            .GroupBy(c => (c.HostId, c.File), (_, file) => file.MaxBy(c => c.Ends)!)
-            .MinBy(c => c.Ends);
-
     /// <summary>The distinct values of a key on all nodes.</summary>
     public IReadOnlyList<string> All(string key) => [.. Nodes.SelectMany(n => n.Values[key]).Distinct()];
 

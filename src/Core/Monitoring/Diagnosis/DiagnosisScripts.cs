@@ -35,7 +35,7 @@ internal static class DiagnosisScripts
         ShellScript.Text("node-usage", ("UNITS", string.Join(' ', Units(spec, node))));
 
     private static IReadOnlyList<string> Units(ClusterSpec spec, ClusterMember node) =>
-        ["kubelet", ContainerRuntimes.Of(spec).Unit, .. node.Role == NodeRole.Worker && spec.Adopted is null ? WorkerUnits : []];
+        ["kubelet", ContainerRuntimes.Of(spec).Unit, .. spec.HasLoadBalancer(node) ? WorkerUnits : []];
 
     public static IReadOnlyList<string> Logs(ClusterSpec spec, ClusterMember node) =>
         [.. Units(spec, node), .. node.Role == NodeRole.ControlPlane ? StaticPods : []];

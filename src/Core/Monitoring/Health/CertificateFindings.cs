@@ -27,14 +27,15 @@ internal static class CertificateFindings
             return CauseMessages.ClockDiffers(odd.HostName, now + odd.ClockOffset, now);
         }
 
-        // During a rotation, the file also has the previous CA.
-        var authorities = files.Where(c => c.File.EndsWith("ca.crt", StringComparison.Ordinal) && c.RenewedAs is null);
-        return
-            authorities.GroupBy(c => (c.HostId, c.File)).Select(file => file.MaxBy(c => c.Ends)!).FirstOrDefault(c => c.Ends < now)
-                is { } ca
-            ? CauseMessages.AuthorityExpired(ca.HostName, ca.File, ca.Ends)
-            : null;
+        return FirstAuthorityToEnd(files) is { } ca && ca.Ends < now ? CauseMessages.AuthorityExpired(ca.HostName, ca.File, ca.Ends) : null;
     }
+
+    /// <summary>The CA that expires first, or null. During a rotation, a file also has the previous one, which does not count.</summary>
+    public static NodeCertificate? FirstAuthorityToEnd(IEnumerable<NodeCertificate> certificates) =>
+        certificates
+            .Where(c => c.File.EndsWith("ca.crt", StringComparison.Ordinal) && c.RenewedAs is null)
+            .GroupBy(c => (c.HostId, c.File), (_, file) => file.MaxBy(c => c.Ends)!)
+            .MinBy(c => c.Ends);
 
     /// <summary>Puts the finding about certificates before those that it explains, which then offer no remedy that would fail.</summary>
     public static List<HealthFinding> AsCause(List<HealthFinding> findings, ClusterSpec spec, ClusterView view, DateTimeOffset now)
