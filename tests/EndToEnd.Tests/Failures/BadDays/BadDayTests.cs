@@ -41,10 +41,11 @@ public sealed class BadDayTests
             });
         }
 
+        // Before the changes of addresses, because a lab host gets its first address again when it restarts.
+        await TryAsync("expired certificates", () => ExpireAsync(scenario, doctor, 5, restarts: ["h1", "h2", "h3"]));
         await TryAsync("kubernetes/kubeadm#338 on a worker", () => MoveAsync(hosts[4], "Remove"));
         await TryAsync("kubernetes/kubeadm#338 on a master", () => MoveAsync(hosts[2], "Replace"));
         await TryAsync("a worker that is Ready", async () => Assert.Equal(0, (await doctor.RunAsync("rebuild", "h4", "--yes")).Code));
-        await TryAsync("expired certificates", () => ExpireAsync(scenario, doctor, 5, restarts: ["h1", "h2", "h3"]));
         Assert.True(mismatches.Count == 0, string.Join("\n\n", mismatches));
 
         Task OnAsync(BadDay day, string script) => Task.WhenAll(day.Hosts.Split(' ').Select(h => lab.RunAsync(h, script)));
