@@ -115,4 +115,6 @@ internal static class BuilderMessages
     public static Message ServerUnreachable(string host, string reason) => Texts.Get([host, reason]);
 
     public static Message ServerSilent(string host, double seconds) => Texts.Get([host, seconds]);
+
+    public static Message PatchTooOld(string version) => Texts.Get([version]);
 }

@@ -29,6 +29,16 @@ public sealed class ImageTagTests : BuildBench
     }
 
     [Theory]
+    [InlineData(24, "3.26.5", "0.6.4")]
+    [InlineData(27, "3.28.5", "0.7.2")]
+    public void Versions_OldKubernetes_AreThoseThatSupportIt(int minor, string calico, string metricsServer)
+    {
+        var versions = Upstream.Versions(minor, []);
+
+        Assert.Equal((calico, metricsServer, $"1.{minor}.0"), (versions["calico"], versions["metrics-server"], versions["crictl"]));
+    }
+
+    [Theory]
     [InlineData("")]
     [InlineData("34: \"3.6.5-0\",\ncurrentMinor(): \"3.6.6-0\",")]
     [InlineData("34: \"3.6.5-0\",\n35: NewestEtcd,")]

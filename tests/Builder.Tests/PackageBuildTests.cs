@@ -169,7 +169,8 @@ public sealed class PackageBuildTests : BuildBench
     }
 
     [Theory]
-    [InlineData("version", "1.27")]
+    [InlineData("version", "1.23")]
+    [InlineData("version", "1.24.8")]
     [InlineData("version", "latest")]
     [InlineData("version", "１.３４")]
     [InlineData("arch", "riscv64")]

@@ -108,6 +108,13 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
     private static (int Minor, KubernetesVersion? Patch) Version(string text)
     {
         var isMinor = text.Count(c => c == '.') == 1;
+
+        // Their kubeadm has another default registry, and so wants another name for the image of CoreDNS.
+        if (KubernetesVersion.TryParse(text, out var patch) && patch is { Major: 1, Minor: 24, Patch: < 9 })
+        {
+            throw new InvalidInputException("version", BuilderMessages.PatchTooOld(patch.ToString()));
+        }
+
         return
             Ascii.IsValid(text)
             && KubernetesVersion.TryParse(isMinor ? $"{text}.0" : text, out var version)

@@ -118,14 +118,16 @@ internal static partial class Upstream
                 >= 32 => "3.31.7",
                 31 => "3.30.7",
                 >= 29 => "3.29.7",
-                _ => "3.28.5",
+                >= 27 => "3.28.5",
+                _ => "3.26.5",
             },
             [BuildRequest.LocalPath] = "0.0.37",
             [BuildRequest.MetricsServer] = minor switch
             {
                 >= 34 => "0.9.0",
                 >= 31 => "0.8.1",
-                _ => "0.7.2",
+                >= 27 => "0.7.2",
+                _ => "0.6.4",
             },
         };
         string[] names = [.. versions.Keys, .. KubeadmImages.Names];

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Builds;
 public sealed record BuildOrder(string Version)
 {
     /// <summary>The oldest minor version that can be built.</summary>
-    public const int OldestMinor = 28;
+    public const int OldestMinor = 24;
 
     /// <summary><c>amd64</c> or <c>arm64</c>. Null for that of <see cref="BasedOn"/>, or else of most hosts.</summary>
     public string? Architecture { get; init; }

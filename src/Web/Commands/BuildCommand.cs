@@ -16,7 +16,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
     private readonly Option<string> _version = New<string>(
         "--version",
         "VERSION",
-        "Kubernetes 1.28 or later: 1.34.3, or 1.34 for its newest patch"
+        "Kubernetes 1.24 or later: 1.34.3, or 1.34 for its newest patch"
     );
     private readonly Option<string> _arch = New("--arch", "amd64|arm64", "The hosts' architecture", "amd64");
     private readonly Option<string> _network = New(

@@ -14,10 +14,12 @@ public sealed class BuiltPackageTests
         skopeo copy -q docker-archive:kube/images/images.tar:lab.local/hostgw:1.0 dir:copy
         """;
 
-    [Fact]
-    public async Task Build_FromNginxAndARegistry_MakesAClusterWhosePodsRun()
+    [Theory]
+    [InlineData("1.25")]
+    [InlineData("1.34", "--containerd-2")]
+    public async Task Build_FromNginxAndARegistry_MakesAClusterWhosePodsRun(string version, params string[] options)
     {
-        await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34", "--containerd-2"));
+        await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync(version, options));
         var folder = upstream.Folder;
         var package = await PanelProcess.RunCommandAsync([
             "package",

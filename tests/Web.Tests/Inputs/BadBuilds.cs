@@ -9,7 +9,7 @@ internal static class BadBuilds
     public static IEnumerable<BadInput> Rows() =>
         [
             .. Nasty.Hidden.In(Build, "version", "build's version"),
-            .. Each(Build, "version", "null", "1.34", "'1.27'", "'latest'", "'1.34/../x'", "'2.30.0'"),
+            .. Each(Build, "version", "null", "1.34", "'1.23'", "'latest'", "'1.34/../x'", "'2.30.0'"),
             .. Each(Build, "architecture", "''", "'riscv64'"),
             .. Each(Build, "basedOn", "'11111111-1111-1111-1111-111111111111'"),
             .. Each(Build, "podNetwork", "'cilium'", "'/etc/passwd'"),

@@ -1,7 +1,7 @@
 namespace ClusterPanel.Web.Api.Contracts;
 
 /// <summary>A package to build.</summary>
-/// <param name="Version">Kubernetes 1.28 or later: a patch such as 1.34.3, or 1.34 for its newest patch.</param>
+/// <param name="Version">Kubernetes 1.24 or later: a patch such as 1.34.3, or 1.34 for its newest patch.</param>
 /// <param name="Architecture">amd64 or arm64. Default: that of basedOn, or else of most hosts.</param>
 /// <param name="BasedOn">ID of a package whose pod network, add-ons, additional images and programs the new one gets too.</param>
 /// <param name="PodNetwork">calico, flannel or none. Default: that of basedOn, or else calico.</param>
