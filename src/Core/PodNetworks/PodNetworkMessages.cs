@@ -54,4 +54,8 @@ internal static class PodNetworkMessages
     public static Message TokenExpires => Texts.Get();
 
     public static Message PluginsMissing(PodNetworkManifest manifest) => Texts.Get([manifest.Network]);
+
+    public static Message UsesRemovedApi(string network, string api, int minor, string first) => Texts.Get([network, api, minor, first]);
+
+    public static Message SupportUnknown(int minor) => Texts.Get([minor]);
 }

@@ -26,6 +26,8 @@ internal sealed record RunningPodNetwork(IReadOnlyList<string> Images, bool Keep
     }
 
     /// <summary>The images that new nodes do not get from the package. Users who install their own network also provide these.</summary>
-    public IReadOnlyList<string> MissingIn(PlanInput input) =>
-        input.Spec.HasOwnNetwork ? [] : [.. Images.ExceptBy(input.Package.Manifest.Images.Select(ImageName.Full), ImageName.Full)];
+    public IReadOnlyList<string> MissingIn(PlanInput input) => input.Spec.HasOwnNetwork ? [] : NotIn(input.Package.Manifest);
+
+    public IReadOnlyList<string> NotIn(PackageManifest package) =>
+        [.. Images.ExceptBy(package.Images.Select(ImageName.Full), ImageName.Full)];
 }

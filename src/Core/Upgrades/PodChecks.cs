@@ -62,16 +62,30 @@ internal static class PodChecks
                 .Affects(objects.Take(ShownItems).Select(w => $"{w[1]} {w[2].TrimStart('/')} ({w[0]})"));
     }
 
-    /// <summary>The pod network keeps working, also on new nodes. Only a warning, because hosts may have a registry.</summary>
+    /// <summary>The pod network keeps working, also on new nodes. Missing images are only a warning: hosts may have a registry.</summary>
     public static Finding OfNetwork(PlanInput input, RunningPodNetwork network)
     {
-        var missing = network.MissingIn(input);
-        var images = missing.Count > 0 ? PodNetworkMessages.ImagesMissing : null;
-        var token = network.KeepsFirstToken && Calico.TokensExpireIn(input.Spec.Version) ? PodNetworkMessages.TokenExpires : null;
-        var found = UpgradeChecks.PodNetwork.Found(UpgradesMessages.NetworkImages(missing.Count));
-        return (images ?? token) is null
-            ? found
-            : found.Warns(Message.Join(" ", new[] { images, token }.OfType<Message>())).Affects(missing);
+        var (version, missing, support) = (input.Spec.Version, network.MissingIn(input), NetworkSupport.Of(network.Images));
+        var failure = support?.WhyItFailsOn(version);
+
+        // Whoever has made the package has chosen its network for this version.
+        var isKnown = failure is not null || support?.IsTestedOn(version) == true || network.NotIn(input.Package.Manifest).Count == 0;
+        Message?[] texts =
+        [
+            failure,
+            isKnown ? null : PodNetworkMessages.SupportUnknown(version.Minor),
+            missing.Count > 0 ? PodNetworkMessages.ImagesMissing : null,
+            network.KeepsFirstToken && Calico.TokensExpireIn(version) ? PodNetworkMessages.TokenExpires : null,
+        ];
+        var found = UpgradeChecks.PodNetwork.Found(
+            support is null ? UpgradesMessages.NetworkImages(missing.Count) : $"{support.Name} {support.Version}"
+        );
+        return texts.OfType<Message>().ToList() is [_, ..] advice
+            ? found.FailsOrWarns(failure is not null, Message.Join(" ", advice)).Affects(missing) with
+            {
+                Risks = failure is null ? [] : [new($"pod-network:{support!.Name.ToLowerInvariant()}", failure)],
+            }
+            : found;
     }
 
     private static IReadOnlyList<string[]> Lines(string output) =>

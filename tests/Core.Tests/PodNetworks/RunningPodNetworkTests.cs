@@ -29,7 +29,7 @@ public sealed class RunningPodNetworkTests
     [Theory]
     [InlineData("v1.20.7", "image calico/node:v3.19.1\ntoken copied\n", null)]
     [InlineData("v1.21.2", "image calico/node:v3.19.1\ntoken copied\n", "PodNetwork.TokenExpires")]
-    [InlineData("v1.21.2", "image calico/node:v3.8.2\n", "PodNetwork.ImagesMissing")]
+    [InlineData("v1.21.2", "image calico/node:v3.20.6\n", "PodNetwork.ImagesMissing")]
     public void Check_NetworkWouldFailLater_IsAWarning(string version, string output, string? fix)
     {
         var package = Samples.OtherPackage(version, m => m with { Images = ["docker.io/calico/node:v3.19.1"] });
@@ -37,5 +37,25 @@ public sealed class RunningPodNetworkTests
         var found = PodChecks.OfNetwork(new PlanInput(Samples.ClusterId, Samples.Spec(version), package), RunningPodNetwork.Parse(output));
 
         Assert.Equal((false, fix), (found.Blocks, found.Fix?.Code));
+    }
+
+    [Theory]
+    [InlineData("v1.22.17", "calico/node:v3.8.2", "pod-network:calico", "apiextensions.k8s.io/v1beta1.*Calico 3.15 or later")]
+    [InlineData("v1.25.3", "mirror.example/calico-node:v3.8.2", "pod-network:calico", "policy/v1beta1.*Calico 3.23 or later")]
+    [InlineData("v1.22.17", "quay.io/coreos/flannel:v0.11.0-amd64", "pod-network:flannel", "Flannel 0.11 uses rbac")]
+    [InlineData("v1.25.3", "rancher/mirrored-flannelcni-flannel:v0.17.0", "pod-network:flannel", "Flannel 0.18 or later")]
+    [InlineData("v1.21.2", "calico/node:v3.8.2", null, "does not know whether .* 1.21")]
+    [InlineData("v1.29.4", "calico/node:v3.26.5", null, "does not know")]
+    [InlineData("v1.29.4", "quay.io/cilium/cilium:v1.15.0", null, "does not know")]
+    [InlineData("v1.28.4", "calico/node:v3.26.5", null, "^$")]
+    public void Check_OwnersNetwork_IsARiskIfItIsKnownToFailAndAWarningIfUnknown(string version, string image, string? risk, string fix)
+    {
+        var spec = Samples.Spec(version) with { CniManifest = ClusterSpec.OwnNetwork };
+
+        var found = PodChecks.OfNetwork(new(Samples.ClusterId, spec, Samples.Package(version)), new([image], KeepsFirstToken: false));
+
+        Assert.Equal((risk is not null, risk), (found.Blocks, found.Risks.SingleOrDefault()?.Name));
+        Assert.Matches(fix, found.Fix?.English ?? "");
+        Assert.False(found.Accepting([risk ?? ""]).Blocks);
     }
 }
