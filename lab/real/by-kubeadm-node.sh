@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # The part of by-kubeadm that runs on each host: the runtime, images, programs and kubelet's unit. Its argument is the layout.
+# The image of the pod network gets a name that no package has.
 cd /root/kube || exit
 if [ "$1" = sealos3 ]; then
   tar -C /usr/bin --strip-components 1 -xzf docker/docker.tgz
@@ -16,11 +17,13 @@ if [ "$1" = sealos3 ]; then
   systemctl enable -q kubelet
   systemctl enable -q --now docker
   docker load -q -i images/images.tar > /dev/null < /dev/null
+  docker tag lab.local/hostgw:1.0 lab.local/own-network:1.0
   exit
 fi
 
 PAUSE=$(bin/kubeadm config images list --kubernetes-version "$(bin/kubeadm version -o short)" 2> /dev/null | grep /pause:)
 PAUSE=$PAUSE bash shell/init.sh < /dev/null
+ctr -n k8s.io images tag lab.local/hostgw:1.0 lab.local/own-network:1.0 > /dev/null
 if [ "$1" = plain ]; then
   mkdir -p deb/DEBIAN deb/usr/bin
   mv bin/kube{adm,ctl,let} deb/usr/bin/

@@ -146,7 +146,20 @@ internal static class Samples
         var plan = new PlanBuilder(input);
         IStep[] steps = [new KeepNodeName(), new RepairContainerd(), new AcceptPodPackets(), new SetEtcdDataAside()];
         Array.ForEach([.. steps, new RestartWithNewCertificates(), new AwaitControlPlane()], s => plan.Run(s).On(input.Spec.Members[0]));
-        plan.Run(new PassOnAdminKubeconfig()).On(input.Spec.Members[0]);
+        IStep[] ofAdopted =
+        [
+            new PassOnAdminKubeconfig(),
+            new RecordNode(),
+            new HoldSystemPackages(),
+            new StopLvscare(),
+            new TakeOverKubelet(),
+        ];
+        Array.ForEach([.. ofAdopted, new StoreEndpoint(), new AwaitKubeProxy(), new CopyImages()], s =>
+            plan.Run(s).On(input.Spec.Members[0])
+        );
+        var onContainerd = plan.For(Input());
+        IStep[] ofRuntimeChange = [new AddContainerd(), new CopyDockerImages(), new SwitchToContainerd()];
+        Array.ForEach(ofRuntimeChange, s => onContainerd.Run(s).On(input.Spec.Members[0]));
         var odd = input.Spec with
         {
             DataDirectory = "/data",

@@ -18,4 +18,7 @@ public enum BackupOrigin
 
     /// <summary>An administrator gave the panel its file, which never expires.</summary>
     Imported,
+
+    /// <summary>The take-over of an adopted cluster began with it.</summary>
+    BeforeTakeOver,
 }

@@ -287,4 +287,6 @@ internal static class ChangesMessages
         sentences.Any(s => s is not null) ? Message.Join("\n", sentences.OfType<Message>()) : null;
 
     public static Message ResumingDeployment => Texts.Get();
+
+    public static Message NodeNotSkippable(string node) => Texts.Get([node]);
 }

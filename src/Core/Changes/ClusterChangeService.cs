@@ -49,7 +49,8 @@ public sealed class ClusterChangeService
             health,
             edits,
             backups,
-            panel
+            panel,
+            new FoundClusterReader(health, hosts, clusters)
         );
     }
 
@@ -208,9 +209,8 @@ public sealed class ClusterChangeService
             : current is { CanRetry: true } ? ChangesMessages.StoppedDeploymentReplaced(current.Kind, cluster)
             : current is { Status: DeploymentStatus.Waiting } ? ChangesMessages.WaitingDeploymentOutdated(current.Kind, cluster)
             : null;
-        // Other labels make no new member.
         var added = plan
-            .Spec.Members.ExceptBy(cluster.Spec.Members.Select(m => m with { Labels = null }), m => m with { Labels = null })
+            .Spec.Members.ExceptBy(cluster.Spec.Members.Select(m => (m.HostId, m.Address)), m => (m.HostId, m.Address))
             .ToList();
         var inventory = added.Count > 0 ? await _hosts.ListAsync(cancellationToken) : [];
         var notice = added.Count > 0 ? KubernetesReleases.Notice(plan.Spec.Version) : null;
@@ -223,6 +223,7 @@ public sealed class ClusterChangeService
                 [
                     .. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.SelectMany(w => w?.Lines() ?? []),
                     .. PanelOnNode.Warnings(plan, _services.Panel.Server),
+                    .. EarlierEndpoint.Warnings(cluster.Spec, plan.Spec),
                 ],
                 ClaimedAddresses = MemberRules.ClaimedAddresses(added, inventory),
             }

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Changes;
@@ -143,7 +144,9 @@ public sealed class DeploymentService(
         if (!plan.MayBeSkipped(member, s => last.GetValueOrDefault(s.Key)?.Status == StepStatus.Succeeded))
         {
             throw new ConflictException(
-                plan.IsLeaving(member) ? ChangesMessages.EtcdMemberNotRemoved(member) : ChangesMessages.MasterNotSkippable(member)
+                member.Role == NodeRole.Worker ? ChangesMessages.NodeNotSkippable(member.HostName)
+                : plan.IsLeaving(member) ? ChangesMessages.EtcdMemberNotRemoved(member)
+                : ChangesMessages.MasterNotSkippable(member)
             );
         }
 

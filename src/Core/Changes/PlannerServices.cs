@@ -15,7 +15,8 @@ internal sealed record PlannerServices(
     HostsHealthService Health,
     EditWatch Edits,
     BackupVault Backups,
-    PanelIdentity Panel
+    PanelIdentity Panel,
+    FoundClusterReader Found
 )
 {
     public EncryptionGuard Encryption => new(Health, Secrets);

@@ -16,7 +16,7 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
     {
         cluster.ThrowUnlessReady();
         cluster.ThrowIfAdopted();
-        var running = await ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, cancellationToken), cancellationToken);
+        var running = await ReadConfigurationAsync(cluster, cancellationToken);
         if (running.ControlPlaneEndpoint != cluster.Spec.ControlPlaneEndpoint)
         {
             throw new ConflictException(ChangesMessages.ClusterRecreated(cluster, running.ControlPlaneEndpoint));
@@ -47,8 +47,12 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
             ? await ReadSpecAsync(cluster, stop)
             : cluster.Spec with
             {
-                Version = (await ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, stop), stop)).Version,
+                Version = (await ReadConfigurationAsync(cluster, stop)).Version,
             };
+
+    /// <summary>What kubeadm's ConfigMap says.</summary>
+    public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken stop) =>
+        ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, stop), stop);
 
     /// <summary>The current nodes.</summary>
     /// <exception cref="ConflictException">The cluster cannot be read.</exception>

@@ -78,4 +78,6 @@ internal static class ClusterFileMessages
     public static Message MastersMissing => Texts.Get();
 
     public static Message PoweredOffStays(string host) => Texts.Get([host]);
+
+    public static Message PackageWithDockerMissing(string version) => Texts.Get([version]);
 }

@@ -63,7 +63,12 @@ public sealed class Cluster
         Spec = Spec with { HasKeptMasters = spec.HasKeptMasters };
         // In an upgrade, new ones are kept edits by hand. It can stop at a moment when only its plan has them.
         Spec = neededPackageId is null ? Spec : Spec with { Patches = spec.Patches, Files = spec.Files };
-        if (spec.Members.Any(m => Spec.Members.All(o => o.HostId != m.HostId)))
+        if (Spec.Adopted is not null)
+        {
+            // A take-over finds the nodes that the owner has joined. The cluster stays an adopted one until all are taken over.
+            Spec = Spec with { Members = [.. Spec.Members.UnionBy(spec.Members, m => m.HostId)] };
+        }
+        else if (spec.Members.Any(m => Spec.Members.All(o => o.HostId != m.HostId)))
         {
             // Until kubeadm's ConfigMaps have the kept edits, they would look as if somebody had removed them.
             Spec = spec.WithLeavingOf(Spec) with { KubeadmConfiguration = Spec.KubeadmConfiguration };

@@ -96,9 +96,17 @@ public sealed record ClusterSpec : ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? KeptEdits { get; init; }
 
-    /// <summary>Null for a cluster that the panel has created.</summary>
+    /// <summary>Null for a cluster that the panel has created or taken over.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AdoptedCluster? Adopted { get; init; }
+
+    /// <summary>Null unless the panel has adopted the cluster, and then taken it over.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TakenOverCluster? TakenOver { get; init; }
+
+    /// <summary>The tool that has made the cluster, or null if the panel has.</summary>
+    [JsonIgnore]
+    public string? OtherMaker => Adopted?.Maker ?? TakenOver?.Maker;
 
     /// <summary>All secrets of the settings.</summary>
     public IEnumerable<ClusterSecret> Secrets() =>

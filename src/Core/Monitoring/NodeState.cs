@@ -26,6 +26,9 @@ public sealed record NodeState(
     /// <summary>The message of its Ready condition while that is not true, without secrets. Otherwise empty.</summary>
     public string WhyNotReady { get; init; } = "";
 
+    /// <summary>True if its kubelet reports containerd as its runtime.</summary>
+    public bool UsesContainerd { get; init; }
+
     /// <summary>Its other conditions.</summary>
     public NodeTroubles Troubles { get; init; }
 

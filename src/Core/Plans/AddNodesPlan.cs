@@ -22,7 +22,7 @@ public static class AddNodesPlan
         plan.Run(new ClaimHost()).On(added);
         plan.Then().Prepare(added);
         plan.StoreEdits(edits, added[0]);
-        plan.Then().CheckBeforeJoin(added);
+        plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
         plan.Then().Join(added, members);
         plan.FreeDisks(added);
         return plan.Build(PlanMessages.AddNodes(added, input.Spec));

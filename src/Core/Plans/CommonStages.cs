@@ -47,6 +47,17 @@ internal static class CommonStages
     public static void CheckBeforeJoin(this PlanBuilder plan, params IReadOnlyList<ClusterMember> nodes) =>
         plan.Run(new CheckSettings(), SettingsCheck.Join).On(plan.Input.Spec.KubeadmConfiguration is null ? nodes.Masters() : nodes);
 
+    /// <summary>One by one, because a master exports them. Without them, a node can still pull them from their registry.</summary>
+    public static PlanBuilder CopyImagesTo(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
+    {
+        plan.Run(new CopyImages()).On(hosts).OneByOne().Optional().When(plan.Input.Spec.TakenOver is not null);
+        return plan;
+    }
+
+    /// <summary>After <c>admin.conf</c> has changed. Root's kubeconfig on another tool's master can be one that its owner keeps.</summary>
+    public static StageBuilder UpdateKubectl(this PlanBuilder plan) =>
+        plan.Input.Spec.OtherMaker is null ? plan.Run(new ConfigureKubectl()) : plan.Run(new PassOnAdminKubeconfig()).OneByOne();
+
     /// <summary>One by one, because etcd accepts only one new member at a time.</summary>
     public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, string? after = null)
     {

@@ -35,7 +35,7 @@ public static class RebuildNodePlan
         plan.Prepare(node);
         plan.Run(new PutOwnerFilesBack()).On(node);
         plan.StoreEdits(edits, node);
-        plan.Then().CheckBeforeJoin(node);
+        plan.Then().CopyImagesTo(node).CheckBeforeJoin(node);
         plan.Then().Join([node], others);
         plan.FreeDisks([node]);
         return plan.Build(RepairMessages.Rebuild(old.NodeName, input.Spec.Name));

@@ -79,9 +79,6 @@ public static class RenewCertificatesPlan
         return plan.Build(PlanMessages.ChangeApiServerNames(input.Spec));
     }
 
-    private static StageBuilder UpdateKubectl(this PlanBuilder plan) =>
-        plan.Input.Spec.Adopted is null ? plan.Run(new ConfigureKubectl()) : plan.Run(new PassOnAdminKubeconfig()).OneByOne();
-
     // If clients would notice the restart of a component, the workers' load balancers skip that master in the meantime.
     private static void Renew(this PlanBuilder plan, List<ClusterMember> masters, CertificateRenewal renewal)
     {

@@ -51,7 +51,7 @@ public static class ReplaceMasterPlan
 
         plan.StoreEdits(edits, added);
         // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
-        plan.Then().CheckBeforeJoin(added);
+        plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
         if (order == ReplacedMaster.LeavesAfterPreparation)
         {
             plan.Then().For(without).Remove([old], drain);

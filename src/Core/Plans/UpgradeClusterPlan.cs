@@ -111,7 +111,7 @@ public static class UpgradeClusterPlan
         plan.CheckEdits(edits, workers, isUpgrade: true).Suffixed("-workers");
         plan.Run(new UpgradeNode(), drain).On(workers).AtOnce(wave.AtOnce).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
 
-        plan.Then().Run(new ConfigureKubectl()).On(masters);
+        plan.Then().UpdateKubectl().On(masters);
         plan.Run(new VerifyNode()).On(all);
         plan.Run(new UnpinOldImages()).On(all).When(ImagePins.ExistIn(input.Spec));
         plan.Run(new VerifyUpgrade()).On(masters);

@@ -79,7 +79,8 @@ public static partial class ClusterRequestRules
             errors.Add(new("serviceSubnet", PreflightMessages.ServiceSubnetTooLarge));
         }
 
-        CheckVirtualIp(settings.VirtualIp, pods, services, errors);
+        // Sealos's virtual IP lies in its Service CIDR.
+        CheckVirtualIp(settings.VirtualIp, pods, settings is ClusterSpec { TakenOver: not null } ? null : services, errors);
         CheckNames(settings, errors);
         return errors;
     }

@@ -34,6 +34,8 @@ internal sealed class Containerd : IContainerRuntime
     // Unlike ctr, crictl uses the mirrors in containerd's configuration.
     public string PullImage => "crictl pull";
 
+    public string ExportImages => "ctr -n k8s.io images export \"$file\"";
+
     public string RemoveImage => "ctr -n k8s.io images rm";
 
     public string RunProgram => "ctr -n k8s.io run --rm \"$image\" \"clusterpanel-$$\" \"$program\"";
@@ -95,11 +97,11 @@ internal sealed class Containerd : IContainerRuntime
         );
 
     public HostFix? Adapt(InstalledRuntime installed, CgroupDriver driver) =>
-        new(
-            ShellScript.Text("reconfigure-containerd", ("SYSTEMD_CGROUP", SystemdCgroup(driver))),
-            ShellScript.Text("restore-containerd-settings"),
-            RuntimeMessages.ReconfigureContainerd
-        );
+        new(Reconfigure(driver), ShellScript.Text("restore-containerd-settings"), RuntimeMessages.ReconfigureContainerd);
+
+    /// <summary>Adapts the settings of a containerd that the host has to kubelet, and keeps the previous ones.</summary>
+    public static string Reconfigure(CgroupDriver driver) =>
+        ShellScript.Text("reconfigure-containerd", ("SYSTEMD_CGROUP", SystemdCgroup(driver)));
 
     public HostFix? SetAside { get; } =
         new(ShellScript.Text("set-containerd-aside"), ShellScript.Text("return-containerd"), RuntimeMessages.ReplaceContainerd);
@@ -141,7 +143,7 @@ internal sealed class Containerd : IContainerRuntime
 
     private static string SystemdCgroup(CgroupDriver driver) => driver == CgroupDriver.Systemd ? "true" : "false";
 
-    private static string NameOf(CgroupDriver driver) => driver == CgroupDriver.Systemd ? Systemd : Cgroupfs;
+    public static string NameOf(CgroupDriver driver) => driver == CgroupDriver.Systemd ? Systemd : Cgroupfs;
 
     private static (int Oldest, int Newest) Usable(KubernetesRelease release) =>
         (Number(release.OldestContainerd), release.FirstUnusableContainerd is { } first ? Number(first) - 1 : int.MaxValue);

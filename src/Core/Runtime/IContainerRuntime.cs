@@ -86,6 +86,9 @@ internal interface IContainerRuntime
     /// <summary>A command that downloads the image whose name follows it.</summary>
     string PullImage { get; }
 
+    /// <summary>A command that writes the images whose names follow it into the archive <c>$file</c>.</summary>
+    string ExportImages { get; }
+
     /// <summary>A command that removes the image whose name follows it.</summary>
     string RemoveImage { get; }
 

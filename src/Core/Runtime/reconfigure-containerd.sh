@@ -1,4 +1,5 @@
 . cgroup-driver-function.sh
+. restart-runtime-function.sh
 file=/etc/containerd/config.toml
 before=/etc/containerd/before-clusterpanel
 if [ ! -d "$before" ]; then
@@ -10,4 +11,4 @@ fi
 . adapt-containerd.sh
 mv -f "$file.new" "$file"
 systemctl enable -q containerd
-systemctl restart containerd
+restart_runtime containerd

@@ -1,6 +1,7 @@
 . sandbox-image-function.sh
 . pause-image-function.sh
 . new-settings-function.sh
+. restart-runtime-function.sh
 pin() { ctr -n k8s.io images label "$1" io.cri-containerd.pinned=pinned >/dev/null; }
 file=/etc/containerd/config.toml
 # Others can need the settings of a containerd that the panel has neither installed nor reconfigured.
@@ -10,7 +11,7 @@ if { [ -e @MARK@ ] || [ -d /etc/containerd/before-clusterpanel ]; } && [ -e "$fi
   with_pause_image < "$file" > "$file.new"
   if cmp -s "$file.new" "$file"; then rm -f "$file.new"; else mv -f "$file.new" "$file"; fi
   # The last attempt may have ended between the change and the restart.
-  if has_new_settings; then systemctl restart containerd; fi
+  if has_new_settings; then restart_runtime containerd; fi
 fi
 # On a full disk, kubelet deletes unused images. Up to 1.28 it keeps the pause image that its flags name, later those that are pinned.
 pause=$(sandbox)

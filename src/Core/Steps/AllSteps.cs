@@ -101,5 +101,15 @@ public static class AllSteps
             new RestartKubelet(),
             new RenewPodAddresses(),
             new ReconcileRestored(),
+            new RecordNode(),
+            new HoldSystemPackages(),
+            new StopLvscare(),
+            new TakeOverKubelet(),
+            new StoreEndpoint(),
+            new AwaitKubeProxy(),
+            new CopyImages(),
+            new AddContainerd(),
+            new CopyDockerImages(),
+            new SwitchToContainerd(),
         ]);
 }

@@ -136,6 +136,7 @@ internal static class NodeStates
         )
         {
             Roles = Roles(labels),
+            UsesContainerd = node.Status?.NodeInfo?.ContainerRuntimeVersion?.StartsWith("containerd:", StringComparison.Ordinal) == true,
             WhyNotReady = ready?.Status == "True" ? "" : ApiText.Line(ready?.Message),
             Troubles = (node.Status?.Conditions ?? []).Where(c => c.Status == "True").Aggregate(NodeTroubles.None, (all, c) => all | Of(c)),
         };

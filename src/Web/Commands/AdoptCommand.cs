@@ -4,13 +4,27 @@ using ClusterPanel.Web.Api.Contracts;
 
 namespace ClusterPanel.Web.Commands;
 
-/// <summary><c>clusterpanel adopt</c>, for a cluster that another tool has made.</summary>
+/// <summary><c>clusterpanel adopt</c> and <c>take-over</c>, for a cluster that another tool has made.</summary>
 internal sealed class AdoptCommand(ClientCommands commands)
 {
     private readonly Flags _flags = commands.Flags;
     private readonly Option<string[]> _masters = Flags.New<string[]>("--master", "HOST", "A master [default: from ~/.sealos/config.yaml]");
     private readonly Option<string[]> _nodes = Flags.New<string[]>("--node", "HOST", "Workers that the panel does not find by itself");
     private readonly Option<bool> _dryRun = Flags.Switch("--dry-run", "Only print the report");
+    private readonly Option<string> _virtualIp = Flags.New<string>("--vip", "ADDRESS", "The workers' virtual IP [default: a free one]");
+
+    public Command CreateTakeOver() =>
+        commands.New(
+            "take-over",
+            "Take over an adopted cluster, so that every change works",
+            [_virtualIp, _flags.Cluster, .. _flags.OfChanges],
+            async session =>
+                await session.ChangeAsync(
+                    $"/clusters/{(await session.ClusterAsync()).Id}/take-over",
+                    new { virtualIp = session.Line.GetValue(_virtualIp) }
+                ),
+            "take-over --dry-run"
+        );
 
     public Command Create() =>
         commands.New(

@@ -53,6 +53,13 @@ internal sealed class ClusterCommands(ClientCommands commands)
                 "upgrade --version 1.34",
                 "upgrade --pkg-url kube1.34.3.tar.gz"
             ),
+            commands.New(
+                "change-runtime",
+                "Change the nodes from Docker to containerd",
+                [_flags.Package, _flags.DrainMinutes, _flags.Cluster, .. _flags.OfChanges],
+                ChangeRuntimeAsync,
+                "change-runtime --pkg-url kube1.20.0.tar.gz"
+            ),
         ];
 
     private async Task LogsAsync(Session session)
@@ -140,6 +147,14 @@ internal sealed class ClusterCommands(ClientCommands commands)
                 )
                 : new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id })
         );
+    }
+
+    private async Task ChangeRuntimeAsync(Session session)
+    {
+        var cluster = await session.ClusterAsync();
+        await new PackageSupply(session.Api).BringAsync(session.Line.GetValue(_flags.Package));
+        var body = new { accept = session.Accepted, drainMinutes = session.Line.GetValue(_flags.DrainMinutes) };
+        await session.ChangeAsync($"/clusters/{cluster.Id}/runtime", body);
     }
 
     private static Task<List<DeploymentAnswer>> DeploymentsAsync(Session session, ClusterAnswer cluster) =>

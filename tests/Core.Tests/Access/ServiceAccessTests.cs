@@ -122,6 +122,7 @@ public sealed class ServiceAccessTests
         ["DiagnosisService.ReadNodeLogAsync"] = Role.Operator,
         ["DiagnosisService.ReadPodLogAsync"] = Role.Operator,
         ["UpgradeService.TargetsAsync"] = Role.Operator,
+        ["UpgradeService.WayAsync"] = Role.Operator,
         ["UpgradeService.MissingAsync"] = Role.Operator,
         ["UpgradeService.CheckAsync"] = Role.Operator,
         ["BackupService.IsSetUpAsync"] = Role.Viewer,

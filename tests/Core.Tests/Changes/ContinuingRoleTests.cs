@@ -15,13 +15,13 @@ public sealed class ContinuingRoleTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public async Task ResumeRetryAndSkip_ByAnOperator_AreRefusedOnlyForARestore(DeploymentKind kind)
+    public async Task ResumeRetryAndSkip_ByAnOperator_AreRefusedOnlyForARestoreOrATakeOver(DeploymentKind kind)
     {
         var stop = TestContext.Current.CancellationToken;
         var (store, access) = (new FakeDeploymentStore(Time), new FakeAccess(Role.Operator));
         var deployment = Deployment.Queued(Samples.Cluster(), kind, "admin", Samples.Now, Samples.DeploymentId);
         store.Add(deployment, CreateClusterPlan.Build(Samples.Input()));
-        var service = Service(access, store);
+        var (service, isRefused) = (Service(access, store), kind is DeploymentKind.Restore or DeploymentKind.TakeOverCluster);
         Func<Task>[] requests =
         [
             () => service.RetryAsync(deployment.Id, null, stop),
@@ -33,10 +33,10 @@ public sealed class ContinuingRoleTests
         foreach (var request in requests)
         {
             store.Set(deployment.Id, DeploymentStatus.Canceled);
-            Assert.Equal(kind == DeploymentKind.Restore, await Record.ExceptionAsync(request) is AccessDeniedException);
+            Assert.Equal(isRefused, await Record.ExceptionAsync(request) is AccessDeniedException);
         }
 
-        Assert.Equal(kind == DeploymentKind.Restore, store.Requeued.Count == 0);
+        Assert.Equal(isRefused, store.Requeued.Count == 0);
         access.Role = Role.Administrator;
         await requests[0]();
         Assert.NotEmpty(store.Requeued);

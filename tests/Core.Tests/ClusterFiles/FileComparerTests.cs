@@ -201,7 +201,7 @@ public sealed class FileComparerTests
     [InlineData("backups:\n    cron: daily", "Line 6, spec.backups.cron: ")]
     [InlineData("ssh: {passwd: canary}", "Line 5, spec.ssh.passwd: A cluster file contains no secrets")]
     [InlineData("registries: [{host: a.example, user: u, passwordFrom: canary}]", "Line 5, spec.registries[0].passwordFrom: Write a value")]
-    [InlineData("files: [{path: /etc/kubernetes/files/a}]", "Line 5, spec.files[0].contentFrom: The panel has none stored")]
+    [InlineData("files: [{path: /etc/kubernetes/files/a}]", "Line 5, spec.files[0].contentFrom: The panel has not stored this secret")]
     [InlineData("version: 1.20\n  version: 1.21", "Line 6: ")]
     [InlineData("workers:\n\t- h4", "Line 6: ")]
     public async Task Compare_WrongFile_NamesLineFieldAndFix(string spec, string error)

@@ -44,6 +44,7 @@ internal static class ShellTexts
             ["probe-master"] = ProbeScript.Own(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
             ["health-worker"] = HostsHealthScript.Node(Samples.Spec() with { DataDirectory = "/data" }, Samples.Member(4, NodeRole.Worker)),
             ["found-node"] = Core.Changes.FoundNode.Script,
+            ["found-docker"] = Core.Changes.DockerNode.Script(Samples.Spec()),
             ["adopted-joined-at"] = ShellScript.Text("ca-written-at"),
             ["etcd-disk"] = EtcdDiskScript.For(null).Script,
             ["evidence"] = EvidenceScript.Text(TimeSpan.FromMinutes(5)),

@@ -13,6 +13,9 @@ public sealed class SimpleStepTests
             { "kubernetes-binaries", "h1", "binaries", "right", "install-binaries" },
             { "import-images", "h4", "images", "complete", "import" },
             { "kubectl", "h1", "configured", "right", "configure" },
+            { "hold-system-packages", "h1", "held", "right", "hold" },
+            { "stop-lvscare", "h1", "lvscare", "right", "stop-lvscare" },
+            { "take-over-kubelet", "h1", "kubelet", "right", "take-over-kubelet" },
             { "node-services", "h4", "services", "right", "start-services" },
         };
 

@@ -1,3 +1,7 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.EndToEnd.Faults;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -6,38 +10,89 @@ namespace ClusterPanel.EndToEnd.Tests;
 [Slow]
 public sealed class AdoptionTests
 {
-    // All but logs, and the data of running programs.
-    private const string Files = """
-        find / -xdev \( -path /var/log -o -path /var/lib/etcd -o -path /var/lib/containerd -o -path /var/lib/docker \
-          -o -path /var/lib/dockershim -o -path /var/lib/cni -o -path /var/lib/kubelet/pods -o -path /var/lib/systemd -o -path /tmp \
-          -o -path /etc/cni \) -prune -o -type f -printf '%p %s %T@\n' | sort
-        """;
-
-    private const string Layout = """
-        cat /etc/hosts; grep -h server: /etc/kubernetes/*.conf; ls /etc/systemd/system /etc/systemd/system/kubelet.service.d
-        cat /etc/kubernetes/manifests/* /var/lib/kubelet/config.yaml /var/lib/kubelet/kubeadm-flags.env 2> /dev/null | sha256sum
+    private const string NoKubernetes = """
+        ! ls -d /usr/bin/kube* /etc/kubernetes/pki /etc/kubernetes/*.conf /var/lib/etcd/member /root/.kube/config 2> /dev/null | grep . &&
+          ! dpkg -l kubelet | grep ^.i && ! pgrep kube && ! systemctl cat kubelet
         """;
 
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public Task OneMaster_WithExpiredCertificates_IsAdoptedRevivedAndRestored() =>
-        ReviveAsync("plain", 2, "Load balancing: +none: .*fewer than three masters.*apt-mark hold");
-
-    [Fact]
-    public Task Keepalived_WithExpiredCertificates_IsAdoptedRevivedAndRestored() =>
-        ReviveAsync("keepalived", 4, @"API endpoint: +https://[0-9.]+\.200:8443\nLoad balancing: +haproxy, keepalived");
-
-    [Fact]
-    public async Task Sealos3_InTheBrowser_IsAdoptedRenewedRestoredAndRemoved()
+    public async Task OneMaster_WithExpiredCertificates_IsRevivedTakenOverGrownAndUpgraded()
     {
-        await using var scenario = await Scenario.BeginAsync(2);
+        await using var scenario = await Scenario.BeginAsync(4, faults: []);
         using var api = await scenario.ApiAsync();
-        var lab = await CreateAsync(scenario, "sealos3", await RealPackage.WithDockerAsync("1.17"));
-        var master = await scenario.AddHostAsync("h1", await scenario.RootPasswordAsync());
+        var (lab, package) = (scenario.Lab, await RealPackage.OfAsync("1.33"));
+        var cluster = await ForeignCluster.CreateAsync(scenario, api, "plain", package, nodes: 2);
+        var layout = await cluster.ReadLayoutAsync();
+        await cluster.ReviveAsync("Load balancing: +none: .*fewer than three masters.*apt-mark hold");
+        Assert.Equal(layout, await cluster.ReadLayoutAsync());
+        Assert.Contains("was adopted", (await cluster.User.RunAsync("clean", "--all", "-f")).Output, StringComparison.Ordinal);
+
+        var id = cluster.User.Id;
+        await lab.RunAsync("h1", "echo mine > /etc/kubernetes/notes.txt");
+        await cluster.TakeOverAsync(() => TakeOverWithFaultsAsync(scenario, id));
+        await lab.RunAsync("h2", "dpkg --get-selections kubelet | grep hold");
+
+        var login = await scenario.RootPasswordAsync();
+        Host[] added = [await scenario.AddHostAsync("h3", login), await scenario.AddHostAsync("h4", login)];
+        await UpgradeLab.RegisterAsync(scenario, package);
+        await scenario.DoAsync(new AddNodes(id, [.. added.Select(h => h.Id)], []), ForeignCluster.Limit);
+        await lab.RunAsync("h3", "pgrep -a kube-apiserver | grep -e --event-ttl=2h");
+
+        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
+        await scenario.DoAsync(new UpgradeCluster(id, [next.Id]), ForeignCluster.Limit);
+        await lab.RunAsync("h1", $"{Life.Kubectl} --tls-server-name old.example.org get --raw /version | grep v1.34");
+
+        var removal = await cluster.SucceedsAsync("clean", "--master", lab.Hosts[0].Address, "-f");
+        Assert.Contains("was the cluster's endpoint before the take-over", removal, StringComparison.Ordinal);
+        await lab.RunAsync("h1", $"{NoKubernetes} && grep mine /etc/kubernetes/notes.txt");
+        await cluster.HasSurvivedAsync("h3");
+        await cluster.User.IsHealthyAsync();
+    }
+
+    [Fact]
+    public async Task Keepalived_WithExpiredCertificates_IsRevivedAndTakenOverWithoutAFailedRequest()
+    {
+        const string Client = """
+            endpoint=$(sed -n 's/.*server: //p' /etc/kubernetes/kubelet.conf)
+            systemd-run -q --unit client -p StandardOutput=file:/root/answers sh -c "while sleep 0.2; do
+              curl -s -m 5 -o /dev/null -w '%{http_code}\n' --cacert /etc/kubernetes/pki/ca.crt $endpoint/version; done"
+            """;
+        await using var scenario = await Scenario.BeginAsync(4);
+        using var api = await scenario.ApiAsync();
+        var cluster = await ForeignCluster.CreateAsync(scenario, api, "keepalived", await RealPackage.OfAsync("1.33"), nodes: 4);
+        var layout = await cluster.ReadLayoutAsync();
+        await cluster.ReviveAsync(@"API endpoint: +https://[0-9.]+\.200:8443\nLoad balancing: +haproxy, keepalived");
+        Assert.Equal(layout, await cluster.ReadLayoutAsync());
+
+        await scenario.Lab.RunAsync("h4", Client);
+        await cluster.TakeOverAsync(() => cluster.SucceedsAsync("take-over", "--yes"));
+        var answers = await scenario.Lab.RunAsync("h4", "systemctl stop client; sort /root/answers | uniq -c");
+        await cluster.User.NoteAsync(answers);
+        Assert.Matches(@"^ *\d{3,} 200\n$", answers);
+
+        // The backup is from before the take-over.
+        await cluster.IsRestoredAsync();
+        await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.33"));
+        await cluster.SucceedsAsync("rebuild", "h4", "--yes");
+        await cluster.HasSurvivedAsync();
+        var removal = await cluster.SucceedsAsync("clean", "--master", scenario.Lab.Hosts[2].Address, "--dry-run");
+        Assert.Contains("set up haproxy, keepalived", removal, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Sealos3_InTheBrowser_IsAdoptedTakenOverGrownAndUpgraded()
+    {
+        await using var scenario = await Scenario.BeginAsync(3);
+        using var api = await scenario.ApiAsync();
+        var (lab, package) = (scenario.Lab, await RealPackage.WithDockerAsync("1.17"));
+        var cluster = await ForeignCluster.CreateAsync(scenario, api, "sealos3", package, nodes: 2);
+        var login = await scenario.RootPasswordAsync();
+        var master = await scenario.AddHostAsync("h1", login);
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
-        var (page, found, files) = (browser.Page, await OnAllAsync(lab, Layout), await OnAllAsync(lab, Files));
+        var (page, layout, files) = (browser.Page, await cluster.ReadLayoutAsync(), await cluster.ReadFilesAsync());
 
         await page.GotoAsync("/clusters");
         await browser.Link("Adopt a cluster").ClickAsync();
@@ -57,92 +112,57 @@ public sealed class AdoptionTests
         await browser.Button("Adopt cluster").ClickAsync();
         await page.GetByText("Adopted from Sealos 3").WaitForAsync();
 
-        var doctor = await DoctorAsync(scenario, api);
-        await doctor.IsHealthyAsync();
-        await AreUnchangedAsync(lab, files);
+        await cluster.IsAdoptedAsync(files);
+        await cluster.User.IsHealthyAsync();
         await browser.ShootAsync("adopt-cluster", whole: true);
-        Assert.Contains("does not replace a CA", await SucceedsAsync(doctor, "renew", "--yes"), StringComparison.Ordinal);
-        await IsRestoredAsync(scenario, doctor);
-        await lab.RunAsync("h2", "kubectl --kubeconfig /dev/stdin get secret kept", await SucceedsAsync(doctor, "kubeconfig"));
-        Assert.Equal(found, await OnAllAsync(lab, Layout));
+
+        Assert.Contains("does not replace a CA", await cluster.SucceedsAsync("renew", "--yes"), StringComparison.Ordinal);
+        await cluster.SucceedsAsync("backups", "create");
+        await cluster.IsRestoredAsync();
+        await lab.RunAsync("h2", "kubectl --kubeconfig /dev/stdin get secret kept", await cluster.SucceedsAsync("kubeconfig"));
+        Assert.Equal(layout, await cluster.ReadLayoutAsync());
+
+        await cluster.TakeOverAsync(async () =>
+        {
+            await browser.Link("Take over cluster").ClickAsync();
+            await page.GetByText("TTLAfterFinished").First.WaitForAsync(new() { Timeout = 120_000 });
+            await browser.ShootAsync("take-over-plan", whole: true);
+            await browser.Button("Take over cluster").ClickAsync();
+            await page.WaitForURLAsync("**/deployments/*", new() { Timeout = 120_000 });
+            var deployment = await scenario.Backend.Journal.FindAsync(Guid.Parse(page.Url.Split('/')[^1]), None);
+            await scenario.EndsAsync(deployment!, DeploymentStatus.Succeeded, ForeignCluster.Limit);
+            await browser.ShootAsync("take-over-done", whole: true);
+        });
         browser.AssertClean();
 
-        await scenario.Backend.Clusters.DeleteAsync(doctor.Id, None);
-        await lab.RunAsync("h1", $"{Life.Kubectl} wait --for condition=Ready nodes --all");
+        // The panel's load balancer would have overwritten the IPVS service for which this table stands.
+        await lab.RunAsync("h2", "! ls /etc/kubernetes/manifests | grep lvscare && nft delete table ip lvscare");
+        var id = cluster.User.Id;
+        await cluster.SucceedsAsync("join", "--node", (await scenario.AddHostAsync("h3", login)).Address, "--pkg-url", package, "--yes");
+        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.WithDockerAsync("1.18"));
+        await scenario.DoAsync(new UpgradeCluster(id, [next.Id]), ForeignCluster.Limit);
+        await lab.RunAsync("h1", "pgrep -a kube-apiserver | grep TTLAfterFinished=true");
+
+        await scenario.Backend.Clusters.DeleteAsync(id, None);
+        await cluster.HasSurvivedAsync();
+        await lab.RunAsync("h1", $"[ $({Life.Kubectl} get nodes | grep -c ' Ready .*v1.18') = 3 ]");
     }
 
-    private static async Task ReviveAsync(string layout, int nodes, string expected)
+    private static async Task TakeOverWithFaultsAsync(Scenario scenario, Guid id)
     {
-        await using var scenario = await Scenario.BeginAsync(nodes);
-        using var api = await scenario.ApiAsync();
-        var lab = await CreateAsync(scenario, layout, await RealPackage.OfAsync("1.33"));
-        var found = await OnAllAsync(lab, Layout);
-        await BadDay.ExpireAllAsync(lab, nodes);
-        await lab.DoAsync("reboot", "h1");
-        var files = await OnAllAsync(lab, Files);
-        var user = new Doctor(scenario, api, Guid.Empty);
-        string[] adopt = ["adopt", "--master", lab.Hosts[0].Address, "--pk", await KeyAsync(), "--accept-new-host-keys"];
-
-        var report = await SucceedsAsync(user, [.. adopt, "--dry-run"]);
-
-        Assert.Matches($@"(?s)Made by: +kubeadm\nKubernetes: +v1\.33.*{expected}", report);
-        Assert.Matches($@"(?s)h1 +master.*h{nodes} +worker.*expired on.*No API server responds", report);
-        Assert.Empty(await scenario.Backend.Clusters.ListAsync(None));
-
-        await SucceedsAsync(user, [.. adopt, "--yes"]);
-
-        await AreUnchangedAsync(lab, files);
-        var doctor = await DoctorAsync(scenario, api);
-        await doctor.FindsAsync("^h.: the certificate in .* expired", "RenewCertificates");
-        await doctor.NoteAsync($"renewed in {await doctor.HealsAsync():0} s");
-        await doctor.IsHealthyAsync();
-        await lab.RunAsync("h1", "kubectl --kubeconfig /root/.kube/config get nodes");
-        await IsRestoredAsync(scenario, doctor);
-        Assert.Equal(found, await OnAllAsync(lab, Layout));
-        var (code, refusal) = await doctor.RunAsync("clean", "--all", "-f");
-        Assert.True(code != 0 && refusal.Contains("was adopted", StringComparison.Ordinal), refusal);
+        // The command line has named the hosts after their addresses.
+        var names = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec.Members.ToDictionary(m => m.NodeName, m => m.HostName);
+        var points = CrashPoint
+            .EverywhereInTakeOver(CrashFault.KillPanel, FaultMoment.During)
+            .Select(p => p with { Place = p.Place with { Host = names[p.Place.Host] } })
+            .ToList();
+        var faults = new FaultPlan(scenario.Panel.FaultFolder!);
+        await scenario.Panel.KillAsync();
+        faults.Write([.. points.Select(p => p.Place)]);
+        await scenario.Panel.StartAsync();
+        var deployment = await scenario.StartAsync(new TakeOverCluster(id));
+        var hosts = await scenario.Backend.Hosts.ListAsync(None);
+        await new CrashRun(scenario, null, points) { ExpiresLeases = true }.FinishAsync(deployment, hosts, ForeignCluster.Limit);
+        Assert.All(points, p => Assert.NotNull(faults.ReachedAt(p.Place)));
     }
-
-    private static async Task<LabHosts> CreateAsync(Scenario scenario, string layout, string package)
-    {
-        await LabPackage.MakeAsync("real/by-kubeadm", layout, package);
-        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create secret generic kept --from-literal=a=b");
-        return scenario.Lab;
-    }
-
-    private static async Task IsRestoredAsync(Scenario scenario, Doctor doctor)
-    {
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
-        await SucceedsAsync(doctor, "backups", "create");
-        var backup = Assert.Single(await scenario.Backend.Backups.ListAsync(doctor.Id, None));
-        Assert.NotNull(backup.VerifiedAt);
-        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} delete secret kept");
-
-        await SucceedsAsync(doctor, "backups", "restore", $"{backup.Id}", "--yes");
-
-        Assert.Equal("b", await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get secret kept -o 'jsonpath={{.data.a}}' | base64 -d"));
-        await doctor.IsHealthyAsync();
-    }
-
-    private static async Task AreUnchangedAsync(LabHosts lab, string[] before) =>
-        Assert.All((await OnAllAsync(lab, Files)).Zip(before), host =>
-        {
-            var (now, then) = (host.First.Split('\n'), host.Second.Split('\n'));
-            Assert.Empty(now.Except(then).Concat(then.Except(now)));
-        });
-
-    private static async Task<string> SucceedsAsync(Doctor user, params string[] command)
-    {
-        var (code, output) = await user.RunAsync(command);
-        Assert.True(code == 0, output);
-        return output;
-    }
-
-    private static async Task<Doctor> DoctorAsync(Scenario scenario, HttpClient api) =>
-        new(scenario, api, Assert.Single(await scenario.Backend.Clusters.ListAsync(None)).Id);
-
-    private static Task<string> KeyAsync() => LabPackage.MakeAsync("hosts", "key");
-
-    private static Task<string[]> OnAllAsync(LabHosts lab, string script) =>
-        Task.WhenAll(lab.Hosts.Select(h => lab.RunAsync(h.Name, script)));
 }

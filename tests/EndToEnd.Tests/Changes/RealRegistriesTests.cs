@@ -111,7 +111,8 @@ public sealed class RealRegistriesTests
         await scenario.DoAsync(new ResetCluster(id, []), Limit);
     }
 
-    private static async Task<(Registry, Registry, Registry)> ServeAsync(Scenario scenario, string package)
+    /// <summary>Two registries with logins, and an open one.</summary>
+    internal static async Task<(Registry, Registry, Registry)> ServeAsync(Scenario scenario, string package)
     {
         // If a mirror fails, no request may leave the lab.
         await Task.WhenAll(
@@ -144,7 +145,7 @@ public sealed class RealRegistriesTests
     private static Task<string> ProcessAsync(Scenario scenario, string unit) =>
         scenario.Lab.RunAsync("h1", $"systemctl show -p MainPID {unit}");
 
-    private static async Task RunsAsync(Scenario scenario, string node, string registry)
+    internal static async Task RunsAsync(Scenario scenario, string node, string registry)
     {
         var name = $"app-{Guid.NewGuid():N}";
         await scenario.UntilHostAsync("h1", $"{Life.Kubectl} get serviceaccount default", TimeSpan.FromMinutes(3));

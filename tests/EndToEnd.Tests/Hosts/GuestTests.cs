@@ -2,6 +2,7 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Plans;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -207,6 +208,52 @@ public sealed class GuestTests
         await UntilAsync(guest, $"ipvsadm -Sn | grep -qF '{api}'");
         await IsServedAsync(guest, vip, spec.VirtualIp, ours, rules);
         Assert.Equal($"-A -t {vip} -s rr\n-a -t {vip} -r {hosts[0].Address}:6443 -m -w 1\n", rules);
+    }
+
+    // The stand-in ends with its manifest, as a pod would. It keeps adding a master without weight, which the panel does not know.
+    [Fact]
+    public async Task TakeOver_WorkerWithLvscare_HandsOverTheIpvsServiceWithoutAFailedRequest()
+    {
+        Assert.SkipWhen(LabGuest.Missing is not null, LabGuest.Missing ?? "");
+        await using var scenario = await Scenario.BeginAsync(1);
+        await using var guest = await LabGuest.UpAsync("g1", "--mem", "1G");
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, Scenario.Simulator!);
+        var spec = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec;
+        spec = spec with
+        {
+            Members = [.. spec.Members, new(Guid.NewGuid(), "g1", "g1", guest.Address, NodeRole.Worker, LoadBalancerKind.Ipvs)],
+        };
+        var commands = TakeOverPlan
+            .Build(new(id, spec, null), new(spec, [], []), new(spec))
+            .Stages.SelectMany(s => s.Hosts)
+            .SelectMany(h => h.Commands);
+        var (vip, master) = ($"{spec.VirtualIp}:6443", $"{hosts[0].Address}:6443");
+        await guest.RunAsync(
+            $$"""
+            mkdir -p /etc/kubernetes/manifests /var/lib/clusterpanel/before
+            touch /etc/kubernetes/manifests/kube-sealyun-lvscare.yaml /var/lib/clusterpanel/before/done
+            ip route add {{spec.VirtualIp}} via {{guest.Address}}
+            cp /bin/dash /root/lvscare
+            systemd-run -q /root/lvscare -c 'while [ -e /etc/kubernetes/manifests/kube-sealyun-lvscare.yaml ]; do
+              ipvsadm -A -t {{vip}} -s rr; ipvsadm -a -t {{vip}} -r {{master}} -m; ipvsadm -a -t {{vip}} -r {{guest.Address}}:6443 -m -w 0
+              sleep 5; done'
+            """
+        );
+        await UntilAsync(guest, "ipvsadm -Sn | grep -e '-w 0'");
+        await guest.RunAsync(
+            $"systemd-run -q --unit client sh -c 'while sleep 0.2; do curl -sk -m 5 https://{vip}/readyz || : > /root/failed; done'"
+        );
+
+        await guest.RunAsync(Script("stop-lvscare"));
+        Assert.Equal("right\n", await guest.RunAsync(Script("lvscare")));
+        await guest.RunAsync(Script("install"), await scenario.Lab.RunAsync("h1", "cat /etc/kubernetes/pki/ca.crt"));
+
+        await UntilAsync(guest, "! ipvsadm -Sn | grep -e '-w 0'");
+        await IsServedAsync(guest, vip, spec.VirtualIp, "ipvsadm -Sn", $"-A -t {vip} -s rr\n-a -t {vip} -r {master} -m -w 1\n");
+        await guest.RunAsync("systemctl is-active client && [ ! -e /root/failed ]");
+
+        string Script(string key) => commands.Single(c => c.Key == key).Script;
     }
 
     private static Task<string> RestartKubeProxyAsync(Scenario scenario) =>

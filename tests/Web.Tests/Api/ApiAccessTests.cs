@@ -94,6 +94,8 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /clusters/{id:guid}/certificates/renew"] = Role.Operator,
         ["POST /clusters/{id:guid}/api-server-names"] = Role.Operator,
         ["POST /clusters/{id:guid}/etcd/free-space"] = Role.Operator,
+        ["POST /clusters/{id:guid}/runtime"] = Role.Operator,
+        ["POST /clusters/{id:guid}/take-over"] = Role.Administrator,
         ["POST /clusters/{id:guid}/add-ons"] = Role.Operator,
         ["GET /clusters/{id:guid}/settings"] = Role.Viewer,
         ["POST /clusters/{id:guid}/settings"] = Role.Operator,

@@ -41,6 +41,14 @@ internal static class BadNodes
         """{"planHash":"0","extraSans":["k8s.example.org"]}"""
     );
     public static readonly ApiRequest FreeSpace = ApiRequest.Post("/clusters/{prod}/etcd/free-space", """{"planHash":"0"}""");
+    public static readonly ApiRequest TakeOver = ApiRequest.Post(
+        "/clusters/{prod}/take-over",
+        """{"planHash":"0","virtualIp":"10.1.1.1"}"""
+    );
+    public static readonly ApiRequest Runtime = ApiRequest.Post(
+        "/clusters/{prod}/runtime",
+        """{"planHash":"0","drainMinutes":5,"accept":["docker-setting:proxy"]}"""
+    );
     public static readonly ApiRequest AddOns = ApiRequest.Post("/clusters/{prod}/add-ons", """{"planHash":"0","addOns":["shop"]}""");
 
     public static readonly ApiRequest Quota = ApiRequest.Post("/clusters/{prod}/etcd/quota", """{"planHash":"0","etcdQuotaGiB":4}""");
@@ -163,6 +171,9 @@ internal static class BadNodes
             AddOns.With("addOns", "[]").Bad("Add-ons applied: none", "addOns"),
             AddOns.Bad("Add-ons applied: none of the package's", "addOns"),
             AddOns.WithText("packageId", $"{Guid.Empty}").Bad("Add-ons applied: unknown package", "packageId"),
+            Runtime.Without("planHash").Bad("runtime: no hash", "planHash"),
+            Runtime.With("drainMinutes", "0").Bad("runtime: no time to drain", "drainMinutes"),
+            TakeOver.Without("planHash").Bad("take-over of a cluster: no hash", "planHash"),
             FreeSpace.Without("planHash").Bad("freed space: no hash", "planHash"),
             ServerNames.Without("extraSans").Bad("names of the API servers: missing", "extraSans"),
             .. new[] { "A.example", "a b", "-a", "$(reboot)", "<b>", "a'b", "a\\nb", "[::1]", "10.0.0.300", "*.*.example" }.Select(n =>

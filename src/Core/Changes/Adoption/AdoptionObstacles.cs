@@ -9,11 +9,16 @@ internal static class AdoptionObstacles
     private const int OldestMinor = 16;
 
     public static IEnumerable<Message> Of(FoundCluster cluster) =>
+        cluster.Where(n => n.Values["maker"].Contains("ClusterPanel")) is [_, ..] managed
+            ? OfLayout(cluster).Prepend(AdoptionMessages.ManagedByPanel(managed))
+            : OfLayout(cluster);
+
+    /// <summary>Those that can also arise after the adoption.</summary>
+    public static IEnumerable<Message> OfLayout(FoundCluster cluster) =>
         OfNodes(cluster).Where(o => o.Nodes.Count > 0).Select(o => o.Text(o.Nodes)).Concat(OfWhole(cluster));
 
     private static IEnumerable<(IReadOnlyList<string> Nodes, Func<IReadOnlyList<string>, Message> Text)> OfNodes(FoundCluster cluster)
     {
-        yield return (cluster.Where(n => n.Values["maker"].Contains("ClusterPanel")), AdoptionMessages.ManagedByPanel);
         yield return (cluster.Where(n => n.IsMaster && n["etcd-data"] is null), AdoptionMessages.EtcdNotStacked);
         yield return (cluster.Where(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
         yield return (cluster.Where(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);

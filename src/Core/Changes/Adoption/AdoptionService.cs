@@ -3,6 +3,7 @@ using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Preflight;
 
 namespace ClusterPanel.Core.Changes;
@@ -11,7 +12,8 @@ namespace ClusterPanel.Core.Changes;
 public sealed class AdoptionService(
     IAccess access,
     HostService hosts,
-    IHostSessions sessions,
+    IHostStore inventory,
+    HostsHealthService health,
     IClusterStore clusters,
     IBackupStore store,
     TimeProvider time
@@ -40,11 +42,10 @@ public sealed class AdoptionService(
     )
     {
         await access.RequireAsync(Role.Administrator, cancellationToken);
-        var inventory = await hosts.ListAsync(cancellationToken);
-        var like = inventory.FirstOrDefault(h => h.Id == likeHostId)
-            ?? throw new InvalidInputException("hostId", HostsMessages.HostRemoved);
+        var all = await hosts.ListAsync(cancellationToken);
+        var like = all.FirstOrDefault(h => h.Id == likeHostId) ?? throw new InvalidInputException("hostId", HostsMessages.HostRemoved);
         var wanted = Parse(addresses, like);
-        var known = inventory.Where(h => wanted.Exists(w => w.Address == h.Address)).ToList();
+        var known = all.Where(h => wanted.Exists(w => w.Address == h.Address)).ToList();
         var lacking = wanted.ExceptBy(known.Select(h => h.Address), w => w.Address).ToList();
         var added = lacking.Count == 0 ? [] : await hosts.AddAsync(lacking, like.CredentialId, null, cancellationToken);
         var seen = await Task.WhenAll(
@@ -111,24 +112,6 @@ public sealed class AdoptionService(
         }
     }
 
-    private async Task<FoundCluster> FindAsync(IReadOnlyList<Guid> hostIds, CancellationToken stop)
-    {
-        var (inventory, all) = (await hosts.ListAsync(stop), await clusters.ListAsync(stop));
-        List<Host> named = [];
-        foreach (var id in hostIds.Distinct())
-        {
-            var host = inventory.FirstOrDefault(h => h.Id == id) ?? throw new InvalidInputException("hosts", HostsMessages.HostRemoved);
-            var problem =
-                all.FirstOrDefault(c => c.Spec.Holds(id)) is { } cluster ? AdoptionMessages.InPanel(host.Name, cluster.Name)
-                : host.Facts is null ? AdoptionMessages.HostNotReady(host.Name)
-                : null;
-            named.Add(problem is null ? host : throw new InvalidInputException("hosts", problem));
-        }
-
-        return await new FoundClusterReader(sessions, time).ReadAsync(
-            named,
-            [.. inventory.Where(h => !all.Any(c => c.Spec.Holds(h.Id)))],
-            stop
-        );
-    }
+    private Task<FoundCluster> FindAsync(IReadOnlyList<Guid> hostIds, CancellationToken stop) =>
+        new FoundClusterReader(health, inventory, clusters).ReadAsync(hostIds, null, stop);
 }

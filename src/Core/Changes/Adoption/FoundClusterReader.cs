@@ -1,15 +1,22 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Reads the hosts that a user has named, and then those hosts of the inventory that their masters know as nodes.</summary>
-internal sealed class FoundClusterReader(IHostSessions sessions, TimeProvider time)
+internal sealed class FoundClusterReader(HostsHealthService health, IHostStore hosts, IClusterStore clusters)
 {
+    /// <param name="hostIds">The named hosts.</param>
+    /// <param name="clusterId">The cluster's ID if the panel has adopted it, or null.</param>
+    /// <param name="stop">Cancels the call.</param>
     /// <exception cref="InvalidInputException">Field "hosts": one is no readable node of this cluster, or none is a master.</exception>
-    public async Task<FoundCluster> ReadAsync(IReadOnlyList<Host> named, IReadOnlyList<Host> inventory, CancellationToken stop)
+    public async Task<FoundCluster> ReadAsync(IEnumerable<Guid> hostIds, Guid? clusterId, CancellationToken stop)
     {
-        var read = await ReadAllAsync(named, stop);
+        var (all, taken) = (await hosts.ListAsync(stop), Cluster.ByHost((await clusters.ListAsync(stop)).Where(c => c.Id != clusterId)));
+        var inventory = all.Where(h => h.Facts is not null && !taken.ContainsKey(h.Id)).ToList();
+        var read = await ReadAllAsync([.. hostIds.Distinct().Select(id => Named(id, all, taken))], stop);
         InvalidInputException.ThrowIfAny([
             .. read.Where(r => r.Node is null).Select(r => new FieldError("hosts", r.Error ?? AdoptionMessages.NoNode(r.Host.Name))),
         ]);
@@ -27,7 +34,7 @@ internal sealed class FoundClusterReader(IHostSessions sessions, TimeProvider ti
                 [.. read.Select(r => r.Node).Where(Belongs).OfType<FoundNode>().OrderBy(n => !n.IsMaster)],
                 [.. read.Where(r => r.Error is null && !Belongs(r.Node)).Select(r => r.Host)]
             );
-            var unread = inventory.Where(h => h.Facts is not null).ExceptBy(read.Select(r => r.Host.Id), h => h.Id).ToList();
+            var unread = inventory.ExceptBy(read.Select(r => r.Host.Id), h => h.Id).ToList();
             var next = cluster
                 .Missing.Select(a => unread.Find(h => FoundNode.AddressesOf(h).Contains(a)))
                 .OfType<Host>()
@@ -42,26 +49,24 @@ internal sealed class FoundClusterReader(IHostSessions sessions, TimeProvider ti
         }
     }
 
-    private async Task<List<(Host Host, FoundNode? Node, Message? Error)>> ReadAllAsync(IReadOnlyList<Host> hosts, CancellationToken stop)
+    private static Host Named(Guid id, IReadOnlyList<Host> all, IReadOnlyDictionary<Guid, Cluster> taken)
     {
-        var read = new (Host, FoundNode?, Message?)[hosts.Count];
-        await Parallel.ForAsync(
-            0,
-            hosts.Count,
-            new ParallelOptions { MaxDegreeOfParallelism = MemberSessions.Width, CancellationToken = stop },
-            async (i, token) =>
-            {
-                try
-                {
-                    await using var session = await sessions.ConnectAsync(hosts[i], token);
-                    read[i] = (hosts[i], await FoundNode.ReadAsync(hosts[i], session, time, token), null);
-                }
-                catch (HostException e)
-                {
-                    read[i] = (hosts[i], null, e.Reason);
-                }
-            }
+        var host = all.FirstOrDefault(h => h.Id == id) ?? throw new InvalidInputException("hosts", HostsMessages.HostRemoved);
+        var problem =
+            taken.TryGetValue(id, out var cluster) ? AdoptionMessages.InPanel(host.Name, cluster.Name)
+            : host.Facts is null ? AdoptionMessages.HostNotReady(host.Name)
+            : null;
+        return problem is null ? host : throw new InvalidInputException("hosts", problem);
+    }
+
+    private async Task<List<(Host Host, FoundNode? Node, Message? Error)>> ReadAllAsync(List<Host> some, CancellationToken stop)
+    {
+        var byId = some.ToDictionary(h => h.Id);
+        var read = await health.ReadAllAsync<FoundNode?[]>(
+            some.Select(FoundNode.Unknown),
+            async (member, session) => [await FoundNode.ReadAsync(byId[member.HostId], session, health.Now, stop)],
+            stop
         );
-        return [.. read];
+        return [.. read.Select(r => (byId[r.Member.HostId], r.Answer?[0], r.Error?.Reason))];
     }
 }

@@ -52,7 +52,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
 
     /// <summary>Null if the host is no node.</summary>
     /// <exception cref="HostException">The host does not respond, or its answer is invalid.</exception>
-    public static async Task<FoundNode?> ReadAsync(Host host, IHostSession session, TimeProvider time, CancellationToken stop)
+    public static async Task<FoundNode?> ReadAsync(Host host, IHostSession session, DateTimeOffset now, CancellationToken stop)
     {
         var described = await session.RunAsync(new(AdoptionMessages.ReadNode, Script, Timeout), stop);
         var values = HostAnswer.Read(host.Name, AdoptionMessages.NodeAnswer, described.Output, text => Parse(text, described.Redactor));
@@ -62,8 +62,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
         }
 
         var certificates = await session.RunAsync(new(MonitoringMessages.ReadCertificates, CertificateScript.Text, Timeout), stop);
-        var member = new ClusterMember(host.Id, host.Name, host.Name, host.Address, NodeRole.Worker);
-        var node = new FoundNode(host, values, CertificateScript.Parse(member, certificates, time.GetUtcNow()));
+        var node = new FoundNode(host, values, CertificateScript.Parse(Unknown(host), certificates, now));
         if (!node.IsMaster)
         {
             return node;
@@ -79,6 +78,9 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
             return node;
         }
     }
+
+    /// <summary>A host as a member, before its name and role are known.</summary>
+    public static ClusterMember Unknown(Host host) => new(host.Id, host.Name, host.Name, host.Address, NodeRole.Worker);
 
     /// <summary>All IPv4 addresses under which the cluster can know a host.</summary>
     public static IEnumerable<string> AddressesOf(Host host) =>

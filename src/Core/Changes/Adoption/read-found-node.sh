@@ -13,6 +13,8 @@ kubelet_flag() { printf '%s\n' "$kubelet_words" | sed -n "s/^--$1=//p" | tail -n
 
 say authority "$(sed -n '/BEGIN CERT/,/END CERT/p; /END CERT/q' pki/ca.crt | grep -v '^-' | tr -d '\r\n')"
 say kubelet "$(kubelet --version 2> /dev/null | cut -d ' ' -f 2)"
+for bin in /usr/bin/ /usr/local/bin/; do [ ! -e ${bin}kubeadm ] || [ ! -e ${bin}kubelet ] || say programs $bin; done
+if [ "$(kubelet_flag fail-swap-on)$(value failSwapOn /var/lib/kubelet/config.yaml)" = false ]; then say swap allowed; fi
 say kubelet-state "$(systemctl is-active kubelet)"
 for name in config root-dir node-ip network-plugin container-runtime-endpoint; do say "kubelet-$name" "$(kubelet_flag $name)"; done
 for file in config instance-config; do

@@ -42,7 +42,7 @@ internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion?
 
     // With packages of apt or dnf, kubelet often has another patch than the control plane.
     private bool HasVersionOf(ClusterSpec spec) =>
-        spec.Adopted is null
+        spec.OtherMaker is null
             ? Kubelet == spec.Version
             : Kubelet?.Minor <= spec.Version.Minor && (ApiServer ?? spec.Version) == spec.Version;
 }

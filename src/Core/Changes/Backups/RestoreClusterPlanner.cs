@@ -188,6 +188,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             return present with { Members = [.. kept, .. present.Members.Except(kept)], HasKeptMasters = false };
         }
 
+        // The owner's flags have become settings only with the take-over, and the workers know only the panel's endpoint.
+        then = then.Adopted is null ? then : present with { Version = then.Version };
         then = MasterInBackup.Settings(then, path) ?? throw new ConflictException(BackupChangeMessages.EncryptionNotInSettings(path!));
         return archive.WithSecrets(then) with
         {
@@ -207,6 +209,9 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         CancellationToken cancellationToken
     )
     {
+        // After a change of the runtime, the package of the backup's version can have the other one.
+        var package = await services.Joining.PackageAsync(spec, cancellationToken);
+        spec = nodes.Kept.Count == 0 && package is not null ? spec with { Runtime = package.Manifest.Runtime } : spec;
         if (change.MasterHostIds.Count > 0)
         {
             return await services.Joining.ExtendAsync(
@@ -230,9 +235,14 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             return new(change.ClusterId, spec, null);
         }
 
-        var package = await services.Joining.PackageAsync(spec, cancellationToken)
-            ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
-        return package.Obstacle is { } obstacle
+        if (package is null)
+        {
+            throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
+        }
+
+        var runtime = package.Manifest.Runtime;
+        return
+            (package.Obstacle ?? (runtime == spec.Runtime ? null : ChangesMessages.RuntimeDiffers(runtime, spec.Runtime))) is { } obstacle
             ? throw new InvalidInputException("package", obstacle)
             : new(change.ClusterId, spec with { PackageId = package.Id }, package);
     }

@@ -45,7 +45,7 @@ internal sealed class RenewCertificatesPlanner(HostsHealthService health)
             : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => expired.Any(c => c.HostId == n.HostId)));
 
         // kubeadm's CAs last ten years, and the panel's own as long as all other certificates.
-        return cluster.Spec.Adopted is not null && CertificateFindings.FirstAuthorityToEnd(present) is { } ca
+        return cluster.Spec.OtherMaker is not null && CertificateFindings.FirstAuthorityToEnd(present) is { } ca
             ? plan with
             {
                 Warning = ChangesMessages.Together(plan.Warning, AdoptionMessages.EndWithAuthority(ca.File, ca.Ends)),

@@ -183,6 +183,22 @@ public static class ClusterSpecBuilder
         };
     }
 
+    /// <summary>Chooses the load balancers of workers that already are nodes, and so get no tools from a package.</summary>
+    /// <exception cref="InvalidInputException">A worker supports none.</exception>
+    internal static ClusterSpec WithLoadBalancers(ClusterSpec spec, IReadOnlyList<Host> hosts)
+    {
+        List<FieldError> errors = [];
+        var workers = spec
+            .Workers.Select(worker =>
+            {
+                var (kind, reason) = ChooseLoadBalancer(new(spec), hosts.Single(h => h.Id == worker.HostId), null, errors);
+                return worker with { LoadBalancer = kind, LoadBalancerReason = reason.English };
+            })
+            .ToList();
+        InvalidInputException.ThrowIfAny(errors);
+        return spec with { Members = [.. spec.ControlPlane, .. workers] };
+    }
+
     /// <summary>The error if no package of the cluster's version is registered.</summary>
     internal static FieldError NoPackage(ClusterSpec spec) => new("package", ChangesMessages.PackageMissing(spec.Version));
 

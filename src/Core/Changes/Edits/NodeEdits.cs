@@ -35,12 +35,9 @@ internal static class NodeEdits
             services.Edits
         );
         var cluster = found.Cluster;
-        // An edit of a ConfigMap that nodes have yet to get stays there. As a setting, it would make those nodes look edited.
-        var applied = cluster.Edits.Where(d => !d.IsOfMap && cluster.IsEverywhere(d)).Select(d => cluster.Origin(d).Id).ToHashSet();
-        var edits = cluster.Edits.Where(d => cluster.Origin(d) is var origin && (!origin.IsOfMap || applied.Contains(origin.Id)));
         // A join can have stopped before kubelet got its patches.
         var unpatched = cluster.Edits.Where(d => d is { Target: KubeadmPatches.Kubelet, Expected: not null } && EditPatch.MaySet(spec, d));
-        var kept = await found.KeepAsync(edits.Except(unpatched), spec.Version, cancellationToken);
+        var kept = await found.KeepAsync(InEffect(cluster).Except(unpatched), spec.Version, cancellationToken);
         List<ClusterMember> masters = [.. spec.ControlPlane.Except(present)];
         if (masters.Count > 0)
         {
@@ -51,5 +48,12 @@ internal static class NodeEdits
         }
 
         return found.Complete(kept with { Spec = kept.Spec with { Members = spec.Members } }, []);
+    }
+
+    /// <summary>An edit of a ConfigMap that nodes have yet to get stays there. As a setting, it would make them look edited.</summary>
+    public static IEnumerable<Difference> InEffect(ClusterComparison cluster)
+    {
+        var applied = cluster.Edits.Where(d => !d.IsOfMap && cluster.IsEverywhere(d)).Select(d => cluster.Origin(d).Id).ToHashSet();
+        return cluster.Edits.Where(d => cluster.Origin(d) is var origin && (!origin.IsOfMap || applied.Contains(origin.Id)));
     }
 }

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
 
@@ -17,6 +18,11 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         LeavingMembers.CheckDrain(drain, errors);
         var nodes = (await services.Running.ReadStateAsync(cluster, cancellationToken)).Nodes;
+        if (spec.Runtime == RuntimeKind.Docker && nodes.Any(n => n.UsesContainerd && spec.Members.Any(m => m.NodeName == n.Name)))
+        {
+            throw new ConflictException(AdoptionMessages.RuntimesDiffer);
+        }
+
         var packages = await services.Upgrades.ChooseAsync(spec, nodes, change.PackageIds, errors, cancellationToken);
         if (change.AllowCgroupV1 && packages.FirstOrDefault(p => p.Manifest.Version.Release.Cgroups == CgroupSupport.OnlyV2) is { } without)
         {

@@ -33,6 +33,10 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
         ];
     }
 
+    /// <summary>The packages of any version for the runtime and hosts of this spec.</summary>
+    public Task<IReadOnlyList<OfflinePackage>> ListFittingAsync(ClusterSpec spec, CancellationToken stop) =>
+        packages.ListFittingAsync(spec, hosts, stop);
+
     /// <summary>The image repositories of all packages. A stopped upgrade can have given the cluster any of them.</summary>
     public async Task<IReadOnlySet<string>> ListRepositoriesAsync(CancellationToken cancellationToken) =>
         (await packages.ListAsync(cancellationToken)).Select(p => PackageImages.Repository(p.Manifest)).ToHashSet();
@@ -40,6 +44,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     /// <summary>What can be built for the cluster's minor version, and for each later one up to <paramref name="newest"/>.</summary>
     public async Task<IReadOnlyList<MissingPackages>> MissingAsync(ClusterSpec spec, int newest, CancellationToken cancellationToken)
     {
+        // The change of the runtime takes containerd from the package of the next version.
+        spec = spec.Version.Minor + 1 == BuildOrder.OldestMinor ? spec with { Runtime = RuntimeKind.Containerd } : spec;
         var usable = (await packages.ListFittingAsync(spec, hosts, cancellationToken)).Where(p => ObstacleOf(spec, p) is null).ToList();
         var architecture = spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
         var basis = usable.Find(p => p.Id == spec.PackageId)?.Id;
@@ -59,7 +65,13 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
 
         return missing;
 
-        BuildOrder Order(int minor) => new($"1.{minor}") { Architecture = architecture, BasedOn = basis };
+        BuildOrder Order(int minor) =>
+            new($"1.{minor}")
+            {
+                Architecture = architecture,
+                BasedOn = basis,
+                PodNetwork = basis is null && spec.HasOwnNetwork ? ClusterSpec.OwnNetwork : null,
+            };
     }
 
     /// <summary>The packages of a request, in its order. Adds an error if they are no way for the cluster.</summary>

@@ -53,6 +53,20 @@ public sealed class UpgradeService(
         return await _path.MissingAsync(spec, KubernetesReleases.Supported(time)[0].Minor, cancellationToken);
     }
 
+    /// <summary>The cluster's way to the newest supported version.</summary>
+    /// <param name="clusterId">ID of the cluster.</param>
+    /// <param name="cancellationToken">Cancels the call.</param>
+    /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
+    public async Task<IReadOnlyList<UpgradeLeg>> WayAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        var spec = await _running.ReadSpecAsync(await clusters.RequireAsync(clusterId, cancellationToken), cancellationToken);
+        var withDocker = await _path.ListFittingAsync(spec with { Runtime = RuntimeKind.Docker }, cancellationToken);
+        var all = withDocker.Concat(await _path.ListFittingAsync(spec with { Runtime = RuntimeKind.Containerd }, cancellationToken));
+        var usable = all.Where(p => p.Obstacle is null).Select(p => p.Manifest);
+        return UpgradeLeg.Way(spec, [.. usable], KubernetesReleases.Supported(time)[0].Minor);
+    }
+
     /// <summary>
     /// The checks of an upgrade to a package, failed ones first. Reads hosts and cluster, and changes nothing. The deployment checks the
     /// same again before each hop.

@@ -103,7 +103,12 @@ internal sealed class FilePackages
             return found;
         }
 
-        if (minor < BuildOrder.OldestMinor || spec is { IsSimulator: true } or { Runtime: RuntimeKind.Docker })
+        if (spec is { Runtime: RuntimeKind.Docker })
+        {
+            throw _file.Invalid("spec.version", ClusterFileMessages.PackageWithDockerMissing(version));
+        }
+
+        if (minor < BuildOrder.OldestMinor || spec is { IsSimulator: true })
         {
             throw _file.Invalid("spec.version", ClusterFileMessages.PackageNotBuildable(version));
         }

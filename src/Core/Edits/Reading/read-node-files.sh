@@ -2,7 +2,10 @@
 [ -e /etc/kubernetes/kubelet.conf ] && [ -e /var/lib/kubelet/config.yaml ] || exit 0
 section kubeletconfiguration < /var/lib/kubelet/config.yaml
 # In an incomplete upgrade, some files are from the kubeadm of the new package.
-for programs in /usr/bin /var/lib/clusterpanel/package/*/kube/bin; do
+installed=/usr/bin
+## Only before a take-over.
+[ -e /usr/bin/kubeadm ] || installed=/usr/local/bin
+for programs in $installed /var/lib/clusterpanel/package/*/kube/bin; do
   ## A custom build of kubeadm can report any version.
   if version=$("$programs/kubelet" --version 2> /dev/null); then printf %s "${version##* } $programs/kubeadm" | section kubeadm; fi
 done

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text;
 using ClusterPanel.Core.Backups;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Engine;
@@ -14,12 +15,12 @@ internal sealed class StreamTransfer(AttemptScope scope, CancellationToken cance
     /// <summary>The size of a part.</summary>
     public const int PartSize = 8 << 20;
 
-    /// <summary>A file of the target. The command reads the number of a part, from 0, and prints that part.</summary>
-    public Stream Receive(ReadCommand command, long length)
+    /// <summary>A file of the target, or of another member. The command reads the number of a part, from 0, and prints that part.</summary>
+    public Stream Receive(ReadCommand command, long length, ClusterMember? on = null)
     {
-        var planned = scope.Find(command);
+        var (planned, host) = (scope.Find(command), on ?? scope.Target);
         var (current, spare, number) = (new MemoryStream(), new MemoryStream(), 0L);
-        var next = FetchAsync(planned, 0, length, spare);
+        var next = FetchAsync(planned, host, 0, length, spare);
         return new ReadingStream(
             async (buffer, _) =>
             {
@@ -27,7 +28,7 @@ internal sealed class StreamTransfer(AttemptScope scope, CancellationToken cance
                 {
                     await next;
                     (current, spare) = (spare, current);
-                    next = FetchAsync(planned, ++number, length, spare);
+                    next = FetchAsync(planned, host, ++number, length, spare);
                 }
 
                 return current.Read(buffer.Span);
@@ -73,7 +74,7 @@ internal sealed class StreamTransfer(AttemptScope scope, CancellationToken cance
         }
     }
 
-    private async Task FetchAsync(PlannedCommand planned, long number, long length, MemoryStream part)
+    private async Task FetchAsync(PlannedCommand planned, ClusterMember host, long number, long length, MemoryStream part)
     {
         part.SetLength(0);
         var expected = Math.Min(PartSize, length - (number * PartSize));
@@ -84,16 +85,16 @@ internal sealed class StreamTransfer(AttemptScope scope, CancellationToken cance
 
         part.Capacity = Math.Max(part.Capacity, (int)expected);
         scope.Report(EngineMessages.FileTransferring(new(number * PartSize, length)));
-        var session = await scope.SessionAsync(scope.Target, cancellationToken);
+        var session = await scope.SessionAsync(host, cancellationToken);
         var input = Encoding.ASCII.GetBytes(string.Create(CultureInfo.InvariantCulture, $"{number}\n"));
         var result = await session.RunAsync(
             new(planned.Sentence, planned.Script, planned.Timeout) { Input = input, Output = part },
             cancellationToken
         );
-        scope.ThrowIfFailed(result, scope.Target, planned);
+        scope.ThrowIfFailed(result, host, planned);
         part.Position =
             part.Length == expected
                 ? 0
-                : throw new CommandFailedException(scope.Target.HostName, planned.Sentence, 0, EngineMessages.OutputMalformed);
+                : throw new CommandFailedException(host.HostName, planned.Sentence, 0, EngineMessages.OutputMalformed);
     }
 }

@@ -63,4 +63,10 @@ public enum DeploymentKind
 
     /// <summary>Cleans the host of a node, and joins it again.</summary>
     RebuildNode,
+
+    /// <summary>Gives an adopted cluster the panel's layout, so that every other change works.</summary>
+    TakeOverCluster,
+
+    /// <summary>Moves all nodes from Docker to containerd.</summary>
+    ChangeRuntime,
 }

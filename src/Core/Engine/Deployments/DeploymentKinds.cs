@@ -12,11 +12,12 @@ public static class DeploymentKinds
         cluster is null ? EngineMessages.Title(kind) : EngineMessages.TitleWithCluster(kind, cluster);
 
     /// <summary>The role that starts it, and that resumes it, retries it or skips one of its hosts.</summary>
-    public static Role NeededRole(this DeploymentKind kind) => kind == DeploymentKind.Restore ? Role.Administrator : Role.Operator;
+    public static Role NeededRole(this DeploymentKind kind) =>
+        kind is DeploymentKind.Restore or DeploymentKind.TakeOverCluster ? Role.Administrator : Role.Operator;
 
-    /// <summary>True if it works on a cluster that another tool has made, and leaves its endpoint, units and load balancing.</summary>
+    /// <summary>True if it works on a cluster that has another tool's endpoint, units and load balancing.</summary>
     public static bool SuitsAdopted(this DeploymentKind kind) =>
-        kind is DeploymentKind.BackUp or DeploymentKind.Restore or DeploymentKind.RenewCertificates;
+        kind is DeploymentKind.BackUp or DeploymentKind.Restore or DeploymentKind.RenewCertificates or DeploymentKind.TakeOverCluster;
 
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>
@@ -35,7 +36,9 @@ public static class DeploymentKinds
                 or DeploymentKind.ChangeNodeLabels
                 or DeploymentKind.ApplyAddOns
                 or DeploymentKind.ChangeSettings
-                or DeploymentKind.Restore;
+                or DeploymentKind.Restore
+                or DeploymentKind.TakeOverCluster
+                or DeploymentKind.ChangeRuntime;
 
     /// <summary>
     /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind must only read them.

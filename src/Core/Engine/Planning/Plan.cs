@@ -143,7 +143,7 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// <param name="member">The host.</param>
     /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
     public bool MayBeSkipped(ClusterMember member, Func<Stage, bool> succeeded) =>
-        member.Role == NodeRole.Worker
+        (member.Role == NodeRole.Worker && Stages.All(s => s.Effect != StageEffect.Converts))
         || (IsLeaving(member) && Stages.Where(s => s.Effect == StageEffect.RemovesEtcdMember && s.Includes(member)).All(succeeded));
 
     /// <summary>

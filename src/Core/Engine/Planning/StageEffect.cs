@@ -26,4 +26,7 @@ public enum StageEffect
 
     /// <summary>The node gets no new pods until a later stage uncordons it.</summary>
     Cordons,
+
+    /// <summary>The node gets what all nodes must share, such as an endpoint or a runtime, so none can be skipped.</summary>
+    Converts,
 }

@@ -60,6 +60,11 @@ public static class RestorePlan
             .Run<IReadOnlyList<ClusterMember>>(new ReconcileRestored(), [.. then.Members.ExceptBy(staying, m => m.NodeName)])
             .On(first);
 
+        if (then.Adopted is not null && spec.TakenOver is not null)
+        {
+            plan.StoreTakeOverAgain(first);
+        }
+
         // Commands for a master run on another one, and the last is the one that may not have joined yet.
         var stored = new EarlierSettings(built.Count > 0 ? null : EffectiveConfiguration.Of(then));
         plan.Then().Run(new StoreSettings(), stored).On(spec.ControlPlane.Last()).When(spec.Adopted is null);

@@ -30,6 +30,8 @@ internal sealed class Docker : IContainerRuntime
 
     public string PullImage => "docker pull";
 
+    public string ExportImages => "docker save -o \"$file\"";
+
     public string RemoveImage => "docker rmi";
 
     public string RunProgram => "docker run --rm --network none --entrypoint \"$program\" \"$image\"";

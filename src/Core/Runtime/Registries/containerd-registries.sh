@@ -1,7 +1,8 @@
 ## Logins are in config.toml, where each is bound to one server. In kubelet's config.json, mirrors would get the registry's.
 . registry-functions.sh
+. restart-runtime-function.sh
 file=/etc/containerd/config.toml
-activate() { systemctl reset-failed containerd || :; systemctl restart containerd; }
+activate() { systemctl reset-failed containerd || :; restart_runtime containerd; }
 is_up() { timeout 10 crictl ps -q >/dev/null 2>&1; }
 # Others can need the settings of a containerd that the panel has neither installed nor reconfigured.
 may_change() { [ -e @MARK@ ] || [ -d /etc/containerd/before-clusterpanel ] || ! command -v containerd > /dev/null; }
@@ -81,5 +82,6 @@ configure() {
     text=$(printf '%s\n%s' "$text" "$tables")
   fi
   switch containerd "$file" "$text"
-  remove_others
+  # Until the node has changed its runtime, it needs the files for Docker.
+  grep -qs -e '--network-plugin=cni' /var/lib/kubelet/kubeadm-flags.env || remove_others
 }

@@ -13,4 +13,11 @@ public sealed record CertificateRenewal(IReadOnlyList<string> Names, bool NewSan
     /// <summary>True to only write the files. Later stages restart the components.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WritesOnly { get; init; }
+
+    /// <summary>True to wait until the API server has read its new certificate by itself, which it does from Kubernetes 1.17 on.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WithoutRestart { get; init; }
+
+    /// <summary>The components that the step restarts.</summary>
+    internal IEnumerable<string> Restarted => RenewableCertificate.Restarted(WritesOnly || WithoutRestart ? [] : Names);
 }

@@ -41,7 +41,7 @@ internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             .. arguments.NewSans ? [MasterFiles.PlanSans] : Array.Empty<PlannedCommand>(),
             .. selected.Count > 0 ? [PlanBackUp] : Array.Empty<PlannedCommand>(),
             .. selected.Select(PlanRenew),
-            .. RenewableCertificate.Restarted(arguments.WritesOnly ? [] : arguments.Names).Select(PlanRestart),
+            .. arguments.Restarted.Select(PlanRestart),
             ReadServed.Plan(
                 CertificateStepMessages.ReadServedCertificate,
                 ServedCertificate.Script,
@@ -75,7 +75,7 @@ internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
             return;
         }
 
-        var restarted = RenewableCertificate.Restarted(arguments.Names).ToList();
+        var restarted = arguments.Restarted.ToList();
         if (restarted.Contains("etcd"))
         {
             // The other members need a majority while this master's etcd restarts. If its etcd is down anyway, there is no wait.

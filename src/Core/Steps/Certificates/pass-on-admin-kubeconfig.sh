@@ -1,12 +1,10 @@
 . container-functions.sh
 . stop-container-function.sh
+. root-kubeconfig-function.sh
 umask 077
 admin=/etc/kubernetes/admin.conf
 own=$(readlink -f /root/.kube/config) || own=
-field() { sed -n "s/^ *$1-data: *//p" "$2"; }
-# The file can have other clusters and users, and its server and namespace are the owner's choice.
-if [ -f "$own" ] && grep -qx -e '- name: kubernetes-admin' "$own" && [ "$(field client-certificate "$own" | wc -l)" = 1 ] &&
-  [ "$(field certificate-authority "$own")" = "$(field certificate-authority $admin)" ]; then
+if is_copy_of_admin "$own"; then
   awk 'NR == FNR { if ($1 ~ /^client-(certificate|key)-data:$/) new[$1] = $2; next } $1 in new { sub(/:.*/, ": " new[$1]) } 1' \
     $admin "$own" > "$own.new"
   mv -f "$own.new" "$own"

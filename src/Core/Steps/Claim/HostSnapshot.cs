@@ -189,6 +189,9 @@ internal static class HostSnapshot
             ("EMPTY_FOLDERS", string.Join(' ', EmptyFolders))
         );
 
+    /// <summary>The same for a host that another tool has made a node.</summary>
+    public static string MakeOfNode { get; } = ShellScript.Text("record-node", ("SYSCTLS", string.Join(' ', Sysctls)));
+
     /// <summary>
     /// Prints the record as an archive for the panel's database. Contains the copies of files except programs, and the marks
     /// of what the panel has installed.

@@ -2,17 +2,7 @@
 . state-function.sh
 b=/var/lib/clusterpanel/before
 if [ ! -e "$b/done" ]; then
-  rm -rf "$b"
-  mkdir -p "$b"
-  chmod 700 "$b"
-  for f in /etc/hosts /etc/fstab; do if [ -e "$f" ]; then cp -p "$f" "$b/"; fi; done
-  cp /proc/swaps "$b/swaps"
-  cp /etc/machine-id "$b/machine" || :
-  lsmod 2>/dev/null | sed 1d | cut -d ' ' -f 1 > "$b/modules" || :
-  for k in @SYSCTLS@; do
-    p=/proc/sys/$(echo "$k" | tr . /)
-    if [ -e "$p" ]; then echo "$k = $(cat "$p")"; fi
-  done > "$b/sysctl"
+. begin-record.sh
   for u in @UNITS@; do
     if systemctl is-enabled -q "$u" 2>/dev/null; then echo "$u"; fi
   done > "$b/units"

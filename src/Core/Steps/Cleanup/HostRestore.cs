@@ -25,7 +25,7 @@ internal static class HostRestore
             ("RESET_KUBEADM", KubeadmText.Reset(spec)),
             ("MARK", runtime.Mark()),
             ("END_PODS", runtime.EndPods),
-            ("STOP", runtime.Stop),
+            ("STOP", ForInstalled(r => r.Stop)),
             ("CLUSTER_IMAGES", runtime.ClusterImages),
             ("REMOVE_IMAGE", runtime.RemoveImage),
             ("UNPIN", ImagePins.ExistIn(spec) ? ImagePins.UnpinAll : "")
@@ -41,7 +41,7 @@ internal static class HostRestore
         // Reserved, so that no host has it. A guess could match routes of the owner. The load balancer removes its own route.
         const string NoAddress = "255.255.255.254";
         var ranges = ShellScript.Text("cluster-ranges", ("NO_ADDRESS", NoAddress));
-        return Undo(runtime, ranges + "\n" + Functions(runtime, "\"$pod_cidr\"", NoAddress, "\"$service_cidr\""));
+        return Undo(runtime, ranges + "\n" + Functions("\"$pod_cidr\"", NoAddress, "\"$service_cidr\""));
     }
 
     private static string Undo(IContainerRuntime runtime, string functions) =>
@@ -73,16 +73,18 @@ internal static class HostRestore
     public static string Differences { get; } = ShellScript.Text("host-differences", ("TREES", string.Join(' ', HostSnapshot.Trees)));
 
     /// <summary>Shell functions that list the objects on a host and decide which ones belong to the cluster.</summary>
-    public static string Functions(ClusterSpec spec) =>
-        Functions(ContainerRuntimes.Of(spec), spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet);
+    public static string Functions(ClusterSpec spec) => Functions(spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet);
 
-    private static string Functions(IContainerRuntime runtime, string pods, string virtualIp, string services) =>
+    // After a change of the runtime, a host can have two that the panel has installed.
+    private static string ForInstalled(Func<IContainerRuntime, string> script) =>
+        string.Join('\n', ContainerRuntimes.All.Select(r => ShellScript.Text("if-installed", ("MARK", r.Mark()), ("SCRIPT", script(r)))));
+
+    private static string Functions(string pods, string virtualIp, string services) =>
         ShellScript.Text(
             "cleaning-functions",
             ("TREES", string.Join(' ', HostSnapshot.Trees)),
             ("LINKED_TREES", string.Join(' ', HostSnapshot.LinkedTrees)),
-            ("MARK", runtime.Mark()),
-            ("RUNTIME_TREES", string.Join(' ', runtime.Trees)),
+            ("RUNTIME_TREES", ForInstalled(r => $"trees=\"$trees {string.Join(' ', r.Trees)}\"")),
             ("PODS", pods),
             ("VIP", virtualIp),
             ("CHAINS", Chains),

@@ -48,6 +48,7 @@ while read -r mode owner t; do
   chown "$owner" "$t" || :
 done < "$before/modes" 2>/dev/null || :
 . remove-master-files.sh
+. remove-system-packages.sh
 . restore-files.sh
 if [ -e "$before/made" ]; then
   sort -ru "$before/made" | while read -r d; do rmdir "$d" 2>/dev/null || :; done

@@ -2,7 +2,7 @@ before=/var/lib/clusterpanel/before
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trees='@TREES@'
-[ ! -e @MARK@ ] || trees="$trees @RUNTIME_TREES@"
+@RUNTIME_TREES@
 # Records of earlier versions of the panel do not list the contents of these directories.
 for t in @LINKED_TREES@; do
   if [ -L "$t" ] && grep -q " $t\$" "$before/modes" 2>/dev/null; then trees="$trees $t"; fi

@@ -3,9 +3,8 @@ if command -v kubeadm >/dev/null 2>&1; then
 fi
 systemctl disable -q --now kubelet 2>/dev/null || :
 @END_PODS@
-if [ -e @MARK@ ]; then
 @STOP@
-elif [ -e /var/lib/clusterpanel/before/images ]; then
+if [ ! -e @MARK@ ] && [ -e /var/lib/clusterpanel/before/images ]; then
   # An existing container runtime keeps its own images.
   @CLUSTER_IMAGES@ | while read -r image; do @REMOVE_IMAGE@ "$image" >/dev/null || :; done
 @UNPIN@

@@ -7,7 +7,8 @@ using ClusterPanel.Core.Runtime;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Mounts the folders of the <see cref="DataDirectory"/> with a unit that kubelet and the runtime require.</summary>
-internal sealed class MountDataDirectory : IStep
+/// <param name="earlier">A runtime whose folder stays mounted after the cluster has changed to another one.</param>
+internal sealed class MountDataDirectory(IContainerRuntime? earlier = null) : IStep
 {
     private static readonly CheckCommand IsMounted = new("mounted");
     private static readonly ReadCommand Examine = new("examine");
@@ -21,7 +22,9 @@ internal sealed class MountDataDirectory : IStep
     {
         var (directory, runtime) = (input.Spec.DataDirectory!, ContainerRuntimes.Of(input.Spec));
         List<string> folders = [.. DataDirectory.Folders(runtime, target.Role), HostDirectories.Root];
-        (string, object)[] arguments = [("DIRECTORY", directory), ("FOLDERS", string.Join(' ', folders)), ("RUNTIME", runtime.Unit)];
+        folders.AddRange(earlier is null ? [] : [earlier.Data]);
+        var units = string.Join(' ', new[] { runtime, earlier }.OfType<IContainerRuntime>().Select(r => r.Unit + ".service"));
+        (string, object)[] arguments = [("DIRECTORY", directory), ("FOLDERS", string.Join(' ', folders)), ("RUNTIMES", units)];
         return
         [
             IsMounted.Plan(DataDirectoryMessages.CheckMounts, ShellScript.Text("data-directory-state", arguments)),

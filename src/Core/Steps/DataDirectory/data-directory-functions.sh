@@ -4,7 +4,7 @@ unit() {
   parent=$(readlink -f @DIRECTORY@)
   while [ "$parent" ]; do printf 'After=%s.mount\n' "$(systemd-escape -p "$parent")"; parent=${parent%/*}; done
   cat <<'UNIT'
-Before=kubelet.service @RUNTIME@.service
+Before=kubelet.service @RUNTIMES@
 
 [Service]
 Type=oneshot
@@ -12,7 +12,7 @@ RemainAfterExit=yes
 ExecStart=/bin/sh /usr/local/lib/clusterpanel/mount-data
 
 [Install]
-RequiredBy=kubelet.service @RUNTIME@.service
+RequiredBy=kubelet.service @RUNTIMES@
 UNIT
 }
 script() {

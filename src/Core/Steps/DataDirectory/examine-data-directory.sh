@@ -17,7 +17,10 @@ has_content() { [ "$(find -H "$1" -mindepth 1 -maxdepth 1 ! -name lost+found 2> 
 if [ "$(cat /var/lib/clusterpanel/data-directory 2> /dev/null)" != "$directory" ] && has_content "$directory/clusterpanel"; then
   echo "content $directory/clusterpanel"
 fi
-if command -v @PROGRAM@ > /dev/null && [ ! -e @MARK@ ]; then echo "installed @PROGRAM@"; fi
+## On a node that changes its runtime, the program is that of Docker's archive.
+if command -v @PROGRAM@ > /dev/null && [ ! -e @MARK@ ] && [ ! -e /var/lib/clusterpanel/installed/docker ]; then
+  echo "installed @PROGRAM@"
+fi
 folders='@FOLDERS@'
 for folder in $folders; do
   # shellcheck disable=SC3013 # dash has -ef

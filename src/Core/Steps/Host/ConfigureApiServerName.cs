@@ -28,7 +28,8 @@ internal sealed class ConfigureApiServerName : IStep
     public static IReadOnlyList<string> Lines(ClusterSpec spec, ClusterMember member, string apiAddress) =>
         [$"{member.Address} {member.NodeName}", $"{apiAddress} {spec.ApiServerName}"];
 
-    private static string ApiAddress(ClusterSpec spec, ClusterMember member) =>
+    /// <summary>The address that the API server's name has on a member.</summary>
+    public static string ApiAddress(ClusterSpec spec, ClusterMember member) =>
         member.Role == NodeRole.Worker ? spec.VirtualIp : member.Address;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>

@@ -32,10 +32,7 @@ internal sealed class InstallContainerRuntime : IStep
         var runtime = ContainerRuntimes.Of(input.Spec);
         return
         [
-            State.Plan(
-                HostStepMessages.CheckRuntime(runtime),
-                ShellScript.Text("runtime-state", ("PROGRAM", runtime.Program), ("MARK", runtime.Mark()), ("JUDGE", runtime.Judge(input)))
-            ),
+            State.Plan(HostStepMessages.CheckRuntime(runtime), StateScript(runtime, input)),
             Install.Plan(
                 HostStepMessages.InstallRuntime(runtime, input),
                 ShellScript.Text("install-runtime", ("INSTALL", runtime.Install(input)), ("RUNTIME", runtime.Unit)),
@@ -44,6 +41,10 @@ internal sealed class InstallContainerRuntime : IStep
             Restart.Plan(HostStepMessages.RestartRuntime(runtime), ShellScript.Text("restart-runtime", ("RUNTIME", runtime.Unit))),
         ];
     }
+
+    /// <summary>Prints "right", or what does not fit the cluster.</summary>
+    public static string StateScript(IContainerRuntime runtime, PlanInput input) =>
+        ShellScript.Text("runtime-state", ("PROGRAM", runtime.Program), ("MARK", runtime.Mark()), ("JUDGE", runtime.Judge(input)));
 
     public async Task RunAsync(StepContext context)
     {

@@ -27,21 +27,13 @@ internal sealed class InstallKubernetes : IStep
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
-        var runtime = ContainerRuntimes.Of(input.Spec);
         var kube = HostDirectories.Unpacked(input.Package);
         var bin = kube + "/bin";
         var package = input.Package.Manifest;
         var archive = ShellText.Quote($"{kube}/{package.RuntimeArchive}");
-        var crictl = package.Runtime == RuntimeKind.Containerd && !package.Binaries.Contains("crictl") ? Crictl(archive, bin) : "";
         var tool = target.LoadBalancer == LoadBalancerKind.Ipvs ? "ipvsadm" : "conntrack";
         var tryTool = target.LoadBalancer is not null && package.Binaries.Contains(tool) ? TryTool(bin, tool) : "";
-        var texts = ShellScript.Text(
-            "kubelet-unit-functions",
-            ("RUNTIME", runtime.Unit),
-            ("CREDENTIALS", input.Spec.Version.Minor < FirstMinorWithoutEc2 ? ShellScript.Text("skip-ec2") : ":"),
-            ("FLAGS", runtime.KubeletFlags is { } flags ? $" $({flags})" : ""),
-            ("NETWORK", Network(input.Spec, target))
-        );
+        var texts = UnitFunctions(input.Spec, target);
         // Docker's archive has no CNI plugins.
         var missingPlugins =
             package.Runtime == RuntimeKind.Docker
@@ -55,7 +47,7 @@ internal sealed class InstallKubernetes : IStep
             ),
             Install.Plan(
                 HostStepMessages.InstallBinaries,
-                crictl
+                UnpackCrictl(input.Package)
                     + tryTool
                     + ShellScript.Text(
                         "install-binaries",
@@ -68,6 +60,16 @@ internal sealed class InstallKubernetes : IStep
             ),
         ];
     }
+
+    /// <summary>Shell functions that print kubelet's unit, its drop-in and the script for the node's network.</summary>
+    public static string UnitFunctions(ClusterSpec spec, ClusterMember member) =>
+        ShellScript.Text(
+            "kubelet-unit-functions",
+            ("RUNTIME", ContainerRuntimes.Of(spec).Unit),
+            ("CREDENTIALS", spec.Version.Minor < FirstMinorWithoutEc2 ? ShellScript.Text("skip-ec2") : ":"),
+            ("FLAGS", ContainerRuntimes.Of(spec).KubeletFlags is { } flags ? $" $({flags})" : ""),
+            ("NETWORK", Network(spec, member))
+        );
 
     /// <summary>The script that runs before kubelet and adds what the host's network lacks for pods and Services.</summary>
     public static string Network(ClusterSpec spec, ClusterMember member)
@@ -84,8 +86,14 @@ internal sealed class InstallKubernetes : IStep
 
     // The first packages with containerd have crictl only in its archive, which is not unpacked on hosts with their own containerd. kubeadm
     // does without it from 1.31 on, but the panel reaches the containers of the control plane with it.
-    private static string Crictl(string archive, string bin) =>
-        ShellScript.Text("unpack-crictl", ("RUNTIME_ARCHIVE", archive), ("BIN", bin)) + "\n";
+    public static string UnpackCrictl(OfflinePackage package)
+    {
+        var (kube, manifest) = (HostDirectories.Unpacked(package), package.Manifest);
+        var archive = ShellText.Quote($"{kube}/{manifest.RuntimeArchive}");
+        return manifest.Runtime == RuntimeKind.Containerd && !manifest.Binaries.Contains("crictl")
+            ? ShellScript.Text("unpack-crictl", ("RUNTIME_ARCHIVE", archive), ("BIN", kube + "/bin")) + "\n"
+            : "";
+    }
 
     // The load balancer calls it, and cannot report its errors. That of a package needs libraries that the host may lack.
     private static string TryTool(string bin, string tool) => ShellScript.Text("try-balancer-tool", ("BIN", bin), ("TOOL", tool)) + "\n";

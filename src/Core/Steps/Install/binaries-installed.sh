@@ -9,9 +9,7 @@ for f in *; do
 done
 [ -z "$(missing_plugins)" ] || { echo "CNI plugins of the package are missing in /opt/cni/bin"; exit 0; }
 [ -z "$(other_networks)" ] || { echo "pods would use a network that is not the cluster's: $(other_networks | head -n 1)"; exit 0; }
-unit | cmp -s - /etc/systemd/system/kubelet.service || { echo "kubelet's unit is missing or differs"; exit 0; }
-drop_in | cmp -s - /etc/systemd/system/kubelet.service.d/10-kubeadm.conf || { echo "kubeadm's drop-in is missing or differs"; exit 0; }
-network | cmp -s - /usr/local/lib/clusterpanel/node-network || { echo "the script for the node's network is missing or differs"; exit 0; }
+. check-kubelet-unit.sh
 . sealos-flags-function.sh
 ! has_sealos_flags || { echo "kubelet's unit has the flags of an earlier cluster"; exit 0; }
 systemctl is-enabled -q kubelet || { echo "kubelet is not enabled"; exit 0; }

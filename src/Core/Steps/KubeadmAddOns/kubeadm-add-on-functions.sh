@@ -49,7 +49,7 @@ last_words_of() {
 }
 go_back() {
   [ -d "$previous" ] || return 0
-  echo "@NAME@ goes back to its previous settings"
+  echo "@NAME@ rolls back to its previous settings"
   put "$previous"
   for object in "$previous"/created/*.yaml; do [ ! -e "$object" ] || kube_system delete --ignore-not-found --wait=false -f "$object"; done
   pods '' > "$previous/pods"

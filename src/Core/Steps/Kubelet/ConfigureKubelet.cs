@@ -86,7 +86,8 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
         return [.. flags.OrderBy(f => f.Name, StringComparer.Ordinal)];
     }
 
-    private static (string, object)[] Arguments(ClusterMember node, string change) =>
+    /// <summary>For scripts that include <c>start-kubelet-functions.sh</c>.</summary>
+    public static (string, object)[] Arguments(ClusterMember node, string change) =>
         [
             ("KUBECTL", "kubectl --kubeconfig /etc/kubernetes/kubelet.conf --request-timeout=3s"),
             ("NODE", node.NodeName),

@@ -42,7 +42,7 @@ start_kubelet() {
 }
 kubelet_goes_back() {
   [ -d "$kubelet_copies" ] || return 0
-  echo "kubelet goes back to its previous files"
+  echo "kubelet rolls back to its previous files"
   restore_kubelet && systemctl daemon-reload || exit
   if start_kubelet; then reason=; fi
   forget_kubelet

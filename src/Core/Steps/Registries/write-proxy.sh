@@ -10,5 +10,6 @@ else
   rm -f "$file.conf" "$file.env"
 fi
 systemctl daemon-reload
-if systemctl is-active -q @RUNTIME@; then systemctl restart @RUNTIME@; fi
+. restart-runtime-function.sh
+if systemctl is-active -q @RUNTIME@; then restart_runtime @RUNTIME@; fi
 rm -f "$pending"

@@ -85,7 +85,7 @@ go_back() {
   done
   for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     if [ ! -e "$previous/$pod.yaml" ] || has_changed "$manifests/$pod.yaml" "$pod.yaml"; then continue; fi
-    echo "$pod goes back to its previous settings"
+    echo "$pod rolls back to its previous settings"
     # A kubelet that has started without its API server deletes no pod, so the previous one would wait for the broken one forever.
     if ! switch "$pod" "$previous/$pod.yaml"; then
       systemctl restart kubelet

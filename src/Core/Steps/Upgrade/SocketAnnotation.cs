@@ -2,13 +2,14 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Restores the annotation in which kubeadm keeps the socket of a node's container runtime. A Node that kubelet has registered again lacks
-/// it, and <c>kubeadm upgrade</c> stops there.
+/// it, and <c>kubeadm upgrade</c> stops there. A restored one can name the runtime that the node had before.
 /// </summary>
 internal static class SocketAnnotation
 {
@@ -22,6 +23,7 @@ internal static class SocketAnnotation
             "nodes-without-socket",
             ("KUBECTL", KubeadmText.Kubectl),
             ("SELECTOR", members is [var only] ? $" --field-selector metadata.name={only.NodeName}" : ""),
+            ("IS_DOCKER", spec.Runtime == RuntimeKind.Docker ? 1 : 0),
             ("NODES", string.Join(' ', members.Select(m => m.NodeName)))
         );
         var annotation = "kubeadm.alpha.kubernetes.io/cri-socket=" + ContainerRuntimes.Of(spec).Socket(spec.Version);

@@ -1,2 +1,2 @@
 @FIND@
-echo "${nodes:+the annotation is missing on $nodes}"
+echo "${nodes:+the annotation is missing or outdated on $nodes}"

@@ -50,7 +50,7 @@ internal sealed class VerifyCluster : IStep
             }
         );
         await context.SayAsync(NodeStepMessages.ClusterHealthy(nodes.Count, context.Spec.ControlPlane.Count()));
-        if (context.Spec.HasOwnNetwork)
+        if (context.Spec is { HasOwnNetwork: true, TakenOver: null })
         {
             await context.SayAsync(NodeStepMessages.OwnPodNetworkNeeded(context.Spec.PodSubnet));
         }

@@ -10,5 +10,5 @@ internal sealed record ApiNode(ApiMetadata? Metadata, ApiNode.NodeSpec? Spec, Ap
 
     internal sealed record NodeAddress(string? Type, string? Address);
 
-    internal sealed record Info(string? KubeletVersion);
+    internal sealed record Info(string? KubeletVersion, string? ContainerRuntimeVersion);
 }

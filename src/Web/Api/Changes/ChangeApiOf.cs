@@ -11,7 +11,11 @@ namespace ClusterPanel.Web.Api.Changes;
 internal abstract class ChangeApi<TBody>(string route, string summary) : ChangeApi
     where TBody : class, IChangeBody
 {
-    public sealed override void Map(RouteGroupBuilder group) => group.MapPost(route, PostAsync).WithSummary(summary);
+    /// <summary>The role that the route needs, if an Operator's is not enough.</summary>
+    protected virtual NeedsRole? Needs => null;
+
+    public sealed override void Map(RouteGroupBuilder group) =>
+        group.MapPost(route, PostAsync).WithSummary(summary).WithMetadata(Needs is null ? [] : [Needs]);
 
     protected abstract ClusterChange Change(Cluster cluster, TBody body);
 

@@ -55,6 +55,7 @@ internal enum BackupOrigin
     BeforeUpgrade,
     BeforeRestore,
     Imported,
+    BeforeTakeOver,
 }
 
 /// <summary>A file on a target that is to become one of the panel's backups.</summary>

@@ -14,6 +14,11 @@ internal sealed class SealosCommands(ClientCommands commands)
         "Masters: addresses, address:port, ranges or names"
     );
     private readonly Option<string[]> _nodes = Flags.New<string[]>("--node", "HOST", "Workers, in the same forms");
+    private readonly Option<string> _package = Flags.New<string>(
+        "--pkg-url",
+        "FILE|URL",
+        "A package of the cluster's version, to register"
+    );
     private readonly Option<bool> _all = Flags.Switch("--all", "Reset the whole cluster");
 
     public IEnumerable<Command> Create()
@@ -32,7 +37,7 @@ internal sealed class SealosCommands(ClientCommands commands)
             commands.New(
                 "join",
                 "Add masters and workers",
-                [_masters, _nodes, .. commands.Hosts.Options, .. common],
+                [_masters, _nodes, .. commands.Hosts.Options, _package, .. common],
                 JoinAsync,
                 "join --node 10.0.0.22-10.0.0.25",
                 "join --master 10.0.0.14"
@@ -70,11 +75,13 @@ internal sealed class SealosCommands(ClientCommands commands)
         await new ApplyFlow(session, commands.Hosts) { PodNetwork = _init.Network(session.Line) }.RunAsync(name, spec);
     }
 
-    private async Task JoinAsync(Session session) =>
-        await new ApplyFlow(session, commands.Hosts).RunAsync(
-            (await session.ClusterAsync()).Name,
-            HasHosts(session.Line) ? Nodes(session.Line) : throw new CommandException("Name hosts with --master or --node.")
-        );
+    private async Task JoinAsync(Session session)
+    {
+        var cluster = await session.ClusterAsync();
+        var nodes = HasHosts(session.Line) ? Nodes(session.Line) : throw new CommandException("Name hosts with --master or --node.");
+        await new PackageSupply(session.Api).BringAsync(session.Line.GetValue(_package));
+        await new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, nodes);
+    }
 
     private async Task CleanAsync(Session session)
     {

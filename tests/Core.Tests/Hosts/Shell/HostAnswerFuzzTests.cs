@@ -67,6 +67,12 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void DockerNode_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["mirror https://m.example/\ninsecure r:5000\nca r:443 YQ==\nsetting proxy\nimages 9\nmounts a b c\n"], answer =>
+            HostAnswer.Read("h1", "it", answer, Core.Changes.DockerNode.Parse).Registries
+        );
+
+    [Fact]
     public void BackupObjects_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["pods 12\nwidgets.example.org 3\n"], answer =>
             HostAnswer.Read("h1", "it", answer, Core.Steps.VerifyBackup.ParseObjects)

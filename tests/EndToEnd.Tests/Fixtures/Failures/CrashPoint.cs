@@ -100,6 +100,25 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("start-restored", "h3", Change, 0.2),
     ];
 
+    private static readonly (string Stage, string Host, string Command, double After)[] TakeOverStages =
+    [
+        ("record-node", "h1", Change, 0),
+        ("hold-system-packages", "h2", Change, 0),
+        ("renew-certificates", "h1", Change, 0),
+        ("store-edits", "h1", ReplaceMap, 0),
+        ("take-over-kubelet-masters", "h1", Change, 2),
+        ("take-over-kubelet", "h2", Change, 2),
+        ("store-endpoint", "h1", Change, 0.2),
+    ];
+
+    private static readonly (string Stage, string Host, string Command, double After)[] RuntimeStages =
+    [
+        ("switch-runtime", "h2", Change, 2),
+        ("add-containerd-h1", "h1", Change, 1),
+        ("copy-docker-images-h1", "h1", Change, 1),
+        ("switch-runtime-h1", "h1", Change, 5),
+    ];
+
     // The path of the fence's file is in every changing command.
     private const string Change = "/var/lib/clusterpanel/lease.new";
     private const string Look = "";
@@ -126,6 +145,14 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     public static IReadOnlyList<CrashPoint> EverywhereInRestore(CrashFault fault, FaultMoment when) =>
         [.. RestoreStages.Select(s => At(s.Stage, s.Host, fault, when))];
 
+    /// <summary>The points of a take-over.</summary>
+    public static IReadOnlyList<CrashPoint> EverywhereInTakeOver(CrashFault fault, FaultMoment when) =>
+        [.. TakeOverStages.Select(s => At(s.Stage, s.Host, fault, when))];
+
+    /// <summary>The points of a change from Docker to containerd.</summary>
+    public static IReadOnlyList<CrashPoint> EverywhereInRuntimeChange(CrashFault fault, FaultMoment when) =>
+        [.. RuntimeStages.Select(s => At(s.Stage, s.Host, fault, when))];
+
     /// <summary>One point. In the stages of changes, it is a command that changes something.</summary>
     public static CrashPoint At(string stage, string host, CrashFault fault, FaultMoment when)
     {
@@ -134,6 +161,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             .Concat(MaintenanceStages)
             .Concat(SettingsStages)
             .Concat(RestoreStages)
+            .Concat(TakeOverStages)
+            .Concat(RuntimeStages)
             .Where(s => s.Stage == stage)
             .OrderByDescending(s => s.Host == host)
             .FirstOrDefault((stage, host, Change, 1));

@@ -15,7 +15,7 @@ public sealed class StoredNamesTests
     [InlineData(typeof(Role), "Viewer", "Operator", "Administrator")]
     [InlineData(typeof(CredentialKind), "Password", "PrivateKey")]
     [InlineData(typeof(ChannelKind), "Email", "Webhook", "Slack", "DingTalk", "WeCom", "Feishu")]
-    [InlineData(typeof(BackupOrigin), "Requested", "Scheduled", "BeforeUpgrade", "BeforeRestore", "Imported")]
+    [InlineData(typeof(BackupOrigin), "Requested", "Scheduled", "BeforeUpgrade", "BeforeRestore", "Imported", "BeforeTakeOver")]
     [InlineData(typeof(MailSecurity), "StartTls", "Tls", "None")]
     [InlineData(typeof(DeliveryStatus), "Pending", "Delivered", "Failed")]
     [InlineData(typeof(NodeRole), "ControlPlane", "Worker")]

@@ -80,7 +80,8 @@ internal static class NodeCauses
             yield return (NodeFaults.Swap, CauseMessages.SwapOn);
         }
 
-        foreach (var what in lines["containerd"].Take(1))
+        // Another tool can have put the plugins where its containerd looks for them.
+        foreach (var what in lines["containerd"].Where(w => w != "plugins" || spec.OtherMaker is null).Take(1))
         {
             yield return (
                 NodeFaults.Containerd,
@@ -100,7 +101,7 @@ internal static class NodeCauses
         }
 
         // Other tools open firewalls in other ways.
-        if (spec.Adopted is not null)
+        if (spec.OtherMaker is not null)
         {
             yield break;
         }

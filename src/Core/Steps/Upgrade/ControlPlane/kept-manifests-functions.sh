@@ -32,7 +32,7 @@ put_back() {
     # kubelet reads every file in the directory of the manifests.
     cp -p "$kept" "/etc/kubernetes/$component.clusterpanel"
     mv -f "/etc/kubernetes/$component.clusterpanel" "$manifests/$component.yaml"
-    echo "$component goes back to the manifest that kubeadm has kept: $kept"
+    echo "$component rolls back to the manifest that kubeadm has kept: $kept"
     returned=yes
   done
 }

@@ -4,6 +4,7 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
@@ -15,6 +16,7 @@ public sealed partial class UpgradePage
     private readonly FieldErrors _errors = new();
     private IReadOnlyList<UpgradeTarget> _targets = [];
     private IReadOnlyList<MissingPackages> _missing = [];
+    private IReadOnlyList<UpgradeLeg> _way = [];
     private UpgradeTarget? _target;
     private IReadOnlyList<Finding>? _findings;
     private IReadOnlyList<string> _accepted = [];
@@ -30,6 +32,9 @@ public sealed partial class UpgradePage
 
     [Inject]
     public required TimeProvider Time { get; init; }
+
+    // The table of the way then says what is missing.
+    private bool UsesDocker => Cluster.Spec.Runtime == RuntimeKind.Docker;
 
     private bool IsChecking => _target is not null && _findings is null && _problem is null;
 
@@ -58,6 +63,7 @@ public sealed partial class UpgradePage
         {
             _targets = await Upgrades.TargetsAsync(Id, Leaving);
             _missing = await Upgrades.MissingAsync(Id, Leaving);
+            _way = await Upgrades.WayAsync(Id, Leaving);
         }
         catch (RefusedException e)
         {

@@ -1,0 +1,90 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+internal sealed class TakeOverPlanner(PlannerServices services)
+    : ChangePlanner<TakeOverCluster>(DeploymentKind.TakeOverCluster, "cluster.take-over")
+{
+    protected override async Task<Plan> PlanAsync(Cluster cluster, TakeOverCluster change, CancellationToken cancellationToken)
+    {
+        if (cluster.Spec.Adopted is null)
+        {
+            throw new ConflictException(TakeOverMessages.NotAdopted(cluster.Name));
+        }
+
+        if (!await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken))
+        {
+            throw new ConflictException(TakeOverMessages.NeedsBackup);
+        }
+
+        var found = await ReadNodesAsync(cluster, cancellationToken);
+        var configuration = await services.Running.ReadConfigurationAsync(cluster, cancellationToken);
+        if (!Ipv4Networks.TryParse(configuration.PodSubnet, out _))
+        {
+            throw new ConflictException(TakeOverMessages.PodCidrMissing);
+        }
+
+        // A take-over that has stopped has already changed the endpoint on some nodes, and ended lvscare on others.
+        var adopted = found.Spec(cluster.Name) with
+        {
+            Adopted = cluster.Spec.Adopted,
+            VirtualIp = cluster.Spec.VirtualIp,
+            ExtraSans = cluster.Spec.ExtraSans,
+            PodSubnet = configuration.PodSubnet,
+        };
+        var spec = TakenOverSpec.Of(adopted, found, change.VirtualIp);
+        var edits = await (await services.ReadEditsAsync(cluster.Id, spec, cancellationToken)).ForTakeOverAsync(cancellationToken);
+        spec = ClusterSpecBuilder.WithLoadBalancers(edits.Spec, [.. found.Nodes.Select(n => n.Host)]);
+        var withSwap = found.Nodes.Where(n => n["swap"] is not null).Select(n => n.Host.Id);
+        var nodes = new FoundOnNodes(adopted, TakenOverSpec.OtherServerNames(spec, found), [.. withSwap]);
+        return TakeOverPlan.Build(new(cluster.Id, spec, null), nodes, edits with { Spec = spec }) with
+        {
+            Warning = ChangesMessages.Together([.. Warnings(spec, found), edits.Notice]),
+        };
+    }
+
+    private static IEnumerable<Message> Warnings(ClusterSpec spec, FoundCluster found)
+    {
+        if (spec.TakenOver!.Endpoint != spec.ControlPlaneEndpoint)
+        {
+            yield return TakeOverMessages.BalancerStays(spec.TakenOver.Endpoint, spec.ControlPlaneEndpoint);
+        }
+
+        if (found.Where(n => n["kubelet"] != $"{spec.Version}") is [_, ..] others)
+        {
+            yield return TakeOverMessages.KubeletsDiffer(others, $"{spec.Version}");
+        }
+
+        if (CertificateFindings.FirstAuthorityToEnd(found.Certificates) is { } ca)
+        {
+            yield return AdoptionMessages.EndWithAuthority(ca.File, ca.Ends);
+        }
+    }
+
+    // The owner can have joined and removed nodes since the adoption. One that is left out would not resolve the new endpoint.
+    private async Task<FoundCluster> ReadNodesAsync(Cluster cluster, CancellationToken stop)
+    {
+        var nodes = (await services.Running.ReadStateAsync(cluster, stop)).Nodes;
+        ThrowIfAny([.. nodes.Where(n => n.Ready != true).Select(n => n.Name)], TakeOverMessages.NodesNotReady);
+        var members = cluster.Spec.Members.IntersectBy(nodes.Select(n => n.Name), m => m.NodeName);
+        var found = await services.Found.ReadAsync(members.Select(m => m.HostId), cluster.Id, stop);
+        ThrowIfAny([.. nodes.Select(n => n.Name).Except(found.Where(_ => true))], TakeOverMessages.NodesWithoutHost);
+        ThrowIfAny(found.Where(n => n["programs"] is null), TakeOverMessages.ProgramsMissing);
+        return AdoptionObstacles.OfLayout(found).ToList() is [_, ..] obstacles
+            ? throw new ConflictException(Message.Join(" ", obstacles))
+            : found;
+
+        static void ThrowIfAny(IReadOnlyList<string> names, Func<IEnumerable<string>, Message> why)
+        {
+            if (names.Count > 0)
+            {
+                throw new ConflictException(why(names));
+            }
+        }
+    }
+}

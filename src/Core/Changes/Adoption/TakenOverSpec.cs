@@ -1,0 +1,70 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Preflight;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Chooses the endpoint and the virtual IP with which an adopted cluster becomes an ordinary one.</summary>
+internal static class TakenOverSpec
+{
+    // kubeadm's default Service CIDR, 10.96.0.0/12, contains the panel's usual virtual IP.
+    private static readonly string[] VirtualIps = [new ClusterSettings().VirtualIp, "10.112.97.2", "172.31.97.2", "192.168.97.2"];
+
+    /// <exception cref="InvalidInputException">Field "virtualIp" is invalid.</exception>
+    public static ClusterSpec Of(ClusterSpec adopted, FoundCluster found, string? virtualIp)
+    {
+        var (maker, endpoint) = adopted.Adopted!;
+        var host = endpoint.Split(':')[0];
+        var hasLvscare = adopted.VirtualIp.Length > 0;
+        if (hasLvscare && (virtualIp ?? adopted.VirtualIp) != adopted.VirtualIp)
+        {
+            throw new InvalidInputException("virtualIp", TakeOverMessages.VirtualIpOfLvscare(adopted.VirtualIp));
+        }
+
+        // The nodes' hosts files can serve a name that they already use, but neither another port nor an address.
+        var keepsName = !Ipv4Networks.IsIPv4(host) && host.Contains('.') && endpoint == $"{host}:{adopted.ApiServerPort}";
+        var isMaster = adopted.ControlPlane.Any(m => m.Address == host || m.NodeName == host);
+        var spec = adopted with
+        {
+            Adopted = null,
+            ApiServerName = keepsName ? host : new ClusterSettings().ApiServerName,
+            CniManifest = ClusterSpec.OwnNetwork,
+        };
+        return spec with
+        {
+            VirtualIp = hasLvscare ? adopted.VirtualIp : ChooseVirtualIp(spec, found, virtualIp),
+            TakenOver = new(maker, endpoint, hasLvscare || isMaster ? null : found.All("balancer")),
+        };
+    }
+
+    /// <summary>The names in the API servers' certificates that those of the panel would lack.</summary>
+    public static IReadOnlyList<string> OtherServerNames(ClusterSpec spec, FoundCluster found) =>
+        [
+            .. (
+                from master in spec.ControlPlane
+                let own = MasterCertificates.Leaves(spec, master, [])[0].Profile.Names
+                from certificate in found.Certificates
+                where certificate.HostId == master.HostId && certificate.File == "/etc/kubernetes/pki/apiserver.crt"
+                from name in certificate.Names.Except(own)
+                where MasterCertificates.IsSan(name)
+                select name
+            ).Distinct(),
+        ];
+
+    private static string ChooseVirtualIp(ClusterSpec spec, FoundCluster found, string? wanted)
+    {
+        var chosen = wanted ?? VirtualIps.FirstOrDefault(a => !Errors(a).Any(), VirtualIps[0]);
+        InvalidInputException.ThrowIfAny([.. Errors(chosen)]);
+        return chosen;
+
+        IEnumerable<FieldError> Errors(string address) =>
+            ClusterRequestRules.CheckNetwork(spec with { VirtualIp = address }) is [_, ..] errors
+                ? errors
+                : from node in found.Nodes
+                from text in node.Host.Facts!.Addresses.Select(a => a.Split(' ')[^1])
+                where Ipv4Networks.TryParse(text, out _) && Ipv4Networks.Parse(text).Contains(address)
+                select new FieldError("virtualIp", ChangesMessages.VirtualIpInHostNetwork(node.Host, Ipv4Networks.Parse(text)));
+    }
+}

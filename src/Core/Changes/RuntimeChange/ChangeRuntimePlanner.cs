@@ -1,0 +1,81 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+internal sealed class ChangeRuntimePlanner(PlannerServices services)
+    : ChangePlanner<ChangeRuntime>(DeploymentKind.ChangeRuntime, "cluster.change-runtime")
+{
+    private static readonly Containerd Runtime = new();
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeRuntime change, CancellationToken cancellationToken)
+    {
+        var (drain, errors) = (new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes), new List<FieldError>());
+        LeavingMembers.CheckDrain(drain, errors);
+        InvalidInputException.ThrowIfAny(errors);
+        if (cluster.Spec.Runtime != RuntimeKind.Docker)
+        {
+            throw new ConflictException(RuntimeChangeMessages.HasContainerd(cluster.Name));
+        }
+
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken) with { Runtime = RuntimeKind.Containerd };
+        var package = await ChoosePackageAsync(spec, cancellationToken);
+        var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
+        RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
+        var nodes = await ReadNodesAsync(spec, cancellationToken);
+        var (registries, lost) = DockerRisks.Merge(spec, nodes.SelectMany(n => n.Found.Registries));
+        if (DockerRisks.Of(spec, nodes, lost).ExceptBy(change.Accepted, r => r.Name).ToList() is [_, ..] open)
+        {
+            var named = Message.Join(" ", open.Select(r => EditMessages.Named(r.What, r.Name)));
+            throw new ConflictException(RuntimeChangeMessages.RisksOpen(named)) { Risks = open };
+        }
+
+        spec = spec with { PackageId = package.Id, Registries = registries.Count > 0 ? registries : spec.Registries };
+        var wave = WorkerWaves.Plan(spec.Members, state.Nodes, 1, null);
+        return ChangeRuntimePlan.Build(new(cluster.Id, spec, package), WorkerWaves.Order(spec.Workers, state.Nodes), wave, drain) with
+        {
+            Warning = ChangesMessages.Together(
+                spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
+                spec.Members.Count == 1 ? RuntimeChangeMessages.AllPodsRestart : null,
+                package.Manifest.Version == spec.Version ? null : RuntimeChangeMessages.UpgradeNext($"{spec.Version}"),
+                RuntimeChangeMessages.LogsDiffer
+            ),
+        };
+    }
+
+    // Sealos' packages have containerd from 1.20 on, and those of the builder begin with 1.24. So it is usually that of the next version.
+    private async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, CancellationToken stop) =>
+        (await services.Upgrades.ListFittingAsync(spec, stop))
+            .Where(p => p.Obstacle is null && p.Manifest.Version >= spec.Version && p.Manifest.Version.Minor <= spec.Version.Minor + 1)
+            .Where(p => IsUsable(p.Manifest.ContainerdVersion ?? "", spec))
+            .MinBy(p => p.Manifest.Version)
+        ?? throw new ConflictException(RuntimeChangeMessages.NoPackage($"{spec.Version}", spec.Version.Minor + 1));
+
+    private async Task<List<(string Name, DockerNode Found)>> ReadNodesAsync(ClusterSpec spec, CancellationToken stop)
+    {
+        var read = await services.Health.RunAsync(
+            spec.Members,
+            RuntimeChangeMessages.ReadDocker,
+            _ => DockerNode.Script(spec),
+            (node, result) => HostAnswer.Read(node.HostName, RuntimeChangeMessages.ReadDocker, result.Output, DockerNode.Parse),
+            stop
+        );
+        var usable = RuntimeMessages.UsableContainerd(spec.Version.Release.OldestContainerd, spec.Version.Release.FirstUnusableContainerd);
+        var obstacles = read.Select(r =>
+            r.Answer is null ? RuntimeChangeMessages.NodeUnreadable(r.Member.NodeName, r.Error!.Reason)
+            : r.Answer.Containerd is { } own && !IsUsable(own, spec) ? RuntimeChangeMessages.OwnContainerd(r.Member.NodeName, own, usable)
+            : null
+        );
+        return obstacles.OfType<Message>().ToList() is [_, ..] some
+            ? throw new ConflictException(Message.Join(" ", some))
+            : [.. read.Select(r => (r.Member.NodeName, r.Answer!))];
+    }
+
+    private static bool IsUsable(string version, ClusterSpec spec) => Runtime.IsUsable(new(Runtime.Program, version, ""), spec.Version);
+}

@@ -1,0 +1,3 @@
+if [ -e @MARK@ ]; then
+@SCRIPT@
+fi

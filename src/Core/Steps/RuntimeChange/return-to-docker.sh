@@ -1,0 +1,2 @@
+. runtime-change-functions.sh
+roll_back

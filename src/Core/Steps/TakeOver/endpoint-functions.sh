@@ -1,0 +1,6 @@
+## "with_endpoint NAMESPACE NAME" sets $now to that ConfigMap and $wanted to the same with the cluster's endpoint.
+restart_mark=/var/lib/clusterpanel/kubeadm/restart-kube-proxy
+with_endpoint() {
+  now=$(@KUBECTL@ -n "$1" get configmap "$2" --ignore-not-found -o json) || exit 1
+  wanted=$(printf %s "$now" | sed 's|server: https://[^\\"]*|server: https://@ENDPOINT@|g')
+}

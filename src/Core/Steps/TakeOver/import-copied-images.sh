@@ -1,0 +1,4 @@
+decompress() { cat "$1"; }
+each_archive() { "$1" @FILE@; }
+@IMPORT@
+rm @FILE@

@@ -1,0 +1,1 @@
+@KUBECTL@ -n kube-system rollout status daemonset/kube-proxy --timeout=10s
