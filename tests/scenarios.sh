@@ -1,5 +1,6 @@
 # shellcheck shell=bash disable=SC2154 # ./test sources this file, and has set the variables
-# Which parts run on lab hosts, in which order, and what runs side by side. A part is a class of tests/EndToEnd.Tests, or a function below.
+# Which parts run on lab hosts, in which order, and what runs side by side. A part is a class of tests/EndToEnd.Tests,
+# one of its methods, or a function below.
 
 e2e=artifacts/bin/EndToEnd.Tests/debug/ClusterPanel.EndToEnd.Tests
 # A real cluster, and a simulated creation with three masters.
@@ -34,8 +35,9 @@ sources_of() {
 
 not_slow=(-trait- Slow=yes)
 [ "$full" = no ] || not_slow=()
-classes() { # FILTER…
-  ! wanted e2e || $e2e -list classes -noLogo -noColor -class- '*.InstalledPanelTests' "${not_slow[@]}" "$@" | sed -n 's/.*\.\(.*\)Tests$/\1/p'
+list() { # classes|methods FILTER…: these two classes need an installed panel, and the internet
+  ! wanted e2e || $e2e -list "$1" -noLogo -noColor -class- '*.InstalledPanelTests' -class- '*.UpstreamTests' "${not_slow[@]}" "${@:2}" |
+    sed -n 's/^ClusterPanel.*\.\([A-Za-z0-9]*\)Tests\(\.[A-Za-z0-9_]*\)\{0,1\}$/\1\2/p'
 }
 scripted() {
   ! wanted package || printf '%s\n' installed one-file
@@ -60,13 +62,24 @@ lane() ( # NUMBER PART…: runs each part that no other lane has taken, on hosts
       [ -n "$rotation" ] || [ $SECONDS -lt $((last_start * 60)) ] || { skipped "$part: not its turn in this run"; continue; }
       echo "$part" >> "$saved/turns"
     fi
-    if [[ $part =~ ^[a-z] ]]; then "part_$part"; else xunit "EndToEnd.Tests-${part}Tests" "$e2e" -class "*.${part}Tests" "${not_slow[@]}"; fi
+    if [ -s "output/passed/$part" ]; then cat "output/passed/$part" >> "$saved/counts"; continue; fi
+    counts=$saved/counts-$part
+    case $part in
+      [a-z]*) "part_$part" ;;
+      *.*) xunit "EndToEnd.Tests-$part" "$e2e" -method "*.${part/./Tests.}" ;;
+      *) xunit "EndToEnd.Tests-${part}Tests" "$e2e" -class "*.${part}Tests" "${not_slow[@]}" ;;
+    esac
+    cat "$counts" >> "$saved/counts"
+    # One that has skipped something runs again, and says why.
+    grep -qv ' 0 0$' "$counts" || cp "$counts" "output/passed/$part"
   done
 )
 
 scenarios() {
   if [ "$full" = no ] && wanted e2e; then
-    for _ in $($e2e -list methods -noLogo -noColor -trait Slow=yes); do skipped "too slow for every day: run it with ./test --full"; done
+    for _ in $($e2e -list methods -noLogo -noColor -trait Slow=yes -class- '*.UpstreamTests'); do
+      skipped "too slow for every day: run it with ./test --full"
+    done
   fi
   if [ -n "$no_lab" ]; then # Most classes skip themselves, so only the longest gets a process of its own.
     wanted e2e || return 0
@@ -74,7 +87,7 @@ scenarios() {
     xunit EndToEnd.Tests "$e2e" -class- '*.OpenPageTests' "${not_slow[@]}"
   elif [ "$full" = no ]; then
     [ -n "$only" ] || rotates=yes
-    mapfile -t parts < <({ scripted; classes; } | in_turn)
+    mapfile -t parts < <({ scripted; list classes; } | in_turn)
     if [ -n "$rotation" ]; then
       for part in ${rotation//,/ }; do [[ " ${parts[*]} " =~ \ $part\  ]] || refuse "--rotation: \"$part\" is not among: ${parts[*]}"; done
       IFS=, read -ra parts <<< "$rotation"
@@ -82,9 +95,9 @@ scenarios() {
     ! wanted e2e || parts=("${daily[@]}" "${parts[@]}")
     beside lane 1 "${parts[@]}"; beside lane 2 "${parts[@]}"
   else # Many slow scenarios have a real Kubernetes, so only those that mostly wait run side by side.
-    mapfile -t parts < <(scripted; classes -trait- Load=Waiting)
+    mapfile -t parts < <(scripted; list methods -trait- Load=Waiting)
     beside lane 1 "${parts[@]}"; await
-    mapfile -t parts < <(classes)
+    mapfile -t parts < <(list methods)
     beside lane 1 "${parts[@]}"; beside lane 2 "${parts[@]}"
   fi
   await

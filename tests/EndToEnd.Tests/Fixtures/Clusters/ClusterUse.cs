@@ -3,6 +3,8 @@ namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 /// <summary>Uses a cluster like its owner: new pods, names, Services.</summary>
 internal static class ClusterUse
 {
+    public const string LabImage = "lab.local/hostgw:1.0";
+
     private const string Serve = "mkdir /tmp/web && echo served > /tmp/web/index.html && exec busybox httpd -f -p 8080 -h /tmp/web";
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
@@ -10,14 +12,14 @@ internal static class ClusterUse
     /// <summary>
     /// A new pod on every node runs, finds Kubernetes' Service by its name, and reaches the others. The simulator's pods have no network.
     /// </summary>
-    public static async Task PodsRunAsync(Scenario scenario, string master, IReadOnlyList<string> nodes, bool real)
+    public static async Task PodsRunAsync(Scenario scenario, string master, IReadOnlyList<string> nodes, bool real, string image = LabImage)
     {
         var kubectl = Life.Kubectl;
         foreach (var node in nodes)
         {
             await scenario.Lab.RunAsync(
                 master,
-                $"{kubectl} run on-{node} --image=lab.local/hostgw:1.0 --image-pull-policy=Never --restart=Never "
+                $"{kubectl} run on-{node} --image={image} --image-pull-policy=Never --restart=Never "
                     + $"--overrides='{{\"apiVersion\":\"v1\",\"spec\":{{\"nodeName\":\"{node}\",\"terminationGracePeriodSeconds\":1}}}}' "
                     + "--command -- sleep 100000"
             );
