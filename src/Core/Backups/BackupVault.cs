@@ -109,7 +109,7 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
         return archive.Manifest.Id == id ? archive : throw new ConflictException(BackupMessages.FileReplaced(name));
     }
 
-    internal async Task<WatchedFolder> OpenFolderAsync(Guid targetId, CancellationToken cancellationToken)
+    internal async Task<TimeLimitedFolder> OpenFolderAsync(Guid targetId, CancellationToken cancellationToken)
     {
         var (target, secrets) =
             targetId == BackupTarget.Disk.Id

@@ -49,9 +49,9 @@ internal sealed record Difference(
 
     public string Field => Path is [ObjectShape.Flags, var flag] ? flag : string.Join('.', Path).Replace(".[", "[");
 
-    public string ExpectedMeaning => ValueMeaning.Of(Path, Expected);
+    public string ExpectedMeaning => NormalizedValue.Of(Path, Expected);
 
-    public string ActualMeaning => ValueMeaning.Of(Path, Actual);
+    public string ActualMeaning => NormalizedValue.Of(Path, Actual);
 
     public bool HasSecret => Target is not (File or Manifests) && ShownValues.HasSecret(Field, Actual, Redactor);
 

@@ -53,7 +53,7 @@ internal sealed class GrowingDelay(TimeProvider time) : RateLimiter
     protected override ValueTask<RateLimitLease> AcquireAsyncCore(int permitCount, CancellationToken cancellationToken) =>
         new(AttemptAcquireCore(permitCount));
 
-    internal sealed class Try(GrowingDelay owner, TimeSpan? delay, long before, long at) : RateLimitLease, ITry
+    internal sealed class Try(GrowingDelay owner, TimeSpan? delay, long before, long at) : RateLimitLease, ISignInAttempt
     {
         public override bool IsAcquired => delay is null;
 

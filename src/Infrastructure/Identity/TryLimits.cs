@@ -11,7 +11,7 @@ internal sealed class TryLimits(TimeProvider time) : ITryLimits, IDisposable
         StringComparer.OrdinalIgnoreCase
     );
 
-    public ITry Begin(params IReadOnlyList<string> who)
+    public ISignInAttempt Begin(params IReadOnlyList<string> who)
     {
         var started = new List<GrowingDelay.Try>();
         foreach (var key in who)
@@ -31,7 +31,7 @@ internal sealed class TryLimits(TimeProvider time) : ITryLimits, IDisposable
 
     public void Dispose() => _limits.Dispose();
 
-    private sealed class Tries(List<GrowingDelay.Try> all) : ITry
+    private sealed class Tries(List<GrowingDelay.Try> all) : ISignInAttempt
     {
         public void WasRight() => all.ForEach(t => t.WasRight());
     }

@@ -141,7 +141,7 @@ public sealed class BackupFileTests : IDisposable
         var saving = _vault.SaveAsync(SampleBackup.Archive());
         await asked.Task;
 
-        _time.Advance(WatchedFolder.Patience);
+        _time.Advance(TimeLimitedFolder.Patience);
 
         Assert.Matches(
             "^The target disk .* no progress for 2 minutes",

@@ -58,7 +58,7 @@ internal static class SettingsEdits
         return [.. cluster.Edits.Where(d => origins.Contains(cluster.Origin(d).Id))];
     }
 
-    // The edits of fields for which kubeadm writes another value now: the edited one, or a third.
+    // The edits of fields that the new settings change too. They agree if kubeadm now writes the edited value, and are overridden if not.
     private static async Task<(List<Difference> Agreed, List<Difference> Overridden)> SetByUserAsync(
         FoundEdits found,
         ClusterSpec wanted,

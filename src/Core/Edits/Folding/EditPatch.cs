@@ -53,8 +53,8 @@ internal static class EditPatch
             return null;
         }
 
-        var added = after.ExceptBy(before.Select(i => ValueMeaning.Of(edit.Path, i)), i => ValueMeaning.Of(edit.Path, i)).ToList();
-        return ValueMeaning.Of(edit.Path, List([.. before, .. added])) == edit.ActualMeaning ? added : null;
+        var added = after.ExceptBy(before.Select(i => NormalizedValue.Of(edit.Path, i)), i => NormalizedValue.Of(edit.Path, i)).ToList();
+        return NormalizedValue.Of(edit.Path, List([.. before, .. added])) == edit.ActualMeaning ? added : null;
     }
 
     private static KubeadmPatch Append(Difference edit, IEnumerable<string> list, IEnumerable<ConfigurationNode> items)

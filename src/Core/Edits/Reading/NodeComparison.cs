@@ -129,7 +129,8 @@ internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Differen
         // The kubeadm that has written an object is the one from which it differs least.
         void Compare(string target, ConfigurationNode live, IEnumerable<ConfigurationNode> expected, ClusterMember? node) =>
             found.AddRange(
-                expected.Select(e => FalseEdits.Remove([.. ObjectDiff.Of(target, e, live, node)], spec, files)).MinBy(d => d.Count) ?? []
+                expected.Select(e => ExpectedDifferences.Remove([.. ObjectDiff.Of(target, e, live, node)], spec, files)).MinBy(d => d.Count)
+                    ?? []
             );
     }
 

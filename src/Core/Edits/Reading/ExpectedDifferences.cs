@@ -6,7 +6,7 @@ using ClusterPanel.Core.Runtime;
 namespace ClusterPanel.Core.Edits;
 
 /// <summary>The differences that nobody has made by hand: they come from Kubernetes, from an earlier kubeadm or from the panel.</summary>
-internal static partial class FalseEdits
+internal static partial class ExpectedDifferences
 {
     /// <summary>The others among the differences of one object.</summary>
     public static List<Difference> Remove(List<Difference> differences, ClusterSpec spec, NodeFiles files)

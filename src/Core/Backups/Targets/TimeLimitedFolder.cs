@@ -4,7 +4,7 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Backups;
 
 /// <summary>Gives up on a target that stalls, and turns all its failures into a <see cref="ConflictException"/> that names it.</summary>
-internal sealed class WatchedFolder(BackupTarget target, TargetSecrets secrets, IBackupFolder folder, TimeProvider time) : IDisposable
+internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secrets, IBackupFolder folder, TimeProvider time) : IDisposable
 {
     /// <summary>How long a target may take for a request, for a part of a file that it receives, or for a block that it sends.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
