@@ -5,7 +5,6 @@ public interface IAccess
 {
     /// <summary>Reads the caller's current role from the database.</summary>
     /// <param name="role">The minimum role.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">Nobody is signed in, or the caller lacks the role.</exception>
     Task<Actor> RequireAsync(Role role, CancellationToken cancellationToken);
 
@@ -16,7 +15,6 @@ public interface IAccess
     /// </summary>
     /// <param name="actor">The caller, from <see cref="RequireAsync"/>.</param>
     /// <param name="act">The action, as the beginning of a sentence: "Resetting a cluster".</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">The password was not entered.</exception>
     Task ConfirmAsync(Actor actor, Message act, CancellationToken cancellationToken);
 }

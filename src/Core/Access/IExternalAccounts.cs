@@ -10,7 +10,6 @@ public interface IExternalAccounts
     /// <param name="identity">The user, as the provider has verified them.</param>
     /// <param name="role">The role that the provider assigns, or null if it assigns none.</param>
     /// <param name="from">Network address that the request came from, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The result, and the account if the user is signed in.</returns>
     Task<(ExternalSignInOutcome Outcome, string? AccountId)> SignInAsync(
         ExternalIdentity identity,

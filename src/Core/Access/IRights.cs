@@ -9,7 +9,6 @@ public interface IRights
     /// The security stamp in the cookie, which changes with the account's password and role. Ignored for a token.
     /// </param>
     /// <param name="tokenId">ID of the token, or null for a browser.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>
     /// Null if the account is deleted or blocked, the cookie is older than a change, or the token is revoked or has expired.
     /// </returns>

@@ -26,7 +26,6 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
     /// <param name="name">What it is for.</param>
     /// <param name="role">The maximum role of the token.</param>
     /// <param name="days">How long the token is valid.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The token's record, and the token, which cannot be read again.</returns>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The caller already has a token with this name.</exception>

@@ -32,7 +32,6 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
     /// <param name="backup">The backup. This method chooses its target and its file's name.</param>
     /// <param name="extension">The format of what <paramref name="write"/> writes.</param>
     /// <param name="write">Writes the content. It may block.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<Backup> SaveAsync(Backup backup, string extension, Func<Stream, Task> write, CancellationToken cancellationToken)
     {
         var key = await store.OpenRecoveryKeyAsync(cancellationToken) ?? throw new ConflictException(BackupMessages.RecoveryKeyMissing);
@@ -78,7 +77,6 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHos
     /// <summary>Reads the whole of a stored backup. Only when this method returns, is it known that what was read is genuine.</summary>
     /// <param name="id">ID of the backup.</param>
     /// <param name="read">Reads the content, or a part of it. It may block.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<T> ReadAsync<T>(Guid id, Func<Stream, Task<T>> read, CancellationToken cancellationToken)
     {
         var (backup, key) = await RequireAsync(id, cancellationToken);

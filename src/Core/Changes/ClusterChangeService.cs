@@ -79,7 +79,6 @@ public sealed class ClusterChangeService
     /// <summary>Stores a deployment. A panel process starts to run it within two seconds.</summary>
     /// <param name="change">The request for which the plan was shown.</param>
     /// <param name="planHash">Hash of the plan that the user saw.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The plan has changed, or another deployment of the cluster is not finished.</exception>
     public async Task<Deployment> StartAsync(ClusterChange change, string planHash, CancellationToken cancellationToken)

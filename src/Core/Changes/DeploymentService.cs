@@ -83,7 +83,6 @@ public sealed class DeploymentService(
     /// <summary>Stores the cluster and its deployment. A panel process starts to run it within two seconds.</summary>
     /// <param name="request">The request for which the plan was shown.</param>
     /// <param name="planHash">Hash of the plan that the user saw.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">
     /// The plan has changed, another cluster has this name, or a host belongs to another cluster.
@@ -105,7 +104,6 @@ public sealed class DeploymentService(
     /// </summary>
     /// <param name="id">ID of the deployment.</param>
     /// <param name="hostId">ID of the host to retry, or null for all failures.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">The deployment cannot be resumed, or nothing has failed on the host.</exception>
     public async Task RetryAsync(Guid id, Guid? hostId, CancellationToken cancellationToken)
     {

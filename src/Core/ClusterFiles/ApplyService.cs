@@ -88,7 +88,6 @@ public sealed class ApplyService(
     /// <summary>Starts the first change, and stores the others. They replace those of an earlier file that wait.</summary>
     /// <param name="request">The request of the preview, with the warnings that its user has accepted.</param>
     /// <param name="hash">The preview's hash.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">The file is invalid.</exception>
     /// <exception cref="ConflictException">The preview is outdated, or something is not accepted.</exception>
     public async Task<Apply> StartAsync(ApplyRequest request, string hash, CancellationToken cancellationToken)

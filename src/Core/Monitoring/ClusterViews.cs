@@ -36,7 +36,6 @@ public sealed class ClusterViews
     /// <summary>Waits for a view that meets a condition.</summary>
     /// <param name="clusterId">The cluster.</param>
     /// <param name="condition">The condition.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<ClusterView> OnceAsync(Guid clusterId, Func<ClusterView, bool> condition, CancellationToken cancellationToken)
     {
         while (true)

@@ -17,7 +17,6 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
     /// <summary>Reads all hosts in parallel. Lists those that do not respond, with the reason.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="last">The previous result, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<HostsHealth> ReadAsync(Cluster cluster, HostsHealth? last, CancellationToken cancellationToken)
     {
         var spec = cluster.Spec;

@@ -20,7 +20,6 @@ public sealed class IncomingPackageService(IAccess access, IIncomingPackages inc
     /// <param name="size">Size in bytes.</param>
     /// <param name="sha256">The expected SHA-256. It can also be sent at the end.</param>
     /// <param name="hostAddress">The URL for hosts, see <see cref="OfflinePackage.HostAddress"/>.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The disk has not enough space.</exception>
     public async Task<IncomingPackage> BeginUploadAsync(
@@ -57,7 +56,6 @@ public sealed class IncomingPackageService(IAccess access, IIncomingPackages inc
     /// <param name="address">URL of the package.</param>
     /// <param name="sha256">The expected SHA-256, or null.</param>
     /// <param name="hostAddress">The URL for hosts, see <see cref="OfflinePackage.HostAddress"/>.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The disk has not enough space.</exception>
     public async Task<IncomingPackage> FetchAsync(string? address, string? sha256, string? hostAddress, CancellationToken cancellationToken)
@@ -97,7 +95,6 @@ public sealed class IncomingPackageService(IAccess access, IIncomingPackages inc
     /// <param name="id">ID of the upload.</param>
     /// <param name="offset">Position of the part in the file.</param>
     /// <param name="content">The content. If the connection is lost, the received bytes stay.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="KeyNotFoundException">The upload does not exist.</exception>
     /// <exception cref="ConflictException">
     /// The panel has fewer bytes than the offset, another request is writing, or the disk is full.

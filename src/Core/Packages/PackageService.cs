@@ -78,7 +78,6 @@ public sealed class PackageService(
     /// <summary>Sets the URL from which hosts download a package. Without one, the panel sends it over SSH.</summary>
     /// <param name="id">ID of the package.</param>
     /// <param name="address">The URL, see <see cref="OfflinePackage.HostAddress"/>. Null or empty selects SSH.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="KeyNotFoundException">The package does not exist.</exception>
     /// <exception cref="InvalidInputException">The text is not a URL that hosts can use.</exception>
     public async Task<OfflinePackage> SetHostAddressAsync(Guid id, string? address, CancellationToken cancellationToken)

@@ -36,7 +36,6 @@ internal static class ServedCertificate
     /// <param name="forward">The forwarded port.</param>
     /// <param name="name">The server name in the request (SNI).</param>
     /// <param name="time">Measures the time limit.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public static async Task<X509Certificate2?> ReadAsync(
         IPortForward forward,
         string name,

@@ -18,7 +18,6 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     /// <summary>Reads the current facts of all selected hosts and runs every check.</summary>
     /// <param name="request">The request. Hosts and package must be selected.</param>
     /// <param name="onRow">Called with the result of each host as soon as it is known, from any thread.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
     /// <exception cref="InvalidInputException">A field of the request is invalid, or the package or the hosts are missing.</exception>
     public async Task<PreflightReport> RunAsync(ClusterRequest request, Action<PreflightRow>? onRow, CancellationToken cancellationToken)
@@ -32,7 +31,6 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     /// <param name="earlier">The earlier report, with what was read from the other hosts.</param>
     /// <param name="hostIds">IDs of the hosts to read again.</param>
     /// <param name="onRow">Called with the result of each of these hosts as soon as it is known, from any thread.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
     /// <exception cref="InvalidInputException">A field of the request is invalid, or the package or the hosts are missing.</exception>
     public async Task<PreflightReport> CheckAgainAsync(

@@ -33,7 +33,6 @@ internal sealed class SshLink(SshLogin login, SshDialer dialer) : IDisposable
     /// <summary>Returns a lease for one command, on a connection with a free session. Waits while too many run on the host.</summary>
     /// <param name="timeout">The command's time limit.</param>
     /// <param name="patience">Ends that wait.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<SshLease> LendForCommandAsync(TimeSpan timeout, CancellationToken patience, CancellationToken cancellationToken)
     {
         await _turns.WaitAsync(patience);

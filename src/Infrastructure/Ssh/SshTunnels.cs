@@ -43,7 +43,6 @@ internal static class SshTunnels
     /// <param name="name">Name of the host at its end.</param>
     /// <param name="endpoint">Address of that host.</param>
     /// <param name="connect">Connects to a port on the loopback interface.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public static async Task<T> ThroughAsync<T>(
         IPortForward tunnel,
         string name,

@@ -21,7 +21,6 @@ public sealed class AdoptionService(
 {
     /// <summary>Reads a cluster, and stores nothing.</summary>
     /// <param name="hostIds">At least one master. Other nodes are read too if their hosts are in the inventory, with facts.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">Field "hosts" is invalid.</exception>
     public async Task<AdoptionReport> ReadAsync(IReadOnlyList<Guid> hostIds, CancellationToken cancellationToken)
     {
@@ -32,7 +31,6 @@ public sealed class AdoptionService(
     /// <summary>Adds hosts with the login of another host, and reads their keys. It leaves out those without an SSH server.</summary>
     /// <param name="likeHostId">The host whose credential, user, port and jump host they get.</param>
     /// <param name="addresses">Their addresses, each with a port if it has another.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The hosts at these addresses that still need an approved key or facts.</returns>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     public async Task<IReadOnlyList<Host>> AddHostsAsync(
@@ -64,7 +62,6 @@ public sealed class AdoptionService(
     /// <summary>Reads a cluster again, and stores it with its administrator's kubeconfig.</summary>
     /// <param name="name">Its name in the panel.</param>
     /// <param name="hostIds">The hosts of its report, so that none that has failed since is left out unnoticed.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">Field "name" or "hosts" is invalid.</exception>
     /// <exception cref="ConflictException">Its report has obstacles, or another cluster has its name.</exception>
     public async Task<Cluster> AdoptAsync(string? name, IReadOnlyList<Guid> hostIds, CancellationToken cancellationToken)

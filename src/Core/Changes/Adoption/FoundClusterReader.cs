@@ -10,7 +10,6 @@ internal sealed class FoundClusterReader(HostsHealthService health, IHostStore h
 {
     /// <param name="hostIds">The named hosts.</param>
     /// <param name="clusterId">The cluster's ID if the panel has adopted it, or null.</param>
-    /// <param name="stop">Cancels the call.</param>
     /// <exception cref="InvalidInputException">Field "hosts": one is no readable node of this cluster, or none is a master.</exception>
     public async Task<FoundCluster> ReadAsync(IEnumerable<Guid> hostIds, Guid? clusterId, CancellationToken stop)
     {

@@ -34,7 +34,6 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
     /// <param name="file">Name of the file.</param>
     /// <param name="recoveryKey">Its key. A panel that has none uses it from now on.</param>
     /// <param name="credentialId">The login of those of its hosts that the panel must add, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid, or the credential is needed.</exception>
     /// <exception cref="ConflictException">The file cannot be read with this key, or its cluster collides with another.</exception>
     public async Task<Backup> ImportAsync(

@@ -85,7 +85,6 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
     /// <param name="request">The request.</param>
     /// <param name="accepted">The warnings that the client accepts.</param>
     /// <param name="source">Where the client gets the report. Errors refer to it.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">A check failed, or the client does not accept all warnings.</exception>
     public async Task<IReadOnlyList<string>> AcceptAsync(
         ClusterRequest request,

@@ -37,7 +37,6 @@ public sealed class ClusterService(
     /// <summary>The last view of a cluster.</summary>
     /// <param name="id">ID of the cluster.</param>
     /// <param name="soon">True to request another read as soon as possible.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
     public async Task<ClusterView> ViewAsync(Guid id, bool soon, CancellationToken cancellationToken)
     {
@@ -58,7 +57,6 @@ public sealed class ClusterService(
     /// <param name="condition">
     /// Whether a view has what the caller needs. Another view is returned only if the cluster is not ready, or if none comes in time.
     /// </param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
     public async Task<ClusterView> FirstViewAsync(Cluster cluster, Func<ClusterView, bool> condition, CancellationToken cancellationToken)
     {

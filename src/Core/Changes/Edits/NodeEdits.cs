@@ -13,7 +13,6 @@ internal static class NodeEdits
     /// <param name="change">The request.</param>
     /// <param name="spec">The cluster after the change.</param>
     /// <param name="present">The members to read. The spec's others join.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">A new master would lack an edit that all others have.</exception>
     /// <exception cref="InvalidInputException">It lacks a path that an edit needs.</exception>
     public static async Task<EditHandling> KeepEditsAsync(

@@ -12,7 +12,6 @@ internal static class SettingsEdits
     /// <param name="request">The request.</param>
     /// <param name="wanted">The stored settings with the user's changes.</param>
     /// <param name="complete">Adds what else the change must write.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">An edit to revert does not exist.</exception>
     /// <exception cref="ConflictException">The change would lose an edit.</exception>
     public static async Task<(SettingsChange Change, EditHandling Edits)> ForSettingsAsync(

@@ -31,7 +31,6 @@ public sealed class PersonalKubeconfigService(
     /// <param name="role">Its rights.</param>
     /// <param name="days">Its lifetime. It ends with the cluster's CA at the latest.</param>
     /// <param name="server">One of the <see cref="KubeconfigServers"/>, or null for the first.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The cluster is not ready, or its API or its CA cannot be used.</exception>
     public async Task<(PersonalKubeconfig Issued, string Text)> IssueAsync(

@@ -98,7 +98,6 @@ internal sealed class EncryptionGuard(HostsHealthService health, SettingSecrets 
     /// <param name="masters">The masters.</param>
     /// <param name="earlier">The earlier configuration, or null if there was none.</param>
     /// <param name="change">The request, which can accept the loss of older keys.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">A master lacks a key.</exception>
     public async Task ThrowUnlessReadableAsync(
         IReadOnlyList<ClusterMember> masters,

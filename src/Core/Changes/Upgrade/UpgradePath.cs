@@ -13,7 +13,6 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     /// <summary>The packages for the cluster's hosts with a newer version, oldest first.</summary>
     /// <param name="spec">The cluster in its current version.</param>
     /// <param name="nodes">Its current nodes. If some have an older version, the current one is a target as well.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<IReadOnlyList<UpgradeTarget>> FindAsync(
         ClusterSpec spec,
         IReadOnlyList<NodeState> nodes,
@@ -79,7 +78,6 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     /// <param name="nodes">Its current nodes.</param>
     /// <param name="ids">IDs of the packages.</param>
     /// <param name="errors">Receives the errors.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     public async Task<IReadOnlyList<OfflinePackage>> ChooseAsync(
         ClusterSpec spec,
         IReadOnlyList<NodeState> nodes,

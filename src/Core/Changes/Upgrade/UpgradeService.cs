@@ -55,7 +55,6 @@ public sealed class UpgradeService(
 
     /// <summary>The cluster's way to the newest supported version.</summary>
     /// <param name="clusterId">ID of the cluster.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
     public async Task<IReadOnlyList<UpgradeLeg>> WayAsync(Guid clusterId, CancellationToken cancellationToken)
     {
@@ -74,7 +73,6 @@ public sealed class UpgradeService(
     /// <param name="clusterId">ID of the cluster.</param>
     /// <param name="packageId">ID of the package.</param>
     /// <param name="allowCgroupV1">As in <see cref="UpgradeCluster"/>.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">The package is not registered.</exception>
     /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>

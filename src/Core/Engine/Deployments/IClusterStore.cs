@@ -43,7 +43,6 @@ public interface IClusterStore
     /// <param name="hostId">ID of the host.</param>
     /// <param name="machine">The host's machine ID. A reinstalled host gets a new one and a second record.</param>
     /// <param name="record">The record.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     Task SaveHostRecordAsync(Guid id, Guid hostId, string machine, ReadOnlyMemory<byte> record, CancellationToken cancellationToken);
 
     /// <summary>The decrypted record for this machine ID, or null.</summary>

@@ -21,7 +21,6 @@ public interface IDeploymentStore
     /// <param name="plan">Its plan.</param>
     /// <param name="seen">The cluster from which the plan was computed.</param>
     /// <param name="entry">The audit entry.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">
     /// The cluster has changed in the meantime, or another deployment of it is not finished.
     /// </exception>
@@ -67,7 +66,6 @@ public interface IDeploymentStore
     /// </summary>
     /// <param name="id">ID of the deployment.</param>
     /// <param name="stopped">Why the deployment stops, as a sentence, or null to queue it.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     Task EndWaitAsync(Guid id, Message? stopped, CancellationToken cancellationToken);
 
     /// <summary>Stores what a deployment still waits for. Does nothing if it no longer waits.</summary>

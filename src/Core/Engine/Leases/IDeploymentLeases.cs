@@ -42,7 +42,6 @@ public interface IDeploymentLeases
     /// <param name="lease">The lease.</param>
     /// <param name="spec">The cluster's current spec.</param>
     /// <param name="neededPackageId">ID of the package that the deployment sends to hosts next, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
     Task ReachAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken);
 

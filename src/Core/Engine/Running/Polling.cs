@@ -11,7 +11,6 @@ internal sealed class Polling(AttemptScope scope)
     /// <summary>Checks a condition until it is met. The attempt's activity shows the condition, the deadline and the last reason.</summary>
     /// <param name="wait">The condition and its time limit.</param>
     /// <param name="check">Returns null if the condition is met, otherwise the reason why not.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="CommandFailedException">The time limit was exceeded. The exception contains the last reason.</exception>
     public async Task UntilAsync(Wait wait, Func<Task<Message?>> check, CancellationToken cancellationToken)
     {

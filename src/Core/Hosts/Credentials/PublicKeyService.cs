@@ -32,7 +32,6 @@ public sealed class PublicKeyService(
     /// </summary>
     /// <param name="hostId">ID of the host.</param>
     /// <param name="password">The password of the host's user, for the login and for sudo.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">The password is missing or invalid.</exception>
     /// <exception cref="ConflictException">The host's credential has a password and no key, or the host was deleted.</exception>
     /// <exception cref="HostException">The host is unreachable, refuses the password, or cannot write the file.</exception>

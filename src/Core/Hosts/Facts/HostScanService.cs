@@ -14,7 +14,6 @@ public sealed class HostScanService(IAccess access, IHostStore hosts, IHostSessi
 
     /// <summary>Finds the SSH servers in a network that are not in the inventory. The panel sends them no secret.</summary>
     /// <param name="network">A private IPv4 network, with the port if it is not 22: <c>10.0.0.0/24</c>, <c>10.0.0.0/24:2222</c>.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>Their addresses in order, as lines of a host list.</returns>
     /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
     /// <exception cref="InvalidInputException">Field "network" is invalid.</exception>

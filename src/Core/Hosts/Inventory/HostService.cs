@@ -34,7 +34,6 @@ public sealed class HostService(
     /// <param name="hosts">The hosts.</param>
     /// <param name="credentialId">ID of the credential for logging in.</param>
     /// <param name="reenteredSecrets">The credential's secrets, entered again for hosts outside its scope, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid, or these hosts may not use the credential.</exception>
     /// <exception cref="ConflictException">Another host has the same name or address.</exception>
     public async Task<IReadOnlyList<Host>> AddAsync(
@@ -82,7 +81,6 @@ public sealed class HostService(
     /// <param name="id">ID of the host.</param>
     /// <param name="connection">The new values.</param>
     /// <param name="reenteredSecrets">The credential's secrets, entered again if the host is outside its scope, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A field is invalid, or this host may not use the credential.</exception>
     /// <exception cref="ConflictException">Another host has the same address, or this one was removed.</exception>
     public async Task<Host> ChangeAsync(
@@ -137,7 +135,6 @@ public sealed class HostService(
     /// <param name="ids">IDs of the hosts.</param>
     /// <param name="add">Labels to add, separated by commas, or null.</param>
     /// <param name="remove">Labels to remove, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">A label is invalid.</exception>
     /// <exception cref="ConflictException">Somebody else changed a host in the meantime. Those before it have the labels.</exception>
     public async Task LabelAsync(IReadOnlyCollection<Guid> ids, string? add, string? remove, CancellationToken cancellationToken)
@@ -192,7 +189,6 @@ public sealed class HostService(
     /// <param name="id">ID of the host.</param>
     /// <param name="fingerprint">Fingerprint of that key.</param>
     /// <param name="replace">True to replace a key that was approved before. Users must request this explicitly.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">
     /// The host has presented another key since then, or another key is approved and <paramref name="replace"/> is false.
     /// </exception>
@@ -237,7 +233,6 @@ public sealed class HostService(
     /// <summary>Approves the keys that a <c>known_hosts</c> file has for hosts without an approved key.</summary>
     /// <param name="knownHosts">The text of the file.</param>
     /// <param name="ids">IDs of the hosts, or null for all.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <returns>The hosts that had no approved key.</returns>
     /// <exception cref="InvalidInputException">The text has no host key.</exception>
     /// <exception cref="ConflictException">Somebody else changed a host in the meantime. Those before it are approved.</exception>

@@ -12,7 +12,6 @@ public interface IHealthHistoryStore
     /// <summary>Adds a cluster's next period. Does nothing if another panel was faster, or the cluster was removed.</summary>
     /// <param name="period">The new period.</param>
     /// <param name="previous">The latest period so far, with its end as <see cref="HealthPeriod.ConfirmedAt"/>, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     Task AddAsync(HealthPeriod period, HealthPeriod? previous, CancellationToken cancellationToken);
 
     /// <summary>Confirms periods and sets their writer. Skips those that are no longer the latest.</summary>

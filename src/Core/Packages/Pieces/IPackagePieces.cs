@@ -7,7 +7,6 @@ public interface IPackagePieces
     /// <param name="package">The package.</param>
     /// <param name="compression">What the host can read.</param>
     /// <param name="beforeSplit">Called if the package has to be split now.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="ConflictException">The package's file has changed, or the pieces cannot be written.</exception>
     Task<IReadOnlyList<PackagePiece>> GetAsync(
         OfflinePackage package,

@@ -20,7 +20,6 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IClusterSto
     /// <param name="key">Key of the check.</param>
     /// <param name="script">The command, from the result of the check. The panel runs no other.</param>
     /// <param name="input">What the user has entered for <see cref="HostFix.Input"/>, or null.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">There is no such check, or the input is invalid.</exception>
     /// <exception cref="ConflictException">The host was deleted or is in use, or the panel does not offer this command for it.</exception>
     /// <exception cref="HostException">The host is unreachable, belongs to a cluster, or the command failed.</exception>
@@ -39,7 +38,6 @@ public sealed class HostFixService(IAccess access, IHostStore hosts, IClusterSto
     /// <summary>Undoes all fixes of a check on a host.</summary>
     /// <param name="hostId">ID of the host.</param>
     /// <param name="key">Key of the check.</param>
-    /// <param name="cancellationToken">Cancels the call.</param>
     /// <exception cref="InvalidInputException">There is no such check.</exception>
     /// <exception cref="ConflictException">The host was deleted.</exception>
     /// <exception cref="HostException">The host is unreachable, belongs to a cluster, or a command failed.</exception>
