@@ -45,7 +45,12 @@ if [ ! -e "$files/usr/local/bin/crictl" ]; then
 fi
 for f in "$files/usr/local/bin/"*; do install_program "$f" /usr/local/bin/; done
 for f in "$files/usr/local/sbin/"*; do install_program "$f" /usr/local/sbin/; done
-for f in "$files/opt/cni/bin/"*; do install_program "$f" /opt/cni/bin/; done
+for f in "$files/opt/cni/bin/"*; do
+  plugin=/opt/cni/bin/${f##*/}
+  # On a node that had Docker, the pod network has installed its own plugins, and works with them.
+  if [ -e /etc/kubernetes/kubelet.conf ] && [ -e "$plugin" ] && ! grep -qsxF "$plugin" /var/lib/clusterpanel/before/kept; then continue; fi
+  install_program "$f" /opt/cni/bin/
+done
 keep /etc/systemd/system/containerd.service /etc/containerd/config.toml /etc/crictl.yaml
 # A node keeps its file. If the owner of a new host has a link there, its target must not change.
 if [ ! -e /etc/kubernetes/kubelet.conf ] || [ ! -s /etc/crictl.yaml ]; then rm -f /etc/crictl.yaml; fi

@@ -87,6 +87,7 @@ public sealed class RuntimeChangeTests
 
         await scenario.DoAsync(new ResetCluster(id, []), Limit);
         await lab.RunAsync("h1", "! pgrep -a 'containerd|dockerd' && test ! -e /etc/containerd && test ! -e /etc/docker");
+        Assert.Equal("disabled_plugins = [\"cri\"]\n", await lab.RunAsync("h2", "cat /etc/containerd/config.toml"));
         Assert.Equal(container, await OwnersDocker.RunsSinceAsync(lab, "h2"));
     }
 

@@ -27,6 +27,7 @@ internal sealed class AddContainerd : IStep
             ("MARK", runtime.Mark()),
             ("INSTALL", runtime.Install(input)),
             ("RECONFIGURE", Containerd.Reconfigure(input.Spec.CgroupDriver)),
+            ("UNDO", ShellScript.Text("restore-containerd-settings")),
             ("UNPACK_CRICTL", InstallKubernetes.UnpackCrictl(input.Package)),
             ("BIN", HostDirectories.Unpacked(input.Package) + "/bin")
         );

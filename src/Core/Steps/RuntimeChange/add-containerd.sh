@@ -8,6 +8,11 @@ if [ -e @MARK@ ] || ! systemctl cat containerd > /dev/null 2>&1; then
   systemctl enable -q containerd
   systemctl restart containerd
 else
+  # Cleaning the host runs this script, like those that undo the fixes of preflight.
+  mkdir -p /var/lib/clusterpanel/fixes
+  cat > /var/lib/clusterpanel/fixes/containerd <<'UNDO'
+@UNDO@
+UNDO
 @RECONFIGURE@
 fi
 @UNPACK_CRICTL@
