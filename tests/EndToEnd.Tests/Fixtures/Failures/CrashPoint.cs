@@ -24,7 +24,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("join-control-plane", "h3", "kubeadm join --config", 4),
         ("expired-leases", "h2", PatchLease, 1),
         // Not h2, which has nothing to do here after a restart in the previous stage.
-        ("own-api-server", "h3", Change, 1),
+        // A master often has no connection to another one, which leaves nothing to change.
+        ("own-api-server", "h3", Look, 0),
         ("load-balancer", "h4", Change, 1),
         ("join-worker", "h4", "kubeadm join --config", 1),
         ("kubectl", "h2", Change, 1),
@@ -166,12 +167,6 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             .Where(s => s.Stage == stage)
             .OrderByDescending(s => s.Host == host)
             .FirstOrDefault((stage, host, Change, 1));
-        if ((stage, fault) is ("own-api-server", CrashFault.NetworkDown))
-        {
-            // The outage in the previous stage can end all connections to other masters, which leaves nothing to change.
-            command = Look;
-        }
-
         var action = fault == CrashFault.KillPanel ? FaultAction.Kill : FaultAction.Wait;
         return new(
             new FaultPoint(stage, host, when, action)

@@ -1,4 +1,5 @@
 using System.Globalization;
+using ClusterPanel.EndToEnd.Faults;
 
 namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 
@@ -29,8 +30,13 @@ internal sealed record CrashRow(
         Recovered
         && LinesLost is null or 0
         && LinesDoubled is null or 0
-        && Kubeadm is null or { Succeeded: 1, Overlapped: false }
+        && (Kubeadm is null or { Succeeded: 1, Overlapped: false } || IsRepeatedAfterPowerLoss)
         && (Kubeadm is not { Undone: > 0 } || SaysHalfDone);
+
+    // The power failed after kubeadm's end, but before the host had recorded it. Its files may not have reached the disk.
+    private bool IsRepeatedAfterPowerLoss =>
+        Point is { Fault: CrashFault.Reboot, Place.When: FaultMoment.During }
+        && Kubeadm is { Succeeded: 2, Undone: > 0, Overlapped: false };
 
     /// <summary>The row, as Markdown.</summary>
     public override string ToString() =>
