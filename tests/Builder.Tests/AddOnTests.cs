@@ -61,7 +61,7 @@ public sealed class AddOnTests : BuildBench
     [InlineData("missing.yaml", null, "existing file")]
     [InlineData("my app.yaml", Pod, "Rename")]
     [InlineData("values.yaml", "replicas: 2", "no Kubernetes object")]
-    [InlineData("a.yaml", "kind: Pod\ncontainers: [{image: a b}]", "no image")]
+    [InlineData("a.yaml", "kind: Pod\ncontainers: [{image: a b}]", "not an image")]
     [InlineData("metrics-server.yaml", Pod, "only one metrics-server")]
     public async Task Build_UnusableAddOn_NamesTheField(string file, string? text, string reason)
     {

@@ -74,7 +74,7 @@ public sealed class SourceFaultTests : BuildBench
     [InlineData("kubelet.sha256", 200, "", "has no checksum of kubelet")]
     [InlineData("etcd/blobs", 200, "x", "etcd:3.* has the SHA-256")]
     [InlineData("etcd/manifests", 403, Page, "refuses registry.k8s.io/etcd:3.*-0 .403")]
-    [InlineData("etcd/manifests", 200, """{"config": {"digest": "sha256:../x"}}""", "sent no manifest")]
+    [InlineData("etcd/manifests", 200, """{"config": {"digest": "sha256:../x"}}""", "did not send an OCI")]
     [InlineData("etcd/manifests", 429, "", "too many requests.* Build again later")]
     [InlineData("stable", 404, Page, "^Kubernetes 1.34 is not at http.* Check the version")]
     [InlineData("stable", 200, "v1.33.0", "does not describe Kubernetes 1.34")]
@@ -112,7 +112,7 @@ public sealed class SourceFaultTests : BuildBench
     public Task Build_ArchiveIsNone_NamesIt()
     {
         Server.Add($"{Plugins}.sha256", Server.Add(Plugins, "no gzip at all"));
-        return FailsAsync("v1.9.1.tgz is no archive of programs");
+        return FailsAsync("v1.9.1.tgz is not an archive of programs");
     }
 
     [Fact]

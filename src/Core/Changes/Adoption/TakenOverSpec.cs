@@ -60,11 +60,12 @@ internal static class TakenOverSpec
         return chosen;
 
         IEnumerable<FieldError> Errors(string address) =>
-            ClusterRequestRules.CheckNetwork(spec with { VirtualIp = address }) is [_, ..] errors
-                ? errors
-                : from node in found.Nodes
-                from text in node.Host.Facts!.Addresses.Select(a => a.Split(' ')[^1])
-                where Ipv4Networks.TryParse(text, out _) && Ipv4Networks.Parse(text).Contains(address)
-                select new FieldError("virtualIp", ChangesMessages.VirtualIpInHostNetwork(node.Host, Ipv4Networks.Parse(text)));
+            ClusterRequestRules.CheckNetwork(spec with { VirtualIp = address }) is [_, ..] errors ? errors : InHostNetworks(address);
+
+        IEnumerable<FieldError> InHostNetworks(string address) =>
+            from node in found.Nodes
+            from text in node.Host.Facts!.Addresses.Select(a => a.Split(' ')[^1])
+            where Ipv4Networks.TryParse(text, out _) && Ipv4Networks.Parse(text).Contains(address)
+            select new FieldError("virtualIp", ChangesMessages.VirtualIpInHostNetwork(node.Host, Ipv4Networks.Parse(text)));
     }
 }
