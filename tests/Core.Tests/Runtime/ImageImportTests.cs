@@ -128,7 +128,7 @@ public sealed class ImageImportTests : IDisposable
         _box.Containerd("");
         _box.Folder.Program(
             "ctr",
-            "case \"$*\" in *--help* | *\" ls -q\") ;; *) echo 'ctr: no space left on device' >&2; exit 1 ;; esac\n"
+            "case \"$*\" in *--help* | *\" ls -q\") ;; *) cat > /dev/null; echo 'ctr: no space left on device' >&2; exit 1 ;; esac\n"
         );
 
         var result = await _box.RunPlannedAsync("import-images", "h1", "import");
