@@ -1,7 +1,7 @@
 using System.Globalization;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
-namespace ClusterPanel.Benchmarks.Backup;
+namespace ClusterPanel.Benchmarks;
 
 /// <summary>Fills the etcd of h1 directly, because the API server would keep a copy of everything in its memory.</summary>
 internal static class SampleData

@@ -10,7 +10,7 @@ using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Server.Kestrel.Https;
 using Microsoft.Extensions.Logging;
 
-namespace ClusterPanel.Benchmarks.Idle;
+namespace ClusterPanel.Benchmarks;
 
 /// <summary>The API servers of all clusters, at the addresses of their masters. They have one CA.</summary>
 internal sealed class ApiServers : IAsyncDisposable

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
-namespace ClusterPanel.Benchmarks.Idle;
+namespace ClusterPanel.Benchmarks;
 
 /// <summary>Measures how soon a panel that nobody looks at has a dead master in its history.</summary>
 internal static class DeadMasters

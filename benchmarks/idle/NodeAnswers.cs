@@ -3,7 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
 
-namespace ClusterPanel.Benchmarks.Idle;
+namespace ClusterPanel.Benchmarks;
 
 /// <summary>What the script <c>node-program</c> prints on the nodes of a healthy cluster.</summary>
 internal static class NodeAnswers

@@ -1,6 +1,6 @@
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
-namespace ClusterPanel.Benchmarks.Idle;
+namespace ClusterPanel.Benchmarks;
 
 /// <summary>How long pages take from a navigation in an open panel until Chromium has laid out their data.</summary>
 internal static class PageTimes
