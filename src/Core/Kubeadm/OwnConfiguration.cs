@@ -81,8 +81,14 @@ internal sealed class OwnConfiguration
     public Message? Ignored =>
         _determined.Count == 0 ? null : KubeadmMessages.DeterminedByPanel(_determined.Select(d => $"{d.Kind}.{d.Path}"));
 
-    /// <summary>True if it switches an add-on off. That is a setting of the cluster, and no longer in <see cref="Text"/>.</summary>
-    public bool Disables(KubeadmAddOn addOn) => _disabled.Contains(addOn);
+    /// <summary>The spec with the stored form of a configuration, or with none. It loses the add-ons that this disables.</summary>
+    public static ClusterSpec Store(OwnConfiguration? own, ClusterSpec spec) =>
+        spec with
+        {
+            KubeadmConfiguration = own?.Text,
+            WithoutKubeProxy = spec.WithoutKubeProxy || own?._disabled.Contains(KubeadmAddOn.KubeProxy) == true,
+            WithoutCoreDns = spec.WithoutCoreDns || own?._disabled.Contains(KubeadmAddOn.CoreDns) == true,
+        };
 
     /// <summary>Reads and checks a configuration.</summary>
     /// <param name="text">One or several YAML documents.</param>

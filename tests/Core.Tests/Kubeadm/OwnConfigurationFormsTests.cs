@@ -47,10 +47,11 @@ public sealed class OwnConfigurationFormsTests
     [InlineData(Init + "skipPhases: [addon]", "kube-proxy coredns")]
     public void Read_AddOnSwitchedOff_BecomesASetting(string text, string names)
     {
-        var own = Read(text);
+        var spec = OwnConfiguration.Store(Read(text), Samples.Cluster().Spec);
 
-        Assert.Equal(names.Split(' '), KubeadmAddOn.All.Where(own.Disables).Select(a => a.Name));
-        Assert.Null(own.Text);
+        Assert.Equal(names.Contains(KubeadmAddOn.KubeProxy.Name, StringComparison.Ordinal), spec.WithoutKubeProxy);
+        Assert.Equal(names.Contains(KubeadmAddOn.CoreDns.Name, StringComparison.Ordinal), spec.WithoutCoreDns);
+        Assert.Null(spec.KubeadmConfiguration);
     }
 
     [Fact]

@@ -99,15 +99,13 @@ public static class ClusterSpecBuilder
             ],
             HasKeptMasters = true,
             ExtraSans = sans,
-            KubeadmConfiguration = own?.Text,
-            WithoutKubeProxy = request.Settings.WithoutKubeProxy || own?.Disables(KubeadmAddOn.KubeProxy) == true,
-            WithoutCoreDns = request.Settings.WithoutCoreDns || own?.Disables(KubeadmAddOn.CoreDns) == true,
             Runtime = package.Manifest.Runtime,
             CgroupDriver = ContainerRuntimes.DriverFor(package.Manifest.Runtime, hosts.Select(h => h.Facts!)),
             AddOns = addOns.Count > 0 ? addOns : null,
             CniManifest = cni,
             PodMtu = PodNetworkRules.PodMtu(request, package.Manifest, cni, hosts),
         };
+        spec = OwnConfiguration.Store(own, spec);
         InvalidInputException.ThrowIfAny(SettingsRules.Check(spec));
         return spec;
     }

@@ -68,17 +68,17 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var names = own?.ServerNames.Except(MasterCertificates.Sans(stored)) ?? [];
         errors.AddRange(names.Select(n => new FieldError(OwnConfiguration.Field, ChangeSettingsMessages.NameNeedsCertificates(n))));
         InvalidInputException.ThrowIfAny(errors);
-        return stored with
+        var wanted = stored with
         {
-            KubeadmConfiguration = own?.Text,
             Patches = settings.Patches,
-            WithoutKubeProxy = settings.WithoutKubeProxy || own?.Disables(KubeadmAddOn.KubeProxy) == true,
-            WithoutCoreDns = settings.WithoutCoreDns || own?.Disables(KubeadmAddOn.CoreDns) == true,
+            WithoutKubeProxy = settings.WithoutKubeProxy,
+            WithoutCoreDns = settings.WithoutCoreDns,
             Files = settings.Files,
             AuditLog = settings.AuditLog,
             EncryptsSecrets = settings.EncryptsSecrets,
             Registries = settings.Registries,
             ImageProxy = settings.ImageProxy,
         };
+        return OwnConfiguration.Store(own, wanted);
     }
 }

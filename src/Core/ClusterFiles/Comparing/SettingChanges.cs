@@ -156,12 +156,9 @@ internal sealed class SettingChanges
         {
             own = OwnConfiguration.Read(wanted.KubeadmConfiguration, version, errors);
             var builtIn = MasterCertificates.Sans(_now).Except(_now.ExtraSans);
-            wanted = wanted with
+            wanted = OwnConfiguration.Store(own, wanted) with
             {
-                KubeadmConfiguration = own?.Text,
                 ExtraSans = [.. wanted.ExtraSans.Union(own?.ServerNames.Except(builtIn) ?? [])],
-                WithoutKubeProxy = wanted.WithoutKubeProxy || own?.Disables(KubeadmAddOn.KubeProxy) == true,
-                WithoutCoreDns = wanted.WithoutCoreDns || own?.Disables(KubeadmAddOn.CoreDns) == true,
             };
         }
 

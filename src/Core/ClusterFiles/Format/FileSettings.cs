@@ -55,7 +55,13 @@ internal static class FileSettings
     public static ClusterSettings Read(ClusterFile file, ClusterSettings basis, IReadOnlyDictionary<string, byte[]>? secrets)
     {
         var spec = file.Spec;
-        return basis with
+        var settings = Changeable(spec, name => name is null ? null : secrets?.GetValueOrDefault(name)).ApplyTo(basis);
+        if (secrets is not null)
+        {
+            ThrowIfSecretIsMissing(file, settings);
+        }
+
+        return settings with
         {
             PodSubnet = spec.PodSubnet ?? basis.PodSubnet,
             ServiceSubnet = spec.ServiceSubnet ?? basis.ServiceSubnet,
@@ -71,78 +77,79 @@ internal static class FileSettings
             ExtraSans = spec.ExtraSans ?? basis.ExtraSans,
             EtcdQuotaGiB =
                 spec.EtcdQuotaGiB is { } quota && quota != (basis.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB) ? quota : basis.EtcdQuotaGiB,
-            EncryptsSecrets = spec.EncryptsSecrets ?? basis.EncryptsSecrets,
-            WithoutKubeProxy = spec.WithoutKubeProxy ?? basis.WithoutKubeProxy,
-            WithoutCoreDns = spec.WithoutCoreDns ?? basis.WithoutCoreDns,
-            AuditLog = spec.AuditLog is { } audit ? Read(audit, basis.AuditLog ?? new()) : basis.AuditLog,
-            Registries = spec.Registries is null ? basis.Registries : Some(spec.Registries.Select(Registry)),
-            ImageProxy = spec.ImageProxy is { } proxy ? Proxy(proxy) : basis.ImageProxy,
             DataDirectory = spec.DataDirectory ?? basis.DataDirectory,
-            Files = spec.Files is null ? basis.Files : Some(spec.Files.Select(File)),
-            Patches = spec.Patches is null
-                ? basis.Patches
-                : Some(spec.Patches.Select(p => new KubeadmPatch(p.Target, p.Text) { Type = p.Type ?? default, Nodes = p.Nodes })),
-            KubeadmConfiguration = Filled(spec.KubeadmConfiguration ?? basis.KubeadmConfiguration),
         };
-
-        Registry Registry(FileSpec.Registry entry, int index)
-        {
-            var stored = basis.Registries?.FirstOrDefault(r => r.Host == entry.Host)?.Password;
-            return new(entry.Host)
-            {
-                Mirrors = entry.Mirrors ?? [],
-                Ca = Filled(entry.Ca),
-                User = Filled(entry.User),
-                Password = Password($"spec.registries[{index}]", entry.User, entry.PasswordFrom, stored),
-            };
-        }
-
-        ImageProxy? Proxy(FileSpec.Proxy entry)
-        {
-            var stored = basis.ImageProxy?.Url == entry.Url ? basis.ImageProxy.Password : null;
-            return entry.Url == ""
-                ? null
-                : new(entry.Url)
-                {
-                    User = Filled(entry.User),
-                    Password = Password("spec.imageProxy", entry.User, entry.PasswordFrom, stored),
-                    NoProxy = entry.NoProxy ?? [],
-                };
-        }
-
-        ClusterSecret? Password(string path, string? user, string? name, ClusterSecret? stored)
-        {
-            var password = (Filled(user) ?? name) is null ? null : Secret($"{path}.passwordFrom", name, stored);
-
-            // Editors end a file with a line break.
-            return password is { Id: "", Content: { } given } ? ClusterSecret.Of([.. given.AsSpan().TrimEnd("\r\n"u8)]) : password;
-        }
-
-        MasterFile File(FileSpec.File entry, int index)
-        {
-            var stored = basis.Files?.FirstOrDefault(f => f.Path == entry.Path)?.Content;
-            return new(entry.Path, Secret($"spec.files[{index}].contentFrom", entry.ContentFrom, stored) ?? new(""));
-        }
-
-        ClusterSecret? Secret(string path, string? name, ClusterSecret? stored) =>
-            name is not null && secrets?.GetValueOrDefault(name) is { } content ? ClusterSecret.Of(content)
-            : stored is not null || secrets is null ? stored
-            : throw file.Invalid(path, name is null ? ClusterFileMessages.SecretNotNamed : ClusterFileMessages.SecretNotGiven(name));
     }
 
     /// <summary>The items, or null if there are none.</summary>
     public static IReadOnlyList<T>? Some<T>(IEnumerable<T>? items) => items?.ToList() is [_, ..] list ? list : null;
 
-    private static AuditLog? Read(FileSpec.Audit audit, AuditLog basis) =>
-        audit.Enabled == false
-            ? null
-            : new()
+    private static PartialSettings Changeable(FileSpec spec, Func<string?, byte[]?> content)
+    {
+        return new()
+        {
+            KubeadmConfiguration = spec.KubeadmConfiguration,
+            Patches = spec.Patches?.Select(p => new KubeadmPatch(p.Target, p.Text) { Type = p.Type ?? default, Nodes = p.Nodes }).ToList(),
+            WithoutKubeProxy = spec.WithoutKubeProxy,
+            WithoutCoreDns = spec.WithoutCoreDns,
+            Files = spec.Files?.Select(f => (f.Path, content(f.ContentFrom) is { } given ? ClusterSecret.Of(given) : null)).ToList(),
+            AuditLog = spec.AuditLog,
+            EncryptsSecrets = spec.EncryptsSecrets,
+            Registries = spec
+                .Registries?.Select(r => new Registry(r.Host)
+                {
+                    Mirrors = r.Mirrors ?? [],
+                    Ca = r.Ca,
+                    User = r.User,
+                    Password = Password(r.PasswordFrom),
+                })
+                .ToList(),
+            ImageProxy = spec.ImageProxy is { } proxy
+                ? new(proxy.Url)
+                {
+                    User = proxy.User,
+                    Password = Password(proxy.PasswordFrom),
+                    NoProxy = proxy.NoProxy ?? [],
+                }
+                : null,
+        };
+
+        // Editors end a file with a line break.
+        ClusterSecret? Password(string? name) =>
+            content(name) is { } given ? ClusterSecret.Of([.. given.AsSpan().TrimEnd("\r\n"u8)]) : null;
+    }
+
+    // Only here can the error name the line of the file.
+    private static void ThrowIfSecretIsMissing(ClusterFile file, ClusterSettings merged)
+    {
+        foreach (var (i, entry) in (file.Spec.Registries ?? []).Index())
+        {
+            if (merged.Registries![i] is { Password: null } registry && (registry.User ?? entry.PasswordFrom) is not null)
             {
-                Policy = Filled(audit.Policy ?? basis.Policy),
-                MaxAgeDays = audit.MaxAgeDays ?? basis.MaxAgeDays,
-                MaxBackups = audit.MaxBackups ?? basis.MaxBackups,
-                MaxSizeMiB = audit.MaxSizeMiB ?? basis.MaxSizeMiB,
-            };
+                throw Missing($"spec.registries[{i}].passwordFrom", entry.PasswordFrom);
+            }
+        }
+
+        if (
+            file.Spec.ImageProxy is { } given
+            && merged.ImageProxy is { Password: null } proxy
+            && (proxy.User ?? given.PasswordFrom) is not null
+        )
+        {
+            throw Missing("spec.imageProxy.passwordFrom", given.PasswordFrom);
+        }
+
+        foreach (var (i, entry) in (file.Spec.Files ?? []).Index())
+        {
+            if (merged.Files![i].Content is { Id: "", Content: null })
+            {
+                throw Missing($"spec.files[{i}].contentFrom", entry.ContentFrom);
+            }
+        }
+
+        Exception Missing(string path, string? name) =>
+            file.Invalid(path, name is null ? ClusterFileMessages.SecretNotNamed : ClusterFileMessages.SecretNotGiven(name));
+    }
 
     // A stored secret needs no name.
     private static string? Name(ClusterSecret? secret, string proposal) => secret?.Id == "" ? proposal : null;

@@ -29,7 +29,7 @@ internal sealed record FileSpec
     public bool? EncryptsSecrets { get; init; }
     public bool? WithoutKubeProxy { get; init; }
     public bool? WithoutCoreDns { get; init; }
-    public Audit? AuditLog { get; init; }
+    public PartialAuditLog? AuditLog { get; init; }
     public Schedule? Backups { get; init; }
     public IReadOnlyList<Registry>? Registries { get; init; }
     public Proxy? ImageProxy { get; init; }
@@ -41,8 +41,6 @@ internal sealed record FileSpec
     internal sealed record Login(string? Credential, string? User, int? Port, string? Bastion);
 
     internal sealed record Node(string Host, string? Address, Login? Ssh, string? NodeAddress, IReadOnlyList<string>? Labels);
-
-    internal sealed record Audit(bool? Enabled, string? Policy, int? MaxAgeDays, int? MaxBackups, int? MaxSizeMiB);
 
     internal sealed record Schedule(string? Cron, string? TimeZone);
 
