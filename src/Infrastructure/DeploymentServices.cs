@@ -50,6 +50,7 @@ public static class DeploymentServices
         services.AddScoped<ClusterResolver>();
         services.AddScoped<UpgradeService>();
         services.AddScoped<HostLeftovers>();
+        services.AddSingleton<MemberReader>();
         services.AddScoped<HostsHealthService>();
         services.AddSingleton<EditWatch>();
         services.AddScoped<AdoptionService>();

@@ -72,7 +72,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<UpgradeService>()
             .AddScoped<DiagnosisService>()
             .AddScoped<HostLeftovers>()
-            .AddScoped<HostsHealthService>()
+            .AddSingleton<MemberReader>().AddScoped<HostsHealthService>()
             .AddSingleton<EditWatch>()
             .AddSingleton<CertificateReader>()
             .AddScoped<ClusterCertificateService>()

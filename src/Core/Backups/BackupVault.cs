@@ -1,7 +1,6 @@
 using System.Globalization;
 using System.IO.Pipelines;
 using ClusterPanel.Core.Access;
-using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Backups;
 
@@ -9,20 +8,13 @@ namespace ClusterPanel.Core.Backups;
 /// Writes backups to their targets and reads them back, compressed and encrypted. Nothing touches the panel's disk on its way. Every method
 /// throws a <see cref="ConflictException"/> with the reason if a target fails or a file is damaged.
 /// </summary>
-public sealed class BackupVault(IBackupStore store, IBackupFolders folders, IHostStore hosts, TimeProvider time)
+public sealed class BackupVault(IBackupStore store, IBackupFolders folders, TimeProvider time)
 {
     // Lets encryption go on while a target receives a part.
     private const int Buffered = 8 << 20;
 
     // With the default of 4 KiB, the pipe would need more arrays than the shared pool keeps.
     private const int Segment = 256 << 10;
-
-    /// <summary>The records.</summary>
-    public IBackupStore Store => store;
-
-    internal IHostStore Hosts => hosts;
-
-    internal TimeProvider Time => time;
 
     /// <summary>The backup with this ID, or null unless its file is complete.</summary>
     public async Task<Backup?> FindAsync(Guid id, CancellationToken cancellationToken) =>

@@ -31,11 +31,14 @@ public sealed class ClusterChangeService
         IClusterApi api,
         HostsHealthService health,
         IHostStore hosts,
+        MemberReader members,
         IPackageStore packages,
         QueueingService queue,
         EditWatch edits,
         BackupVault backups,
-        PanelIdentity panel
+        IBackupStore backupStore,
+        PanelIdentity panel,
+        TimeProvider time
     )
     {
         (_access, _store, _clusters, _hosts, _queue) = (access, store, clusters, hosts, queue);
@@ -43,14 +46,18 @@ public sealed class ClusterChangeService
         _services = new PlannerServices(
             new SettingSecrets(clusters),
             running,
-            new JoiningMembers(running, health, hosts, packages),
+            new JoiningMembers(running, members, hosts, packages),
             new LeavingMembers(health),
             new UpgradePath(hosts, packages),
             health,
+            members,
+            hosts,
             edits,
             backups,
+            backupStore,
             panel,
-            new FoundClusterReader(health, hosts, clusters)
+            new FoundClusterReader(members, hosts, clusters, time),
+            time
         );
     }
 
@@ -66,9 +73,9 @@ public sealed class ClusterChangeService
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
         // These warnings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
         var (drain, risks) = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
-            ? await _services.Health.CheckDrainAsync(cluster.Spec, nodes, cancellationToken)
+            ? await DrainPreview.CheckAsync(_services.Members, cluster.Spec, nodes, cancellationToken)
             : (null, []);
-        var files = await OwnerFiles.WarningAsync(preview.Plan, _services.Health, cancellationToken);
+        var files = await OwnerFiles.WarningAsync(preview.Plan, _services.Members, cancellationToken);
         return preview with
         {
             Warnings = [.. preview.Warnings, .. new[] { drain, files }.SelectMany(w => w?.Lines() ?? [])],

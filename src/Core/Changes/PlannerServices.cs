@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 
 namespace ClusterPanel.Core.Changes;
@@ -13,16 +14,20 @@ internal sealed record PlannerServices(
     LeavingMembers Leaving,
     UpgradePath Upgrades,
     HostsHealthService Health,
+    MemberReader Members,
+    IHostStore Hosts,
     EditWatch Edits,
     BackupVault Backups,
+    IBackupStore BackupStore,
     PanelIdentity Panel,
-    FoundClusterReader Found
+    FoundClusterReader Found,
+    TimeProvider Time
 )
 {
-    public EncryptionGuard Encryption => new(Health, Secrets);
+    public EncryptionGuard Encryption => new(Members, Secrets);
 
     public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>
-        FoundEdits.ReadAsync(clusterId, spec, Health, Secrets, cancellationToken);
+        FoundEdits.ReadAsync(clusterId, spec, Members, Secrets, cancellationToken);
 
     /// <summary>A master that the panel cannot read can still serve the cluster, so a witness tries it too.</summary>
     public async Task ThrowIfUnreadRespondAsync(HostsHealth health, ClusterMember witness, CancellationToken cancellationToken)

@@ -11,13 +11,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// Reads a cluster's certificates from its hosts without changing anything. Every viewer of a cluster can request this, so requests at
 /// about the same time share one read.
 /// </summary>
-public sealed class CertificateReader(
-    IHostStore hosts,
-    IHostSessions sessions,
-    IDeploymentStore deployments,
-    ClusterViews views,
-    TimeProvider time
-)
+public sealed class CertificateReader(MemberReader reader, IDeploymentStore deployments, ClusterViews views, TimeProvider time)
 {
     private static readonly TimeSpan MaximumAge = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
@@ -66,8 +60,7 @@ public sealed class CertificateReader(
 
     private async Task<ClusterCertificates> ReadNowAsync(Cluster cluster, CancellationToken cancellationToken)
     {
-        var results = await sessions.ReadAllAsync(
-            hosts,
+        var results = await reader.ReadAllAsync(
             cluster.Spec.Members,
             (member, session) => ReadAsync(cluster.Spec, member, session, cancellationToken),
             cancellationToken

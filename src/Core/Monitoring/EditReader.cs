@@ -12,7 +12,7 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>Compares the nodes of one cluster with specs. It reads their files once, and skips nodes that do not respond.</summary>
-internal sealed class EditReader(Guid clusterId, HostsHealthService health, SettingSecrets secrets)
+internal sealed class EditReader(Guid clusterId, MemberReader reader, SettingSecrets secrets)
 {
     private readonly Dictionary<ClusterMember, NodeFiles> _files = [];
     private readonly List<(ClusterMember Node, HostException Error)> _failed = [];
@@ -90,7 +90,7 @@ internal sealed class EditReader(Guid clusterId, HostsHealthService health, Sett
     /// <summary>The content of a file, if all masters have the same, and if a setting can be as large.</summary>
     public async Task<byte[]?> ReadContentAsync(string path, CancellationToken cancellationToken)
     {
-        var answers = await health.RunAsync(
+        var answers = await reader.RunAsync(
             _files.Keys.Where(n => n.Role == NodeRole.ControlPlane),
             EditMessages.ReadFiles,
             _ => $"base64 {ShellText.Quote(path)}",
@@ -130,7 +130,7 @@ internal sealed class EditReader(Guid clusterId, HostsHealthService health, Sett
         Func<ClusterMember, EditCommands.Runner, Task<T>> read,
         CancellationToken cancellationToken
     )
-        where T : class => health.ReadAllAsync(nodes, (node, session) => read(node, (command, input) =>
+        where T : class => reader.ReadAllAsync(nodes, (node, session) => read(node, (command, input) =>
                 {
                     var planned = EditCommands.Plan(spec, node).Single(c => c.Key == command.Key);
                     var sent = new HostCommand(planned.Sentence, planned.Script, planned.Timeout) { Input = Encoding.UTF8.GetBytes(input) };

@@ -13,7 +13,7 @@ public sealed class EditWatch
     /// <summary>Reads them. Only nodes whose files or settings have changed since the last call run kubeadm.</summary>
     public async Task<HandEdits> ReadAsync(
         Cluster cluster,
-        HostsHealthService health,
+        MemberReader members,
         IClusterStore clusters,
         DateTimeOffset now,
         CancellationToken cancellationToken
@@ -24,10 +24,10 @@ public sealed class EditWatch
             return new([], [], now);
         }
 
-        var found = await Reader(cluster.Id, health, new(clusters)).ReadAsync(cluster.Spec, cancellationToken);
+        var found = await Reader(cluster.Id, members, new(clusters)).ReadAsync(cluster.Spec, cancellationToken);
         return found.Describe(new EditFold(cluster.Spec, found, found.Edits, cluster.Spec.Version).Refused, now);
     }
 
-    internal EditReader Reader(Guid clusterId, HostsHealthService health, SettingSecrets secrets) =>
-        new(clusterId, health, secrets) { Earlier = _earlier };
+    internal EditReader Reader(Guid clusterId, MemberReader members, SettingSecrets secrets) =>
+        new(clusterId, members, secrets) { Earlier = _earlier };
 }

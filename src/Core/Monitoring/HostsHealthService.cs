@@ -1,19 +1,12 @@
-using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.PodNetworks;
-using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>Reads the health of a cluster's hosts over SSH without changing anything.</summary>
-public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions, TimeProvider time)
+public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
 {
-    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
-
-    internal DateTimeOffset Now => time.GetUtcNow();
-
     /// <summary>Reads all hosts in parallel. Lists those that do not respond, with the reason.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="last">The previous result, or null.</param>
@@ -31,7 +24,14 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
         ClusterSpec spec,
         IEnumerable<ClusterMember> members,
         CancellationToken stop
-    ) => RunAsync(members, MonitoringMessages.ReadNodeState, m => HostsHealthScript.Node(spec, m), (m, r) => ReadNode(spec, m, r), stop);
+    ) =>
+        reader.RunAsync(
+            members,
+            MonitoringMessages.ReadNodeState,
+            m => HostsHealthScript.Node(spec, m),
+            (m, r) => ReadNode(spec, m, r),
+            stop
+        );
 
     internal static NodeReading ReadNode(ClusterSpec spec, ClusterMember member, CommandResult result) =>
         Clean(spec, HostsHealthScript.ParseNode(spec, member, result.Output), result.Redactor);
@@ -80,59 +80,6 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
     /// <exception cref="ConflictException">No etcd responds. The message contains the error of each master.</exception>
     public async Task<IReadOnlyList<EtcdMember>> ReadEtcdAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
         [.. (await ReadEtcdStateAsync(spec, cancellationToken)).Select(m => m.Member)];
-
-    /// <summary>The images of the running pod network that a package lacks. Empty if the master cannot tell.</summary>
-    internal async Task<IReadOnlyList<string>> FindMissingImagesAsync(
-        PlanInput input,
-        ClusterMember master,
-        CancellationToken cancellationToken
-    )
-    {
-        var results = await RunAsync(
-            [master],
-            PodNetworkMessages.ReadRunning,
-            _ => RunningPodNetwork.Script,
-            (_, result) =>
-                HostAnswer
-                    .Read(master.HostName, PodNetworkMessages.Running, result.Output, RunningPodNetwork.Parse)
-                    .MissingIn(input)
-                    .Select(result.Redactor.Clean)
-                    .ToList(),
-            cancellationToken
-        );
-        return results[0].Answer ?? [];
-    }
-
-    /// <summary>What would stop or delay the drains of these nodes, as the first responding master finds it.</summary>
-    internal async Task<(Message? Warning, IReadOnlyList<Risk> Risks)> CheckDrainAsync(
-        ClusterSpec spec,
-        IReadOnlyList<ClusterMember> nodes,
-        CancellationToken cancellationToken
-    )
-    {
-        var command = DrainCheck.Plan(nodes, spec.Version.Minor, isUpgrade: false);
-        Message? warning = null;
-        foreach (var master in spec.ControlPlane)
-        {
-            var (_, found, error) = (await sessions.ReadAllAsync(hosts, [master], ReadAsync, cancellationToken))[0];
-            if (found is not null)
-            {
-                return (found.Fix is null ? null : UpgradesMessages.Finding(found with { Risks = [] }), found.Risks);
-            }
-
-            warning ??= DrainMessages.NotChecked(error!.Reason);
-        }
-
-        return (warning, []);
-
-        async Task<Finding> ReadAsync(ClusterMember master, IHostSession session)
-        {
-            var result = await session.RunAsync(new HostCommand(command.Sentence, command.Script, command.Timeout), cancellationToken);
-            return result.Succeeded
-                ? HostAnswer.Read(master.HostName, UpgradesMessages.PodList, result.Output, DrainCheck.Of).Clean(result.Redactor)
-                : throw new CommandFailedException(master.HostName, command.Sentence, result.ExitCode, result.FailureLines);
-        }
-    }
 
     /// <summary>The members of etcd with their status.</summary>
     /// <exception cref="ConflictException">
@@ -259,33 +206,7 @@ public sealed class HostsHealthService(IHostStore hosts, IHostSessions sessions,
         Message summary,
         Func<ClusterMember, string> script,
         CancellationToken cancellationToken
-    ) => RunAsync(members, summary, script, (_, result) => result, cancellationToken);
-
-    // Parses each host's output separately, so that an invalid one does not affect the others.
-    /// <summary>Runs a reading script on hosts in parallel.</summary>
-    internal Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> RunAsync<T>(
-        IEnumerable<ClusterMember> members,
-        Message summary,
-        Func<ClusterMember, string> script,
-        Func<ClusterMember, CommandResult, T> read,
-        CancellationToken cancellationToken
-    )
-        where T : class =>
-        sessions.ReadAllAsync(
-            hosts,
-            members,
-            async (member, session) =>
-                read(member, await session.RunAsync(new HostCommand(summary, script(member), Timeout), cancellationToken)),
-            cancellationToken
-        );
-
-    /// <summary>The same for several commands in one session.</summary>
-    internal Task<IReadOnlyList<(ClusterMember Member, T? Answer, HostException? Error)>> ReadAllAsync<T>(
-        IEnumerable<ClusterMember> members,
-        Func<ClusterMember, IHostSession, Task<T>> read,
-        CancellationToken cancellationToken
-    )
-        where T : class => sessions.ReadAllAsync(hosts, members, read, cancellationToken);
+    ) => reader.RunAsync(members, summary, script, (_, result) => result, cancellationToken);
 
     private static List<EtcdData> Data(
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,

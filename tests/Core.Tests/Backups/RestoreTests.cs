@@ -252,9 +252,12 @@ public sealed class RestoreTests
         var store = new FakeBackupStore(clusters);
         var import = new BackupImport(
             new FakeAccess(),
-            SampleBackup.Vault(store, folder, hosts),
+            SampleBackup.Vault(store, folder),
+            store,
             clusters,
-            new FakeCredentialStore(Samples.CredentialId)
+            new FakeCredentialStore(Samples.CredentialId),
+            hosts,
+            TimeProvider.System
         );
         var stop = TestContext.Current.CancellationToken;
 
@@ -281,7 +284,15 @@ public sealed class RestoreTests
         await _bench.Backups.SaveAsync(known with { Origin = BackupOrigin.Requested }, SampleBackup.Key, null, stop);
         _bench.Folder.Files["copy.gpg"] = _bench.Folder.Files[known.FileName];
         var clusters = new FakeClusterStore { Clusters = { Samples.Cluster() } };
-        var import = new BackupImport(new FakeAccess(), _bench.Vault, clusters, new FakeCredentialStore(Samples.CredentialId));
+        var import = new BackupImport(
+            new FakeAccess(),
+            _bench.Vault,
+            _bench.Backups,
+            clusters,
+            new FakeCredentialStore(Samples.CredentialId),
+            new FakeHostStore(),
+            _bench.Time
+        );
 
         var imported = await import.ImportAsync(known.TargetId, isCopy ? "copy.gpg" : known.FileName, SampleBackup.Key, null, stop);
 

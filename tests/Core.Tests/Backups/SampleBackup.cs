@@ -12,12 +12,8 @@ internal static class SampleBackup
 
     public static readonly DateTimeOffset TakenAt = Samples.Now.AddDays(-1);
 
-    public static BackupVault Vault(
-        FakeBackupStore? store = null,
-        MemoryFolder? folder = null,
-        FakeHostStore? hosts = null,
-        TimeProvider? time = null
-    ) => new(store ?? new() { RecoveryKey = Key }, folder ?? new(), hosts ?? new(), time ?? TimeProvider.System);
+    public static BackupVault Vault(FakeBackupStore? store = null, MemoryFolder? folder = null, TimeProvider? time = null) =>
+        new(store ?? new() { RecoveryKey = Key }, folder ?? new(), time ?? TimeProvider.System);
 
     /// <summary>The files of a master.</summary>
     public static Dictionary<string, byte[]> Files() =>

@@ -27,27 +27,30 @@ internal sealed class ClusterChangeBench
         clusters.Clusters.Add(Cluster);
         Store = new FakeDeploymentStore(Time, clusters);
         var hosts = new FakeHostStore(Enumerable.Range(1, 8).Select(Samples.Host));
-        Vault = new(Backups, Folder, hosts, Time);
+        Vault = new(Backups, Folder, Time);
         _service = new ClusterChangeService(
             Access,
             Store,
             clusters,
             Api,
-            new HostsHealthService(hosts, Sessions, Time),
+            new HostsHealthService(new(hosts, Sessions), Time),
             hosts,
+            new(hosts, Sessions),
             Packages,
             new QueueingService(Store, Time),
             new EditWatch(),
             Vault,
-            new PanelIdentity(Samples.PanelId, "panel-1")
+            Backups,
+            new PanelIdentity(Samples.PanelId, "panel-1"),
+            Time
         );
         Upgrades = new UpgradeService(
             Access,
             clusters,
             Api,
-            new HostsHealthService(hosts, Sessions, Time),
+            new HostsHealthService(new(hosts, Sessions), Time),
             hosts,
-            Sessions,
+            new(hosts, Sessions),
             Packages,
             Time
         );
@@ -70,7 +73,7 @@ internal sealed class ClusterChangeBench
 
     public BackupVault Vault { get; }
 
-    public BackupScheduler Scheduler => new(Vault, Store, _service);
+    public BackupScheduler Scheduler => new(Vault, Backups, Store, _service, Time);
 
     public UpgradeService Upgrades { get; }
 

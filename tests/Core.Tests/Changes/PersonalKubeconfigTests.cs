@@ -21,9 +21,9 @@ public sealed class PersonalKubeconfigTests
     public PersonalKubeconfigTests()
     {
         var clusters = new FakeClusterStore { Clusters = { _cluster }, Kubeconfigs = { [_cluster.Id] = TestPki.Admin } };
-        var health = new HostsHealthService(new FakeHostStore([Samples.Host(1)]), _sessions, TimeProvider.System);
+        var reader = new MemberReader(new FakeHostStore([Samples.Host(1)]), _sessions);
         _sessions.Respond = (_, _, _) => Task.FromResult(Authority(TestPki.Text("pki/ca.crt"), TestPki.Text("pki/ca.key")));
-        _service = new(_access, _store, clusters, _api, new(_store, clusters, _api), health, Samples.Keys, TimeProvider.System);
+        _service = new(_access, _store, clusters, _api, new(_store, clusters, _api), reader, Samples.Keys, TimeProvider.System);
     }
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;

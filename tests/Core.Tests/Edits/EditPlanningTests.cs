@@ -306,7 +306,7 @@ public sealed class EditPlanningTests
     private Task<HandEdits> ReadAsync() =>
         _watch.ReadAsync(
             _bench.Cluster,
-            new HostsHealthService(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions, _bench.Time),
+            new MemberReader(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions),
             new FakeClusterStore(),
             Samples.Now,
             TestContext.Current.CancellationToken

@@ -94,7 +94,7 @@ public sealed class EmptiedMasterTests
     }
 
     private Task<HostsHealth> ReadAsync(Cluster? cluster = null) =>
-        new HostsHealthService(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions, _bench.Time).ReadAsync(
+        new HostsHealthService(new(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions), _bench.Time).ReadAsync(
             cluster ?? Samples.Cluster(),
             null,
             TestContext.Current.CancellationToken

@@ -24,7 +24,7 @@ public sealed class FirstViewTests
             new FakeDeploymentStore(new SteppingTime()),
             new FakeClusterApi(),
             _views,
-            new HostsHealthService(new FakeHostStore(), new FakeSessions(), new SteppingTime()),
+            new HostsHealthService(new(new FakeHostStore(), new FakeSessions()), new SteppingTime()),
             new FakeAudit(),
             new SteppingTime()
         );

@@ -348,7 +348,7 @@ public sealed class HostsHealthTests
     }
 
     private Task<HostsHealth> ReadAsync(Cluster? cluster = null, HostsHealth? last = null) =>
-        new HostsHealthService(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _sessions, _time).ReadAsync(
+        new HostsHealthService(new(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _sessions), _time).ReadAsync(
             cluster ?? Samples.Cluster(),
             last,
             TestContext.Current.CancellationToken

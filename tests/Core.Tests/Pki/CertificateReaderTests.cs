@@ -11,8 +11,7 @@ public sealed class CertificateReaderTests
 
     public CertificateReaderTests() =>
         _reader = new(
-            new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)),
-            _sessions,
+            new(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _sessions),
             new FakeDeploymentStore(_time),
             new ClusterViews(),
             _time

@@ -158,6 +158,7 @@ internal sealed class StepBench
                 Leases = Store,
                 Clusters = Clusters,
                 Backups = Vault,
+                Hosts = new FakeHostStore(),
                 Kubeconfigs = Kubeconfigs,
                 Pieces = Pieces,
                 Log = log,

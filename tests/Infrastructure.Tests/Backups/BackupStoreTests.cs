@@ -80,7 +80,7 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
     public async Task PanelBackup_TwoPanelsAndATargetThatFailsTwice_NotifiesOnceAndRunsOnce()
     {
         var (time, folder) = (new FakeTimeProvider(new DateTimeOffset(2026, 5, 1, 3, 0, 0, TimeSpan.Zero)), new MemoryFolder());
-        var vault = new BackupVault(Store, folder, Panel.Hosts, time);
+        var vault = new BackupVault(Store, folder, time);
         var backups = new PanelBackups(Panel.Get<BackupStore>(), vault, Panel.Get<DatabaseBackup>(), time);
         var channel = new NotificationChannel($"on call {Guid.NewGuid()}", ChannelKind.Webhook) { Events = [EventTypes.PanelBackupFailed] };
         await Panel.Get<IChannelStore>().SaveAsync(channel, new(null, null, null), TestPanel.Seeded, Stop);

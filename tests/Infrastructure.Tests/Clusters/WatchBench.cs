@@ -33,7 +33,7 @@ internal sealed class WatchBench : IDisposable
             .AddSingleton<IDeploymentStore>(new FakeDeploymentStore(Time))
             .AddSingleton(Views)
             .AddSingleton(new CertificateLimits(30))
-            .AddSingleton<HostsHealthService>()
+            .AddSingleton<MemberReader>()
             .AddSingleton<EditWatch>()
             .AddSingleton<CertificateReader>()
             .AddSingleton<QueueingService>()

@@ -13,7 +13,7 @@ public sealed class AdoptionService(
     IAccess access,
     HostService hosts,
     IHostStore inventory,
-    HostsHealthService health,
+    MemberReader reader,
     IClusterStore clusters,
     IBackupStore store,
     TimeProvider time
@@ -110,5 +110,5 @@ public sealed class AdoptionService(
     }
 
     private Task<FoundCluster> FindAsync(IReadOnlyList<Guid> hostIds, CancellationToken stop) =>
-        new FoundClusterReader(health, inventory, clusters).ReadAsync(hostIds, null, stop);
+        new FoundClusterReader(reader, inventory, clusters, time).ReadAsync(hostIds, null, stop);
 }

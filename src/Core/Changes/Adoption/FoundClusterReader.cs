@@ -6,7 +6,7 @@ using ClusterPanel.Core.Monitoring;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Reads the hosts that a user has named, and then those hosts of the inventory that their masters know as nodes.</summary>
-internal sealed class FoundClusterReader(HostsHealthService health, IHostStore hosts, IClusterStore clusters)
+internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, IClusterStore clusters, TimeProvider time)
 {
     /// <param name="hostIds">The named hosts.</param>
     /// <param name="clusterId">The cluster's ID if the panel has adopted it, or null.</param>
@@ -61,9 +61,9 @@ internal sealed class FoundClusterReader(HostsHealthService health, IHostStore h
     private async Task<List<(Host Host, FoundNode? Node, Message? Error)>> ReadAllAsync(List<Host> some, CancellationToken stop)
     {
         var byId = some.ToDictionary(h => h.Id);
-        var read = await health.ReadAllAsync<FoundNode?[]>(
+        var read = await reader.ReadAllAsync<FoundNode?[]>(
             some.Select(FoundNode.Unknown),
-            async (member, session) => [await FoundNode.ReadAsync(byId[member.HostId], session, health.Now, stop)],
+            async (member, session) => [await FoundNode.ReadAsync(byId[member.HostId], session, time.GetUtcNow(), stop)],
             stop
         );
         return [.. read.Select(r => (byId[r.Member.HostId], r.Answer?[0], r.Error?.Reason))];

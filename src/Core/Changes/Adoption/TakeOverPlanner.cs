@@ -17,7 +17,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             throw new ConflictException(TakeOverMessages.NotAdopted(cluster.Name));
         }
 
-        if (!await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken))
+        if (!await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
         {
             throw new ConflictException(TakeOverMessages.NeedsBackup);
         }

@@ -35,7 +35,7 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
     protected override async Task<Plan> PlanAsync(Cluster cluster, BackUpCluster change, CancellationToken cancellationToken)
     {
         cluster.ThrowUnlessReady();
-        if (cluster.Spec.IsSimulator || !await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken))
+        if (cluster.Spec.IsSimulator || !await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
         {
             throw new ConflictException(cluster.Spec.IsSimulator ? BackupChangeMessages.Simulated : BackupMessages.RecoveryKeyMissing);
         }

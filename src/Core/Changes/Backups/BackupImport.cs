@@ -8,7 +8,15 @@ using ClusterPanel.Core.Pki;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Makes a file one of the panel's backups. If the panel does not know its cluster, it adds that, but changes no host.</summary>
-public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStore clusters, ICredentialStore credentials)
+public sealed class BackupImport(
+    IAccess access,
+    BackupVault vault,
+    IBackupStore store,
+    IClusterStore clusters,
+    ICredentialStore credentials,
+    IHostStore hostStore,
+    TimeProvider time
+)
 {
     /// <summary>Stores a file on the panel's disk, and imports it. Nothing stays if it is refused.</summary>
     /// <inheritdoc cref="ImportAsync" path="/exception"/>
@@ -67,9 +75,9 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
             await AddClusterAsync(actor, archive, file, credentialId, cancellationToken);
         }
 
-        if (!await vault.Store.HasRecoveryKeyAsync(cancellationToken))
+        if (!await store.HasRecoveryKeyAsync(cancellationToken))
         {
-            await vault.Store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
+            await store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
         }
 
         // Another copy of a known backup takes its place in the list, but is not this panel's to delete.
@@ -80,11 +88,11 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
             TargetId = targetId,
             FileName = file,
             TakenAt = takenAt,
-            AddedAt = vault.Time.GetUtcNow(),
+            AddedAt = time.GetUtcNow(),
             Size = counted.Position,
             Version = spec.Version,
         };
-        await vault.Store.SaveAsync(backup, key, actor.Did("backup.import", BackupMessages.Audited(file)), cancellationToken);
+        await store.SaveAsync(backup, key, actor.Did("backup.import", BackupMessages.Audited(file)), cancellationToken);
         return backup;
     }
 
@@ -101,7 +109,7 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
     {
         var (manifest, name) = (archive.Manifest, archive.Manifest.Spec.Name);
         var kubeconfig = BackupCipher.Checked(file, () => AdminKubeconfig.Read(archive.OnMaster("/etc/kubernetes/admin.conf")!));
-        var inventory = await vault.Hosts.ListAsync(cancellationToken);
+        var inventory = await hostStore.ListAsync(cancellationToken);
         var missing = manifest.Hosts.Where(h => manifest.Spec.Members.Any(m => m.HostId == h.Id) && h.FindIn(inventory) is null).ToList();
         if (missing.Count > 0)
         {
@@ -128,20 +136,20 @@ public sealed class BackupImport(IAccess access, BackupVault vault, IClusterStor
                 null,
                 Message.Join(", ", missing.Select(h => (Message)h.Address))
             );
-            await vault.Hosts.AddAsync([.. hosts], entry, cancellationToken);
+            await hostStore.AddAsync([.. hosts], entry, cancellationToken);
         }
 
-        var now = vault.Time.GetUtcNow();
+        var now = time.GetUtcNow();
         var cluster = new Cluster
         {
             Id = manifest.ClusterId,
             Name = name,
-            Spec = archive.WithSecrets(manifest.SpecIn(await vault.Hosts.ListAsync(cancellationToken))),
+            Spec = archive.WithSecrets(manifest.SpecIn(await hostStore.ListAsync(cancellationToken))),
             Status = ClusterStatus.Ready,
             CreatedAt = now,
             ReadyAt = now,
         };
-        await vault.Store.AddClusterAsync(
+        await store.AddClusterAsync(
             cluster,
             kubeconfig,
             actor.Did("cluster.import", ChangesMessages.AuditedCluster(cluster)),

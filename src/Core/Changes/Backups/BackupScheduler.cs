@@ -6,7 +6,7 @@ using ClusterPanel.Core.Engine;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Starts the backups of clusters that are due, and deletes expired ones. Any number of panels can do so at once.</summary>
-public sealed class BackupScheduler(BackupVault vault, IDeploymentStore deployments, ClusterChangeService changes)
+public sealed class BackupScheduler(BackupVault vault, IBackupStore store, IDeploymentStore deployments, ClusterChangeService changes, TimeProvider time)
 {
     /// <summary>Starts a backup that is due. However many times were missed, it runs once. If it cannot start, it stays due.</summary>
     public async Task StartAsync(BackupSchedule due, CancellationToken cancellationToken)
@@ -30,7 +30,7 @@ public sealed class BackupScheduler(BackupVault vault, IDeploymentStore deployme
             problem = await deployments.FindAsync(id, cancellationToken) is null ? e.Reason.English : null;
         }
 
-        await vault.Store.AdvanceAsync(due, problem is null ? due.Next(vault.Time.GetUtcNow()) : due.DueAt, problem, cancellationToken);
+        await store.AdvanceAsync(due, problem is null ? due.Next(time.GetUtcNow()) : due.DueAt, problem, cancellationToken);
     }
 
     /// <summary>Deletes the expired backups of all clusters and of the panel.</summary>
@@ -38,9 +38,9 @@ public sealed class BackupScheduler(BackupVault vault, IDeploymentStore deployme
     public async Task<IReadOnlyCollection<Message>> DeleteExpiredAsync(CancellationToken cancellationToken)
     {
         Dictionary<Guid, Message> failed = [];
-        foreach (var own in (await vault.Store.ListAsync(null, cancellationToken)).GroupBy(b => b.ClusterId))
+        foreach (var own in (await store.ListAsync(null, cancellationToken)).GroupBy(b => b.ClusterId))
         {
-            var expired = (await vault.Store.GetScheduleAsync(own.Key, cancellationToken)).Expired(own, vault.Time.GetUtcNow()).ToList();
+            var expired = (await store.GetScheduleAsync(own.Key, cancellationToken)).Expired(own, time.GetUtcNow()).ToList();
             if (expired.Count == 0 || await deployments.IsRestoringAsync(own.Key, cancellationToken))
             {
                 continue;

@@ -10,23 +10,25 @@ public sealed class BackupService(
     IAccess access,
     IAuditStore audit,
     BackupVault vault,
+    IBackupStore store,
     IClusterStore clusters,
     IDeploymentStore deployments,
-    IPackageStore packages
+    IPackageStore packages,
+    TimeProvider time
 )
 {
     /// <summary>True if the panel has a recovery key.</summary>
     public async Task<bool> IsSetUpAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return await vault.Store.HasRecoveryKeyAsync(cancellationToken);
+        return await store.HasRecoveryKeyAsync(cancellationToken);
     }
 
     /// <summary>The fingerprint and date of the recovery key, or null if there is none.</summary>
     public async Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return await vault.Store.DescribeRecoveryKeyAsync(cancellationToken);
+        return await store.DescribeRecoveryKeyAsync(cancellationToken);
     }
 
     /// <summary>Tests somebody's copy of a recovery key: whether new backups need it, and how many of the existing ones it opens.</summary>
@@ -39,7 +41,7 @@ public sealed class BackupService(
         await access.RequireAsync(Role.Administrator, cancellationToken);
         var key = RecoveryKey.Read(typed) ?? throw new InvalidInputException("recoveryKey", BackupMessages.RecoveryKeyInvalid);
         var (fingerprint, backups) = (RecoveryKey.Fingerprint(key), await ListAsync(null, cancellationToken));
-        var isCurrent = key == await vault.Store.OpenRecoveryKeyAsync(cancellationToken);
+        var isCurrent = key == await store.OpenRecoveryKeyAsync(cancellationToken);
         return (fingerprint, isCurrent, backups.Count(b => b.KeyFingerprint == fingerprint), backups.Count);
     }
 
@@ -47,13 +49,13 @@ public sealed class BackupService(
     public async Task<string> CreateRecoveryKeyAsync(CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        if (await vault.Store.HasRecoveryKeyAsync(cancellationToken))
+        if (await store.HasRecoveryKeyAsync(cancellationToken))
         {
             await access.ConfirmAsync(actor, BackupChangeMessages.ReplacingKey, cancellationToken);
         }
 
         var key = RecoveryKey.Create();
-        await vault.Store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
+        await store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
         return key;
     }
 
@@ -61,17 +63,14 @@ public sealed class BackupService(
     public async Task<IReadOnlyList<Backup>> ListAsync(Guid? clusterId, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return
-        [
-            .. (await vault.Store.ListAsync(clusterId, cancellationToken)).Where(b => b.Size is not null).OrderByDescending(b => b.TakenAt),
-        ];
+        return [.. (await store.ListAsync(clusterId, cancellationToken)).Where(b => b.Size is not null).OrderByDescending(b => b.TakenAt)];
     }
 
     /// <inheritdoc cref="IBackupStore.ListStatesAsync"/>
     public async Task<IReadOnlyList<BackupState>> ListStatesAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return await vault.Store.ListStatesAsync(cancellationToken);
+        return await store.ListStatesAsync(cancellationToken);
     }
 
     /// <summary>The encrypted file of a backup. The caller disposes it.</summary>
@@ -138,7 +137,7 @@ public sealed class BackupService(
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         await NameAsync(clusterId, cancellationToken);
-        return await vault.Store.GetScheduleAsync(clusterId, cancellationToken);
+        return await store.GetScheduleAsync(clusterId, cancellationToken);
     }
 
     /// <summary>Replaces a schedule. Operators can only set when a cluster is backed up.</summary>
@@ -147,8 +146,8 @@ public sealed class BackupService(
     public async Task<BackupSchedule> SaveScheduleAsync(BackupSchedule schedule, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        var (name, now) = (await NameAsync(schedule.ClusterId, cancellationToken), vault.Time.GetUtcNow());
-        var old = await vault.Store.GetScheduleAsync(schedule.ClusterId, cancellationToken);
+        var (name, now) = (await NameAsync(schedule.ClusterId, cancellationToken), time.GetUtcNow());
+        var old = await store.GetScheduleAsync(schedule.ClusterId, cancellationToken);
         if (
             schedule.ClusterId == Backup.OfPanel
             || (schedule.TargetId, schedule.KeepCount, schedule.KeepDays) != (old.TargetId, old.KeepCount, old.KeepDays)
@@ -157,9 +156,7 @@ public sealed class BackupService(
             await access.RequireAsync(Role.Administrator, cancellationToken);
         }
 
-        var targets = (await vault.Store.ListTargetsAsync(cancellationToken))
-            .Append(BackupTarget.Disk)
-            .ToDictionary(t => t.Id, t => t.Name);
+        var targets = (await store.ListTargetsAsync(cancellationToken)).Append(BackupTarget.Disk).ToDictionary(t => t.Id, t => t.Name);
         schedule = schedule with { Cron = string.IsNullOrWhiteSpace(schedule.Cron) ? null : schedule.Cron.Trim(), Problem = null };
         InvalidInputException.ThrowIfAny([
             .. schedule.Check(now),
@@ -172,7 +169,7 @@ public sealed class BackupService(
             DueAt = (schedule.Cron, schedule.TimeZone) == (old.Cron, old.TimeZone) ? old.DueAt : schedule.Next(now),
         };
         var entry = actor.Did("backup.schedule", BackupMessages.AuditedScheduleOf(name), Audited(old), Audited(schedule));
-        await vault.Store.SaveScheduleAsync(schedule, entry, cancellationToken);
+        await store.SaveScheduleAsync(schedule, entry, cancellationToken);
         return schedule;
 
         Message Audited(BackupSchedule s) => BackupMessages.AuditedSchedule(s, targets.GetValueOrDefault(s.TargetId, ""));

@@ -6,13 +6,13 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>The places for backups. Only Administrators change them.</summary>
-public sealed class BackupTargetService(IAccess access, BackupVault vault, IBackupFolders folders, IPrivateKeys keys)
+public sealed class BackupTargetService(IAccess access, BackupVault vault, IBackupStore store, IBackupFolders folders, IPrivateKeys keys)
 {
     /// <summary>All targets, the panel's disk first.</summary>
     public async Task<IReadOnlyList<BackupTarget>> ListAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return [BackupTarget.Disk, .. await vault.Store.ListTargetsAsync(cancellationToken)];
+        return [BackupTarget.Disk, .. await store.ListTargetsAsync(cancellationToken)];
     }
 
     /// <summary>Adds a target.</summary>
@@ -22,7 +22,7 @@ public sealed class BackupTargetService(IAccess access, BackupVault vault, IBack
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
         secrets = TargetRules.Check(target, secrets, null, keys);
-        await vault.Store.SaveTargetAsync(
+        await store.SaveTargetAsync(
             target,
             secrets,
             actor.Did("backup-target.add", Audited(target), null, target.Place),
@@ -37,24 +37,19 @@ public sealed class BackupTargetService(IAccess access, BackupVault vault, IBack
     public async Task ChangeAsync(BackupTarget target, TargetSecrets secrets, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        var stored = await vault.Store.OpenTargetAsync(target.Id, cancellationToken)
-            ?? throw new NotFoundException(BackupMessages.TargetMissing);
+        var stored = await store.OpenTargetAsync(target.Id, cancellationToken) ?? throw new NotFoundException(BackupMessages.TargetMissing);
         secrets = TargetRules.Check(target, secrets, stored, keys);
         var entry = actor.Did("backup-target.change", Audited(target), stored.Target.Place, target.Place);
-        await vault.Store.SaveTargetAsync(target, secrets, entry, cancellationToken);
+        await store.SaveTargetAsync(target, secrets, entry, cancellationToken);
     }
 
     /// <inheritdoc cref="IBackupStore.DeleteTargetAsync"/>
     public async Task DeleteAsync(Guid id, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        if (await vault.Store.OpenTargetAsync(id, cancellationToken) is { Target: var target })
+        if (await store.OpenTargetAsync(id, cancellationToken) is { Target: var target })
         {
-            await vault.Store.DeleteTargetAsync(
-                target,
-                actor.Did("backup-target.delete", Audited(target), target.Place),
-                cancellationToken
-            );
+            await store.DeleteTargetAsync(target, actor.Did("backup-target.delete", Audited(target), target.Place), cancellationToken);
         }
     }
 

@@ -30,9 +30,9 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         }
 
         var archive = await services.Backups.ReadArchiveAsync(backup.Id, null, cancellationToken);
-        var (present, then) = (cluster.Spec, archive.Manifest.SpecIn(await services.Backups.Hosts.ListAsync(cancellationToken)));
+        var (present, then) = (cluster.Spec, archive.Manifest.SpecIn(await services.Hosts.ListAsync(cancellationToken)));
         var reading = services.Health.ReadAsync(cluster, null, cancellationToken);
-        var before = services.Backups.Time.GetUtcNow();
+        var before = services.Time.GetUtcNow();
         var found = await ReadNodesAsync(present, cancellationToken);
         var health = await reading;
         var nodes = Sort(cluster, change, found, n => IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
@@ -99,7 +99,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 m => m,
                 m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).Where(p => backup?.Brings(p) != true).ToList()
             );
-        if (await NewPaths.FindMissingAsync(needed, services.Health, stop) is [_, ..] missing)
+        if (await NewPaths.FindMissingAsync(needed, services.Members, stop) is [_, ..] missing)
         {
             throw new ConflictException(
                 Message.Join(" ", missing.Select(m => BackupChangeMessages.PathMissing(m.Master.HostName, m.Path)))
@@ -113,7 +113,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     // The hosts that respond.
     private async Task<Dictionary<ClusterMember, NodeSince>> ReadNodesAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
-        var read = await services.Health.RunAsync(
+        var read = await services.Members.RunAsync(
             spec.Members,
             BackupChangeMessages.ReadNode,
             _ => NodeSince.Script(spec),

@@ -9,26 +9,26 @@ internal static class ExpiredCertificates
 {
     /// <exception cref="ConflictException">A clock is wrong or a CA has expired, so that new certificates would not help.</exception>
     public static async Task<IReadOnlyList<NodeCertificate>> ReadAsync(
-        HostsHealthService health,
+        PlannerServices services,
         IEnumerable<ClusterMember> nodes,
         CancellationToken cancellationToken
-    ) => (await ReadAllAsync(health, nodes, cancellationToken)).FindAll(c => CertificateFindings.Stops(c, health.Now));
+    ) => (await ReadAllAsync(services, nodes, cancellationToken)).FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
 
     /// <summary>The same with the valid certificates too.</summary>
     public static async Task<List<NodeCertificate>> ReadAllAsync(
-        HostsHealthService health,
+        PlannerServices services,
         IEnumerable<ClusterMember> nodes,
         CancellationToken cancellationToken
     )
     {
-        var answers = await health.RunAsync(
+        var answers = await services.Members.RunAsync(
             nodes,
             MonitoringMessages.ReadCertificates,
             _ => CertificateScript.Text,
-            (node, result) => CertificateScript.Parse(node, result, health.Now),
+            (node, result) => CertificateScript.Parse(node, result, services.Time.GetUtcNow()),
             cancellationToken
         );
         List<NodeCertificate> all = [.. answers.SelectMany(a => a.Answer ?? [])];
-        return CertificateFindings.WhyNotRenew(all, health.Now) is { } why ? throw new ConflictException(why) : all;
+        return CertificateFindings.WhyNotRenew(all, services.Time.GetUtcNow()) is { } why ? throw new ConflictException(why) : all;
     }
 }

@@ -7,5 +7,5 @@ namespace ClusterPanel.Core.Changes;
 public sealed record RenewCertificates(Guid ClusterId, IReadOnlyCollection<string> Certificates, IReadOnlyCollection<Guid> HostIds)
     : ClusterChange(ClusterId)
 {
-    internal override ChangePlanner NewPlanner(PlannerServices services) => new RenewCertificatesPlanner(services.Health);
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new RenewCertificatesPlanner(services);
 }

@@ -8,7 +8,7 @@ using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class RenewCertificatesPlanner(HostsHealthService health)
+internal sealed class RenewCertificatesPlanner(PlannerServices services)
     : ChangePlanner<RenewCertificates>(DeploymentKind.RenewCertificates, "certificates.renew")
 {
     // Uses the stored spec, because expired certificates can make the API unavailable.
@@ -38,8 +38,8 @@ internal sealed class RenewCertificatesPlanner(HostsHealthService health)
 
         InvalidInputException.ThrowIfAny(errors);
         var input = new PlanInput(cluster.Id, cluster.Spec, null);
-        var present = await ExpiredCertificates.ReadAllAsync(health, cluster.Spec.ControlPlane, cancellationToken);
-        var expired = present.FindAll(c => CertificateFindings.Stops(c, health.Now));
+        var present = await ExpiredCertificates.ReadAllAsync(services, cluster.Spec.ControlPlane, cancellationToken);
+        var expired = present.FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
         var plan = await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
             ? RenewCertificatesPlan.BuildForLostQuorum(input)
             : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => expired.Any(c => c.HostId == n.HostId)));
@@ -65,7 +65,7 @@ internal sealed class RenewCertificatesPlanner(HostsHealthService health)
 
         try
         {
-            return EtcdQuorum.WhyLost(await health.ReadEtcdAsync(spec, stop)) is not null;
+            return EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, stop)) is not null;
         }
         catch (ConflictException)
         {

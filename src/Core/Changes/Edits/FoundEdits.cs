@@ -28,13 +28,13 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
     public static async Task<FoundEdits> ReadAsync(
         Guid clusterId,
         ClusterSpec spec,
-        HostsHealthService health,
+        MemberReader members,
         SettingSecrets secrets,
         CancellationToken cancellationToken,
         EditWatch? watch = null
     )
     {
-        var reader = (watch ?? new()).Reader(clusterId, health, secrets);
+        var reader = (watch ?? new()).Reader(clusterId, members, secrets);
         return new(clusterId, reader, secrets, await reader.ReadAsync(spec, cancellationToken));
     }
 

@@ -28,7 +28,7 @@ internal static class NodeEdits
         var found = await FoundEdits.ReadAsync(
             change.ClusterId,
             nodes,
-            services.Health,
+            services.Members,
             services.Secrets,
             cancellationToken,
             services.Edits
@@ -43,7 +43,7 @@ internal static class NodeEdits
             var missed = found.Refused.Where(d => KubeadmPatches.StaticPods.Contains(d.Target) && !d.IsImage && cluster.IsEverywhere(d));
             var isBlind = cluster.Nodes.All(n => n.Node.Role == NodeRole.Worker || n.Problem is not null);
             found.ThrowUnlessAccepted([.. missed], n => isBlind && n.Role == NodeRole.ControlPlane, change);
-            await NewPaths.CheckAsync(new(spec, kept.Spec with { Members = masters }), services.Health, cancellationToken);
+            await NewPaths.CheckAsync(new(spec, kept.Spec with { Members = masters }), services.Members, cancellationToken);
         }
 
         return found.Complete(kept with { Spec = kept.Spec with { Members = spec.Members } }, []);

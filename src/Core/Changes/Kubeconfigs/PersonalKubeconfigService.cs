@@ -14,7 +14,7 @@ public sealed class PersonalKubeconfigService(
     IClusterStore clusters,
     IClusterApi api,
     KubeconfigBindings bindings,
-    HostsHealthService health,
+    MemberReader reader,
     RsaKeys keys,
     TimeProvider time
 )
@@ -139,7 +139,7 @@ public sealed class PersonalKubeconfigService(
             throw new ConflictException(KubeconfigMessages.NotIssued(e.Reason), e);
         }
 
-        var read = await health.RunAsync(
+        var read = await reader.RunAsync(
             cluster.Spec.ControlPlane.Where(m => m.HostName == through).Take(1),
             KubeconfigMessages.ReadAuthority,
             _ => "tar -C /etc/kubernetes/pki -chf - ca.crt ca.key",

@@ -8,7 +8,7 @@ using ClusterPanel.Core.PodNetworks;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Checks hosts that will join a cluster.</summary>
-internal sealed class JoiningMembers(RunningCluster running, HostsHealthService health, IHostStore hosts, IPackageStore packages)
+internal sealed class JoiningMembers(RunningCluster running, MemberReader reader, IHostStore hosts, IPackageStore packages)
 {
     /// <summary>Adds members to a cluster's spec and selects their package.</summary>
     /// <exception cref="InvalidInputException">A host cannot be a member.</exception>
@@ -63,11 +63,7 @@ internal sealed class JoiningMembers(RunningCluster running, HostsHealthService 
     {
         // Another master may be down, and would delay the plan.
         var through = (await running.ReadStateAsync(cluster, cancellationToken)).Through;
-        var missing = await health.FindMissingImagesAsync(
-            input,
-            cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!,
-            cancellationToken
-        );
+        var missing = await FindMissingImagesAsync(input, cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!, cancellationToken);
         return ChangesMessages.Together(
             PodNetworkRules.MissingPlugins(input.Spec, input.Package.Manifest),
             missing.Count == 0 ? null : PodNetworkMessages.ImagesMissingForJoin(missing),
@@ -99,5 +95,27 @@ internal sealed class JoiningMembers(RunningCluster running, HostsHealthService 
                     ))
             ),
         ]);
+    }
+
+    /// <summary>The images of the running pod network that a package lacks. Empty if the master cannot tell.</summary>
+    private async Task<IReadOnlyList<string>> FindMissingImagesAsync(
+        PlanInput input,
+        ClusterMember master,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = await reader.RunAsync(
+            [master],
+            PodNetworkMessages.ReadRunning,
+            _ => RunningPodNetwork.Script,
+            (_, result) =>
+                HostAnswer
+                    .Read(master.HostName, PodNetworkMessages.Running, result.Output, RunningPodNetwork.Parse)
+                    .MissingIn(input)
+                    .Select(result.Redactor.Clean)
+                    .ToList(),
+            cancellationToken
+        );
+        return results[0].Answer ?? [];
     }
 }

@@ -15,11 +15,11 @@ internal static class OwnerFiles
     public static string Script(bool rejoins) => ShellScript.Text("owner-files", ("REJOINS", rejoins ? "yes" : "''"));
 
     /// <summary>A warning that names these files, or null if there are none.</summary>
-    public static async Task<Message?> WarningAsync(Plan plan, HostsHealthService health, CancellationToken cancellationToken)
+    public static async Task<Message?> WarningAsync(Plan plan, MemberReader reader, CancellationToken cancellationToken)
     {
         var cleaned = plan.Stages.Where(s => s.Effect == StageEffect.CleansHost).SelectMany(s => s.Hosts).Select(h => h.Member);
         var carrying = plan.Stages.Where(s => s.Step == new SetOwnerFilesAside().Key).ToList();
-        var hosts = await health.RunAsync(
+        var hosts = await reader.RunAsync(
             cleaned,
             OwnerFilesMessages.ListOwnerFiles,
             host => Script(carrying.Exists(s => s.Includes(host))),

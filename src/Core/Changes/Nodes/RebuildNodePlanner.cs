@@ -88,7 +88,7 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
     // The connection proves that the host at a new address has the approved key.
     private async Task<string> ChooseAddressAsync(ClusterSpec spec, ClusterMember old, string? chosen, CancellationToken stop)
     {
-        var (_, address, error) = (await services.Health.ReadAllAsync([old], ChooseAsync, stop))[0];
+        var (_, address, error) = (await services.Members.ReadAllAsync([old], ChooseAsync, stop))[0];
         return address ?? throw new InvalidInputException("host", HealthMessages.HostUnreachable(old, error!.Reason));
 
         async Task<string> ChooseAsync(ClusterMember node, IHostSession session)

@@ -20,7 +20,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
 
         var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, cancellationToken);
         var reached = readings.Where(r => r.Answer is not null).ToList();
-        var expired = await ExpiredCertificates.ReadAsync(services.Health, reached.Select(r => r.Member), cancellationToken);
+        var expired = await ExpiredCertificates.ReadAsync(services, reached.Select(r => r.Member), cancellationToken);
         var needs = new RepairNeeds(
             [.. reached.Select(r => (r.Member, r.Answer!.Drift.Faults))],
             [.. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet))]

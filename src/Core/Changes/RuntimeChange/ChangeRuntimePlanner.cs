@@ -59,7 +59,7 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
 
     private async Task<List<(string Name, DockerNode Found)>> ReadNodesAsync(ClusterSpec spec, CancellationToken stop)
     {
-        var read = await services.Health.RunAsync(
+        var read = await services.Members.RunAsync(
             spec.Members,
             RuntimeChangeMessages.ReadDocker,
             _ => DockerNode.Script(spec),

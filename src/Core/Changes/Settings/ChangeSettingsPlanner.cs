@@ -33,7 +33,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             c => services.Encryption.CompleteAsync(cluster.Id, c, cancellationToken),
             cancellationToken
         );
-        await NewPaths.CheckAsync(settings, services.Health, cancellationToken);
+        await NewPaths.CheckAsync(settings, services.Members, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         settings = settings with { IsUpgrading = UpgradePath.IsIncomplete(stored.ControlPlane, stored, state.Nodes) };

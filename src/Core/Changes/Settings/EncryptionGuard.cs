@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Changes;
 /// Keeps stored data readable. It compares a plan with the files that the masters use, because after a stopped change or an edit by hand,
 /// no spec has their keys.
 /// </summary>
-internal sealed class EncryptionGuard(HostsHealthService health, SettingSecrets secrets)
+internal sealed class EncryptionGuard(MemberReader reader, SettingSecrets secrets)
 {
     /// <summary>The risk that users accept to restore data whose older encryption key is gone.</summary>
     public const string OlderKey = "older-encryption-key";
@@ -137,7 +137,7 @@ internal sealed class EncryptionGuard(HostsHealthService health, SettingSecrets 
         CancellationToken cancellationToken
     )
     {
-        var read = await health.RunAsync(
+        var read = await reader.RunAsync(
             masters,
             FileMessages.ReadEncryption,
             _ => EncryptionManifest.Script,
@@ -155,7 +155,7 @@ internal sealed class EncryptionGuard(HostsHealthService health, SettingSecrets 
             return null;
         }
 
-        var read = await health.RunAsync(
+        var read = await reader.RunAsync(
             [master],
             FileMessages.ReadEncryption,
             _ => $"cat -- {ShellText.Quote(path)}",

@@ -9,14 +9,14 @@ namespace ClusterPanel.Core.Changes;
 internal static class NewPaths
 {
     /// <exception cref="InvalidInputException">A component would not find a file.</exception>
-    public static async Task CheckAsync(SettingsChange change, HostsHealthService health, CancellationToken cancellationToken)
+    public static async Task CheckAsync(SettingsChange change, MemberReader reader, CancellationToken cancellationToken)
     {
         var (before, after) = change;
         var unseen = ComponentPaths
             .Unseen(after, after.Version)
             .ExceptBy(ComponentPaths.Unseen(before, before.Version).Select(m => m.English), m => m.English);
         var needed = after.ControlPlane.ToDictionary(m => m, m => Needed(after, m).Except(Needed(before, m)).ToList());
-        var missing = (await FindMissingAsync(needed, health, cancellationToken)).Select(m =>
+        var missing = (await FindMissingAsync(needed, reader, cancellationToken)).Select(m =>
             FileMessages.PathMissing(m.Master.HostName, m.Path)
         );
         InvalidInputException.ThrowIfAny([.. unseen.Concat(missing).Select(m => new FieldError(OwnConfiguration.Field, m))]);
@@ -25,11 +25,11 @@ internal static class NewPaths
     /// <summary>Those of each master's paths that it does not have, as far as it responds.</summary>
     public static async Task<List<(ClusterMember Master, string Path)>> FindMissingAsync(
         Dictionary<ClusterMember, List<string>> needed,
-        HostsHealthService health,
+        MemberReader reader,
         CancellationToken cancellationToken
     )
     {
-        var answers = await health.RunAsync(
+        var answers = await reader.RunAsync(
             needed.Keys.Where(m => needed[m].Count > 0),
             PreflightMessages.FindMountedPaths,
             master => MountedPathsScript.For(needed[master]).Script,

@@ -34,7 +34,7 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var found = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
         var repositories = await services.Upgrades.ListRepositoriesAsync(cancellationToken);
         var edits = await found.ForUpgradeAsync(change, packages[^1].Manifest.Version, repositories, cancellationToken);
-        var lacksKey = !await services.Backups.Store.HasRecoveryKeyAsync(cancellationToken);
+        var lacksKey = !await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
         return UpgradeClusterPlan.Build(
             cluster.Id,
             edits.Spec with

@@ -17,7 +17,7 @@ public sealed class UpgradeService(
     IClusterApi api,
     HostsHealthService health,
     IHostStore hosts,
-    IHostSessions sessions,
+    MemberReader reader,
     IPackageStore packages,
     TimeProvider time
 )
@@ -96,7 +96,7 @@ public sealed class UpgradeService(
         };
         var input = new PlanInput(cluster.Id, next, package);
         var clusterCheck = CheckClusterAsync(input, current.Version, cancellationToken);
-        var edits = FoundEdits.ReadAsync(cluster.Id, current, health, new SettingSecrets(clusters), cancellationToken);
+        var edits = FoundEdits.ReadAsync(cluster.Id, current, reader, new SettingSecrets(clusters), cancellationToken);
         var ofHosts = await CheckHostsAsync(input, cancellationToken);
         var ofEdits = await (await edits).CheckAsync(next.Version, await _path.ListRepositoriesAsync(cancellationToken), cancellationToken);
         var findings = (await clusterCheck).Concat(ofHosts).Append(ofEdits).ToLookup(f => f.Check);
@@ -108,8 +108,7 @@ public sealed class UpgradeService(
 
     private async Task<IReadOnlyList<Finding>> CheckHostsAsync(PlanInput input, CancellationToken cancellationToken)
     {
-        var results = await sessions.ReadAllAsync(
-            hosts,
+        var results = await reader.ReadAllAsync(
             input.Spec.Members,
             (member, session) =>
                 ReadAsync(
@@ -145,8 +144,7 @@ public sealed class UpgradeService(
         foreach (var master in input.Spec.ControlPlane)
         {
             var (_, findings, error) = (
-                await sessions.ReadAllAsync(
-                    hosts,
+                await reader.ReadAllAsync(
                     [master],
                     (_, session) =>
                         ReadAsync(

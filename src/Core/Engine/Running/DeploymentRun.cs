@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Collections.ObjectModel;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 
@@ -44,6 +45,8 @@ internal sealed class DeploymentRun
     public required IClusterStore Clusters { get; init; }
 
     public required BackupVault Backups { get; init; }
+
+    public required IHostStore Hosts { get; init; }
 
     public required IKubeconfigStore Kubeconfigs { get; init; }
 

@@ -113,6 +113,7 @@ public sealed class DeploymentRunner(
             Leases = leases,
             Clusters = clusters,
             Backups = backups,
+            Hosts = hosts,
             Kubeconfigs = kubeconfigs,
             Pieces = pieces,
             RequestedAt = (await store.FindAsync(lease.DeploymentId, stop))?.CreatedAt ?? default,

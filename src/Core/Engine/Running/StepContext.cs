@@ -87,6 +87,9 @@ public sealed class StepContext
     /// <summary>True for a host that the plan adds to the cluster. While it replaces itself, it also leaves.</summary>
     public bool IsJoining(ClusterMember member) => _scope.Run.Joining.Contains(member.HostId);
 
+    /// <summary>All hosts of the inventory.</summary>
+    public Task<IReadOnlyList<Host>> ListHostsAsync() => _scope.Run.Hosts.ListAsync(Stopped);
+
     /// <summary>The timeout of a command in the plan.</summary>
     public TimeSpan TimeLimit(StepCommand command) => _scope.Find(command).Timeout;
 

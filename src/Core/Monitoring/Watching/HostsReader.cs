@@ -28,7 +28,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
         var (spec, began) = (cluster.Spec, time.GetUtcNow());
         KeepOnly(_workers, spec.Members);
         KeepOnly(_notCleaned, spec.NotCleaned);
-        using var window = new SemaphoreSlim(MemberSessions.Width);
+        using var window = new SemaphoreSlim(MemberReader.Width);
         var etcd = Task.WhenAll(spec.ControlPlane.Select(m => UnlessSilentAsync(cluster.Id, m, ReadEtcdAsync, cancellationToken)));
         var left = Task.WhenAll(spec.NotCleaned.Select(m => LatestAsync(_notCleaned, m, ReachAsync, window, cancellationToken)));
         var nodes = Task.WhenAll(

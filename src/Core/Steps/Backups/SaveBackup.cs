@@ -94,7 +94,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
             files[BackupArchive.NameOf(secret)] = await context.OpenAsync(secret);
         }
 
-        var hosts = (await context.Backups.Hosts.ListAsync(context.Stopped)).Where(h => spec.Holds(h.Id)).Select(BackupHost.Of);
+        var hosts = (await context.ListHostsAsync()).Where(h => spec.Holds(h.Id)).Select(BackupHost.Of);
         var manifest = new BackupManifest(context.DeploymentId, context.Input.ClusterId, takenAt, spec, [.. hosts])
         {
             EncryptionFile = encryption,

@@ -238,7 +238,7 @@ internal sealed class WatchedCluster(
         try
         {
             await using var scope = scopes.CreateAsyncScope();
-            var health = scope.ServiceProvider.GetRequiredService<HostsHealthService>();
+            var members = scope.ServiceProvider.GetRequiredService<MemberReader>();
             var watch = scope.ServiceProvider.GetRequiredService<EditWatch>();
             // What a deployment changes would look like edits, also beside the spec from just before its end.
             edits = await deployments.FindCurrentAsync(Cluster.Id, stop) is { IsFinished: false } current
@@ -246,7 +246,7 @@ internal sealed class WatchedCluster(
                 {
                     Unread = [current.InTheWay],
                 }
-                : await watch.ReadAsync(await clusters.FindAsync(Cluster.Id, stop) ?? Cluster, health, clusters, now, stop);
+                : await watch.ReadAsync(await clusters.FindAsync(Cluster.Id, stop) ?? Cluster, members, clusters, now, stop);
         }
         finally
         {

@@ -38,7 +38,7 @@ public sealed class UncordonTests
             _deployments,
             _api,
             new ClusterViews(),
-            new HostsHealthService(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _sessions, new SteppingTime()),
+            new HostsHealthService(new(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _sessions), new SteppingTime()),
             _audit,
             new SteppingTime()
         );

@@ -302,7 +302,7 @@ public sealed class HostileOutputTests
         _bench.Sessions.Respond = (_, _, _) =>
             Task.FromResult(Say($"file /etc/kubernetes/pki/{Password}.crt\n{shown.Certificate}\n", Password));
         _bench.Sessions.OnForward = (_, _, _) => new TlsServer(shown);
-        var reader = new CertificateReader(_bench.Hosts, _bench.Sessions, _bench.Store, new ClusterViews(), _bench.Time);
+        var reader = new CertificateReader(new(_bench.Hosts, _bench.Sessions), _bench.Store, new ClusterViews(), _bench.Time);
 
         var read = await reader.ReadAsync(Samples.Cluster(), TestContext.Current.CancellationToken);
 
@@ -314,7 +314,7 @@ public sealed class HostileOutputTests
     }
 
     private Task<HostsHealth> ReadHealthAsync() =>
-        new HostsHealthService(_bench.Hosts, _bench.Sessions, _bench.Time).ReadAsync(
+        new HostsHealthService(new(_bench.Hosts, _bench.Sessions), _bench.Time).ReadAsync(
             Samples.Cluster(),
             null,
             TestContext.Current.CancellationToken

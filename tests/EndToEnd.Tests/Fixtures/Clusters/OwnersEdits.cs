@@ -97,7 +97,7 @@ internal static class OwnersEdits
         HandEdits? edits = null;
         await Poll.UntilAsync(
             async () =>
-                (edits = await new EditWatch().ReadAsync(cluster, backend.Health, backend.ClusterStore, default, stop)).Unread is [],
+                (edits = await new EditWatch().ReadAsync(cluster, backend.Members, backend.ClusterStore, default, stop)).Unread is [],
             () => Task.FromResult(string.Join('\n', edits!.Unread)),
             TimeSpan.FromMinutes(2)
         );

@@ -60,6 +60,8 @@ internal sealed class PanelBackend : IAsyncDisposable
 
     public HostsHealthService Health => _services.GetRequiredService<HostsHealthService>();
 
+    public MemberReader Members => _services.GetRequiredService<MemberReader>();
+
     public ClusterCertificateService Certificates => _services.GetRequiredService<ClusterCertificateService>();
 
     public IDeploymentStore Journal => _services.GetRequiredService<IDeploymentStore>();

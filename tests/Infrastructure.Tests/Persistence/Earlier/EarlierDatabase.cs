@@ -31,7 +31,7 @@ internal static class EarlierDatabase
             LogLimits.Default,
             TimeProvider.System,
             new RsaKeys(),
-            new(new FakeBackupStore(), new MemoryFolder(), panel.Hosts, TimeProvider.System),
+            new(new FakeBackupStore(), new MemoryFolder(), TimeProvider.System),
             panel.Get<IKubeconfigStore>(),
             new FakePackagePieces()
         );
