@@ -53,6 +53,7 @@ internal sealed class LoopbackHosts : IAsyncDisposable
             cluster,
             deployment,
             new Plan("Benchmark", stages, spec with { Members = [] }),
+            null,
             Actor.Panel.Did("cluster.create", name),
             CancellationToken.None
         );

@@ -150,6 +150,7 @@ internal static class IdleBenchmark
                 cluster,
                 Deployment.Queued(cluster, DeploymentKind.CreateCluster, "benchmark", TimeProvider.System.GetUtcNow()),
                 new Plan("Benchmark", [], spec),
+                null,
                 Actor.Panel.Did("cluster.create", name),
                 none
             );

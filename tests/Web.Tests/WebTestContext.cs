@@ -72,7 +72,8 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<UpgradeService>()
             .AddScoped<DiagnosisService>()
             .AddScoped<HostLeftovers>()
-            .AddSingleton<MemberReader>().AddScoped<HostsHealthService>()
+            .AddSingleton<MemberReader>()
+            .AddScoped<HostsHealthService>()
             .AddSingleton<EditWatch>()
             .AddSingleton<CertificateReader>()
             .AddScoped<ClusterCertificateService>()
@@ -194,7 +195,7 @@ public abstract class WebTestContext : BunitContext
         };
         var service = Services.GetRequiredService<DeploymentService>();
         var preview = await service.PreviewAsync(request, Token);
-        var deployment = await service.StartAsync(request, preview.Hash, Token);
+        var deployment = await service.StartAsync(request, preview.Hash, null, Token);
         return ((await Clusters.FindAsync(request.ClusterId, Token))!, deployment, preview.Plan);
     }
 

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -83,11 +84,17 @@ public sealed class DeploymentService(
     /// <summary>Stores the cluster and its deployment. A panel process starts to run it within two seconds.</summary>
     /// <param name="request">The request for which the plan was shown.</param>
     /// <param name="planHash">Hash of the plan that the user saw.</param>
+    /// <param name="schedule">When the cluster is backed up, or null.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">
     /// The plan has changed, another cluster has this name, or a host belongs to another cluster.
     /// </exception>
-    public async Task<Deployment> StartAsync(ClusterRequest request, string planHash, CancellationToken cancellationToken)
+    public async Task<Deployment> StartAsync(
+        ClusterRequest request,
+        string planHash,
+        BackupSchedule? schedule,
+        CancellationToken cancellationToken
+    )
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
         var preview = await PreviewAsync(request, cancellationToken);
@@ -96,7 +103,14 @@ public sealed class DeploymentService(
             throw new ConflictException(ChangesMessages.CreationPlanOutdated);
         }
 
-        return await queue.CreateAsync(actor, request.ClusterId, preview.Plan.Accepting(request.AcceptedWarnings), null, cancellationToken);
+        return await queue.CreateAsync(
+            actor,
+            request.ClusterId,
+            preview.Plan.Accepting(request.AcceptedWarnings),
+            schedule,
+            null,
+            cancellationToken
+        );
     }
 
     /// <summary>

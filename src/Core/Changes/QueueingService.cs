@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 
@@ -12,7 +13,14 @@ public sealed class QueueingService(IDeploymentStore store, TimeProvider time)
 {
     /// <summary>Stores a new cluster, and the deployment that creates it.</summary>
     /// <exception cref="ConflictException">Another cluster has its name, or one of its hosts.</exception>
-    internal async Task<Deployment> CreateAsync(Actor actor, Guid clusterId, Plan plan, Guid? id, CancellationToken cancellationToken)
+    internal async Task<Deployment> CreateAsync(
+        Actor actor,
+        Guid clusterId,
+        Plan plan,
+        BackupSchedule? schedule,
+        Guid? id,
+        CancellationToken cancellationToken
+    )
     {
         var cluster = new Cluster
         {
@@ -28,6 +36,7 @@ public sealed class QueueingService(IDeploymentStore store, TimeProvider time)
             cluster,
             deployment,
             plan,
+            schedule is null ? null : FirstSchedule.Of(cluster, schedule, actor),
             Entry(actor, CreateClusterPlanner.Action, cluster, plan, null),
             cancellationToken
         );

@@ -174,7 +174,7 @@ internal static class ClustersApi
             request.AcceptedWarnings = await resolver.AcceptAsync(request, accepted, $"POST {ApiRoutes.Root}/clusters/preflight", stop);
         }
 
-        return DeploymentsApi.Accepted(await deployments.StartAsync(request, hash, stop));
+        return DeploymentsApi.Accepted(await deployments.StartAsync(request, hash, null, stop));
     }
 
     private static async Task<PreflightReport> PreflightAsync(CreateCluster body, ClusterResolver resolver, CancellationToken stop) =>

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -45,7 +46,7 @@ public sealed class DeploymentServiceTests
     {
         var preview = await _service.PreviewAsync(_request, Stop);
 
-        var deployment = await _service.StartAsync(_request, preview.Hash, Stop);
+        var deployment = await _service.StartAsync(_request, preview.Hash, null, Stop);
 
         Assert.Equal(
             (DeploymentStatus.Queued, "olga", Samples.Now, "blue"),
@@ -57,12 +58,35 @@ public sealed class DeploymentServiceTests
     }
 
     [Fact]
+    public async Task StartAsync_WithASchedule_StoresItsTimesButNotItsRetention()
+    {
+        var preview = await _service.PreviewAsync(_request, Stop);
+        var daily = new BackupSchedule(_request.ClusterId) { Cron = BackupSchedule.Daily, TimeZone = "Asia/Shanghai" };
+
+        await _service.StartAsync(_request, preview.Hash, daily with { KeepCount = 1 }, Stop);
+
+        Assert.Equal(daily with { DueAt = daily.Next(Samples.Now) }, _store.Schedule);
+    }
+
+    [Fact]
+    public async Task StartAsync_ScheduleIsRefused_CreatesNothing()
+    {
+        var preview = await _service.PreviewAsync(_request, Stop);
+        var schedule = new BackupSchedule(_request.ClusterId) { Cron = "nightly" };
+
+        var refusal = await Assert.ThrowsAsync<InvalidInputException>(() => _service.StartAsync(_request, preview.Hash, schedule, Stop));
+
+        Assert.Equal("cron", Assert.Single(refusal.Errors).Field);
+        Assert.Empty(_clusters.Clusters);
+    }
+
+    [Fact]
     public async Task StartAsync_WarningsWereAccepted_KeepsThemWithTheApprovedPlan()
     {
         var preview = await _service.PreviewAsync(_request, Stop);
         _request.AcceptedWarnings = ["Swap of h1: /swapfile. The deployment disables swap."];
 
-        var deployment = await _service.StartAsync(_request, preview.Hash, Stop);
+        var deployment = await _service.StartAsync(_request, preview.Hash, null, Stop);
 
         var plan = _store.Plans[deployment.Id];
         Assert.Equal(_request.AcceptedWarnings, plan.AcceptedWarnings);
@@ -113,7 +137,7 @@ public sealed class DeploymentServiceTests
         var preview = await _service.PreviewAsync(_request, Stop);
         _hosts.Hosts[3].Facts = _hosts.Hosts[3].Facts! with { HostName = "renamed" };
 
-        await Assert.ThrowsAsync<ConflictException>(() => _service.StartAsync(_request, preview.Hash, Stop));
+        await Assert.ThrowsAsync<ConflictException>(() => _service.StartAsync(_request, preview.Hash, null, Stop));
 
         Assert.Empty(_clusters.Clusters);
     }
@@ -124,7 +148,7 @@ public sealed class DeploymentServiceTests
         var preview = await _service.PreviewAsync(_request, Stop);
         _hosts.Hosts[0].TrustedKey = null;
 
-        var e = await Assert.ThrowsAsync<InvalidInputException>(() => _service.StartAsync(_request, preview.Hash, Stop));
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => _service.StartAsync(_request, preview.Hash, null, Stop));
 
         Assert.Equal("masters", Assert.Single(e.Errors).Field);
     }

@@ -166,7 +166,7 @@ internal sealed class Scenario : IAsyncDisposable
     public async Task<Deployment> StartAsync(ClusterRequest request)
     {
         var preview = await Backend.Deployments.PreviewAsync(request, None);
-        return await Backend.Deployments.StartAsync(request, preview.Hash, None);
+        return await Backend.Deployments.StartAsync(request, preview.Hash, null, None);
     }
 
     /// <summary>Requests the plan of a change and starts it.</summary>

@@ -176,7 +176,7 @@ public sealed class NotificationsTests
             CreatedAt = DateTimeOffset.UtcNow,
         };
         var creation = Deployment.Queued(cluster, DeploymentKind.CreateCluster, "admin", cluster.CreatedAt);
-        await backend.Journal.CreateClusterAsync(cluster, creation, new Plan("Create blue", [], spec), entry, Stop);
+        await backend.Journal.CreateClusterAsync(cluster, creation, new Plan("Create blue", [], spec), null, entry, Stop);
         await backend.Leases.SucceedAsync((await backend.Leases.ClaimAsync("test", Stop))!, spec, null, Stop);
         return cluster.Id;
     }

@@ -90,7 +90,7 @@ public sealed class TwoPanelsTests
         );
 
         var clicks = new[] { (first, previews[0]), (first, previews[0]), (second, previews[1]) }
-            .Select(c => Task.Run(() => scenario.Backend.Deployments.StartAsync(c.Item1, c.Item2.Hash, None)))
+            .Select(c => Task.Run(() => scenario.Backend.Deployments.StartAsync(c.Item1, c.Item2.Hash, null, None)))
             .ToList();
         await Task.WhenAll(clicks.Select(c => c.ContinueWith(_ => { }, TaskScheduler.Default)));
 

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -42,6 +43,9 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
 
     /// <summary>Delays <see cref="CreateClusterAsync"/> until it is completed.</summary>
     public TaskCompletionSource? CreateGate { get; set; }
+
+    /// <summary>The schedule that the last new cluster got.</summary>
+    public BackupSchedule? Schedule { get; private set; }
 
     public List<Guid> Requeued { get; } = [];
 
@@ -156,11 +160,13 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
         Cluster cluster,
         Deployment deployment,
         Plan plan,
+        FirstSchedule? backups,
         AuditEntry entry,
         CancellationToken cancellationToken
     )
     {
         Created++;
+        Schedule = backups?.Schedule;
         await (CreateGate?.Task ?? Task.CompletedTask);
         clusters?.Add(cluster);
         Add(deployment, plan);

@@ -107,13 +107,13 @@ public sealed class TestPanel : IAsyncDisposable
         await Packages.AddAsync(package, TestPanel.Seeded, Stop);
         var cluster = Sample.Cluster(package, await AddHostsAsync(1));
         var deployment = Sample.Deployment(cluster);
-        await Deployments.CreateClusterAsync(cluster, deployment, Sample.Plan(cluster), TestPanel.Seeded, Stop);
+        await Deployments.CreateClusterAsync(cluster, deployment, Sample.Plan(cluster), null, TestPanel.Seeded, Stop);
         return (cluster, deployment);
     }
 
     /// <summary>Stores a cluster with its queued deployment.</summary>
     public Task CreateClusterAsync(Cluster cluster) =>
-        Deployments.CreateClusterAsync(cluster, Sample.Deployment(cluster), Sample.Plan(cluster), TestPanel.Seeded, Stop);
+        Deployments.CreateClusterAsync(cluster, Sample.Deployment(cluster), Sample.Plan(cluster), null, TestPanel.Seeded, Stop);
 
     /// <summary>Claims a queued deployment and ends it with this status.</summary>
     public async Task FinishAsync(DeploymentStatus status)

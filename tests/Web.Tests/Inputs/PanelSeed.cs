@@ -176,7 +176,7 @@ internal sealed class PanelSeed(IServiceProvider services, CancellationToken sto
             WorkerHostIds = [.. workers.Select(h => h.Id)],
         };
         var preview = await service.PreviewAsync(request, stop);
-        await service.StartAsync(request, preview.Hash, stop);
+        await service.StartAsync(request, preview.Hash, null, stop);
         return ((await Leases.ClaimAsync("seed", stop))!, preview.Plan);
     }
 }

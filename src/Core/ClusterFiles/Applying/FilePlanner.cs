@@ -79,7 +79,7 @@ public sealed class FilePlanner(
         var plan = planned.Preview!.Plan.Accepting([.. planned.Preflight?.Warnings.Select(w => w.English) ?? []]);
         return planned.Of.Change is { } change
             ? changes.QueueAsync(actor, change, comparison.Cluster!, plan, id, cancellationToken)
-            : queue.CreateAsync(actor, comparison.ClusterId, plan, id, cancellationToken);
+            : queue.CreateAsync(actor, comparison.ClusterId, plan, null, id, cancellationToken);
     }
 
     internal Task ConfirmAsync(Actor actor, ClusterChange change, CancellationToken cancellationToken) =>

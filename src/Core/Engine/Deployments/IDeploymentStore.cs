@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Engine;
@@ -9,9 +10,16 @@ namespace ClusterPanel.Core.Engine;
 /// </summary>
 public interface IDeploymentStore
 {
-    /// <summary>Stores a new cluster together with its first deployment, which is queued.</summary>
+    /// <summary>Stores a new cluster together with its first deployment, which is queued, and its schedule of backups.</summary>
     /// <exception cref="ConflictException">Another cluster has this name, or a host belongs to another cluster.</exception>
-    Task CreateClusterAsync(Cluster cluster, Deployment deployment, Plan plan, AuditEntry entry, CancellationToken cancellationToken);
+    Task CreateClusterAsync(
+        Cluster cluster,
+        Deployment deployment,
+        Plan plan,
+        FirstSchedule? backups,
+        AuditEntry entry,
+        CancellationToken cancellationToken
+    );
 
     /// <summary>
     /// Stores a queued deployment that changes a cluster, together with the cluster's state until the deployment ends. New members belong

@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Engine;
@@ -17,6 +18,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         Cluster cluster,
         Deployment deployment,
         Plan plan,
+        FirstSchedule? backups,
         AuditEntry entry,
         CancellationToken cancellationToken
     )
@@ -25,6 +27,12 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         db.Deployments.Add(deployment);
         await AddPlanAsync(db, deployment, plan, cancellationToken);
         db.Note(entry, time);
+        if (backups is not null)
+        {
+            db.Add(backups.Schedule);
+            db.Note(backups.Entry, time);
+        }
+
         await db.SaveWithClusterAsync(cluster, cancellationToken);
     }
 

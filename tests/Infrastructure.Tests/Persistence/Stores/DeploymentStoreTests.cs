@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 
@@ -78,6 +79,25 @@ public abstract class DeploymentStoreTests(IDatabases databases) : DatabaseTests
     }
 
     [Fact]
+    public async Task CreateCluster_WithASchedule_StoresItToo()
+    {
+        var cluster = await MakeClusterAsync();
+        var schedule = new BackupSchedule(cluster.Id) { Cron = BackupSchedule.Daily, DueAt = Sample.Noon };
+        var backups = new FirstSchedule(schedule, TestPanel.Seeded);
+
+        await Panel.Deployments.CreateClusterAsync(
+            cluster,
+            Sample.Deployment(cluster),
+            Sample.Plan(cluster),
+            backups,
+            TestPanel.Seeded,
+            Stop
+        );
+
+        Assert.Equal(schedule, await Panel.Get<IBackupStore>().GetScheduleAsync(cluster.Id, Stop));
+    }
+
+    [Fact]
     public async Task ReadPlan_Unknown_IsNotFound() =>
         await Assert.ThrowsAnyAsync<KeyNotFoundException>(() => Panel.Deployments.ReadPlanAsync(Guid.NewGuid(), Stop));
 
@@ -87,7 +107,7 @@ public abstract class DeploymentStoreTests(IDatabases databases) : DatabaseTests
         var (first, firstDeployment) = await Panel.AddClusterAsync();
         var second = await MakeClusterAsync();
         var secondDeployment = Sample.Deployment(second, Sample.Noon.AddMicroseconds(1));
-        await Panel.Deployments.CreateClusterAsync(second, secondDeployment, Sample.Plan(second), TestPanel.Seeded, Stop);
+        await Panel.Deployments.CreateClusterAsync(second, secondDeployment, Sample.Plan(second), null, TestPanel.Seeded, Stop);
 
         Assert.Equal([secondDeployment.Id, firstDeployment.Id], (await Panel.Deployments.ListAsync(null, 10, Stop)).Select(d => d.Id));
         Assert.Equal([secondDeployment.Id], (await Panel.Deployments.ListAsync(null, 1, Stop)).Select(d => d.Id));

@@ -46,9 +46,6 @@ public sealed partial class CreateClusterPage
     public required ClusterService Clusters { get; init; }
 
     [Inject]
-    public required BackupService Backups { get; init; }
-
-    [Inject]
     public required TimeProvider Time { get; init; }
 
     [Inject]
@@ -262,12 +259,7 @@ public sealed partial class CreateClusterPage
         _busy = true;
         try
         {
-            var deployment = await Deployments.StartAsync(_model.Request, _model.Preview!.Hash, CancellationToken.None);
-            if (_model.Schedule is { } schedule)
-            {
-                await Backups.SaveScheduleAsync(schedule, CancellationToken.None);
-            }
-
+            var deployment = await Deployments.StartAsync(_model.Request, _model.Preview!.Hash, _model.Schedule, CancellationToken.None);
             await _drafts!.DiscardAsync(_model);
 
             // Stays busy, because the user leaves the page.
