@@ -54,7 +54,7 @@ public sealed class PackageBuild
     }
 
     /// <summary>Packs fetched parts. The file gets its name only after <paramref name="reader"/> has accepted it.</summary>
-    public async Task<(string Path, IReadOnlyList<string> Notes)> PackAsync(
+    public async Task<(string Path, IReadOnlyList<Message> Notes)> PackAsync(
         PartList list,
         string folder,
         IPackageReader reader,

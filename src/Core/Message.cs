@@ -45,13 +45,6 @@ public sealed record Message : IFormattable
         return new(null, parts.Any(p => p.Code is not null) ? parts : [], string.Concat(parts.Select(p => p.English)));
     }
 
-    /// <summary>
-    /// The message of a text that is stored only in English, such as a host's last error. A text that fits no template stays as it is.
-    /// Use the result only to show it: its key is a guess.
-    /// </summary>
-    [return: NotNullIfNotNull(nameof(english))]
-    public static Message? Recognize(string? english) => english is null ? null : MessagePattern.Recognize(english);
-
     /// <summary>The messages that were joined with a line feed, or else only this one.</summary>
     public IReadOnlyList<Message> Lines()
     {

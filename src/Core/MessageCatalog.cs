@@ -76,5 +76,5 @@ public sealed partial class MessageCatalog(string className)
     private static partial Regex Format();
 
     [GeneratedRegex(@"(\{[0-9]+(?::[^}]+)?\})", RegexOptions.CultureInvariant)]
-    internal static partial Regex Placeholder();
+    private static partial Regex Placeholder();
 }

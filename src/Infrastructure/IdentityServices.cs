@@ -14,7 +14,6 @@ public static class IdentityServices
     {
         services
             .AddIdentityCore<AppUser>(Configure)
-            .AddErrorDescriber<IdentityErrors>()
             .AddRoles<IdentityRole>()
             .AddUserStore<PanelUserStore>()
             .AddEntityFrameworkStores<AppDbContext>()

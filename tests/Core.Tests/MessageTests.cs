@@ -77,20 +77,6 @@ public sealed class MessageTests
     public void Get_TimeOfAnotherZone_IsInUtc() =>
         Assert.Equal("until 2026-01-01 UTC", UpgradesMessages.ValidUntil(new(2026, 1, 2, 3, 0, 0, TimeSpan.FromHours(8))).English);
 
-    [Fact]
-    public void Recognize_NestedMessages_TranslatesThemAndKeepsNames()
-    {
-        var message = HostsMessages.AnswerInvalid(HostsMessages.Facts, "master", HostsMessages.AnswerTooLong(5));
-
-        Assert.Equal("无法读取 master 的主机信息：内容超过 5 个字符。", Message.Recognize(message.English).In(Chinese));
-    }
-
-    [Theory]
-    [InlineData("")]
-    [InlineData("worker")]
-    [InlineData("curl: (7) Failed to connect to {0} port 6443 on h1.")]
-    public void Recognize_TextOfNoTemplate_StaysAsItIs(string text) => Assert.Equal(text, Message.Recognize(text).In(Chinese));
-
     [Theory]
     [InlineData("v1.20.2")]
     [InlineData("v1.34.3")]

@@ -66,7 +66,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                     throw new SourceException(BuilderMessages.DownloadGivenUp(e.Reason), passes: false, e);
                 }
 
-                report(new(name, content.Length, null, 0, BuilderMessages.DownloadRetried(e.Reason, pause.TotalSeconds).English));
+                report(new(name, content.Length, null, 0, BuilderMessages.DownloadRetried(e.Reason, pause.TotalSeconds)));
                 await Task.Delay(pause, time, cancellationToken);
             }
         }

@@ -34,7 +34,7 @@ public sealed record BackupSchedule(Guid ClusterId)
     public DateTimeOffset? DueAt { get; init; }
 
     /// <summary>Why the last scheduled backup did not start, or why that of the panel failed. Otherwise null.</summary>
-    public string? Problem { get; init; }
+    public Message? Problem { get; init; }
 
     /// <summary>The first time after a moment, or null.</summary>
     public DateTimeOffset? Next(DateTimeOffset after) =>

@@ -38,7 +38,7 @@ public interface IBackupStore
     Task SaveScheduleAsync(BackupSchedule schedule, AuditEntry entry, CancellationToken cancellationToken);
 
     /// <summary>Sets when a schedule is due, and its problem. False if it is no longer due when it was seen to be.</summary>
-    Task<bool> AdvanceAsync(BackupSchedule seen, DateTimeOffset? dueAt, string? problem, CancellationToken cancellationToken);
+    Task<bool> AdvanceAsync(BackupSchedule seen, DateTimeOffset? dueAt, Message? problem, CancellationToken cancellationToken);
 
     /// <summary>The state of the panel and of each running cluster that has a schedule, a backup, or a failed one.</summary>
     Task<IReadOnlyList<BackupState>> ListStatesAsync(CancellationToken cancellationToken);

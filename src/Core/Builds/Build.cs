@@ -23,7 +23,7 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
     public IReadOnlyList<Transfer> Transfers { get; init; } = [];
 
     /// <summary>Why it has failed, and what to do.</summary>
-    public string? Problem { get; init; }
+    public Message? Problem { get; init; }
 
     /// <summary>ID of the package, once it is registered.</summary>
     public Guid? PackageId { get; init; }
@@ -32,7 +32,7 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
     public bool HasEnded => Status is BuildStatus.Succeeded or BuildStatus.Failed;
 
     /// <summary>The package, for people.</summary>
-    public string Title => BuildMessages.BuildTitle(Version, Architecture).English;
+    public Message Title => BuildMessages.BuildTitle(Version, Architecture);
 }
 
 /// <summary>How far a build is.</summary>

@@ -6,4 +6,4 @@ namespace ClusterPanel.Core.Builds;
 /// <param name="Size">All bytes, if the server states them. The last report has as many as <paramref name="Received"/>.</param>
 /// <param name="BytesPerSecond">The speed since the last request.</param>
 /// <param name="Problem">Why the download waits, or null.</param>
-public sealed record Transfer(string Name, long Received, long? Size, double BytesPerSecond, string? Problem = null);
+public sealed record Transfer(string Name, long Received, long? Size, double BytesPerSecond, Message? Problem = null);

@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Changes;
 public abstract record ClusterChange(Guid ClusterId)
 {
     /// <summary>Warnings of the preflight checks that the user has accepted. The deployment keeps them.</summary>
-    public IReadOnlyList<string> AcceptedWarnings { get; init; } = [];
+    public IReadOnlyList<Message> AcceptedWarnings { get; init; } = [];
 
     /// <summary>Names of the findings whose risk, and of the edits by hand whose loss, the user has accepted.</summary>
     public IReadOnlyList<string> Accepted { get; init; } = [];

@@ -20,9 +20,11 @@ public sealed record ClusterMember(
     string Address,
     NodeRole Role,
     LoadBalancerKind? LoadBalancer = null,
-    string LoadBalancerReason = ""
+    Message? LoadBalancerReason = null
 )
 {
+    public Message LoadBalancerReason { get; init; } = LoadBalancerReason ?? "";
+
     /// <summary>
     /// The labels and taints that users have chosen for the node, as <see cref="NodeLabels"/> reads them. Null if there are none. The panel
     /// sets them when the node joins or registers again. It does not undo what somebody changes with kubectl.

@@ -55,5 +55,5 @@ public sealed class ClusterRequest(ClusterSpec? existing = null)
     public string? CniManifest { get; set; }
 
     /// <summary>Warnings of the preflight checks that the user has accepted. The deployment keeps them.</summary>
-    public IReadOnlyList<string> AcceptedWarnings { get; set; } = [];
+    public IReadOnlyList<Message> AcceptedWarnings { get; set; } = [];
 }

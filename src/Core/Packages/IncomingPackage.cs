@@ -33,7 +33,7 @@ public sealed record IncomingPackage
     public required Actor By { get; init; }
 
     /// <summary>Why the transfer is interrupted, or null.</summary>
-    public string? Problem { get; init; }
+    public Message? Problem { get; init; }
 
     /// <summary>True if only a user can resume the transfer.</summary>
     public bool IsStopped { get; init; }

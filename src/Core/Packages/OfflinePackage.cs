@@ -36,8 +36,8 @@ public sealed class OfflinePackage
     public PackageFileState FileState { get; set; }
 
     /// <summary>What users should know about the package, a sentence each.</summary>
-    public IReadOnlyList<string> Notes =>
-        KubernetesReleases.Notice(Manifest.Version) is { } notice ? [notice.English, .. Manifest.Notes] : Manifest.Notes;
+    public IReadOnlyList<Message> Notes =>
+        KubernetesReleases.Notice(Manifest.Version) is { } notice ? [notice, .. Manifest.Notes] : Manifest.Notes;
 
     /// <summary>Why the package cannot be used, and what to do. Null if it can be used.</summary>
     public Message? Obstacle =>

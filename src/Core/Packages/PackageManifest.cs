@@ -41,7 +41,7 @@ public sealed record PackageManifest
     public required IReadOnlyDictionary<string, long> Files { get; init; }
 
     /// <summary>Harmless irregularities, a sentence each.</summary>
-    public IReadOnlyList<string> Notes { get; init; } = [];
+    public IReadOnlyList<Message> Notes { get; init; } = [];
 
     /// <summary>When the file was last modified. Null for packages that earlier versions of the panel registered.</summary>
     public DateTimeOffset? FileTime { get; init; }

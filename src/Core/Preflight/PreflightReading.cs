@@ -28,7 +28,4 @@ internal sealed record PreflightReading(Host Host)
 
     /// <summary>Host IDs of the members that respond neither to this host nor to the panel.</summary>
     public IReadOnlyList<Guid> DownMembers { get; init; } = [];
-
-    /// <summary>Why the host could not be read, or null. The inventory keeps only the English text.</summary>
-    public Message? Error { get; init; }
 }

@@ -126,8 +126,8 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     {
         // One command reads facts and network, with what the inventory knows. If that has changed, the part for the network runs again.
         var expected = all.Find(h => h.Id == hostId) is { } known ? NetworkCommand(request, known, all) : null;
-        var (host, answer, error) = await hosts.ProbeAsync(hostId, expected, cancellationToken);
-        var reading = new PreflightReading(host) { Error = error };
+        var (host, answer) = await hosts.ProbeAsync(hostId, expected, cancellationToken);
+        var reading = new PreflightReading(host);
         if (host.LastError is not null || host.Facts is null)
         {
             return reading;
@@ -182,8 +182,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         }
         catch (HostException e)
         {
-            host.LastError = e.Message;
-            reading = reading with { Error = e.Reason };
+            host.LastError = e.Reason;
         }
 
         return reading;
@@ -214,7 +213,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         var host = reading.Host;
         if (host.LastError is not null || host.Facts is null)
         {
-            var error = reading.Error ?? PreflightMessages.FactsMissing;
+            var error = host.LastError ?? PreflightMessages.FactsMissing;
             var unreachable = PreflightChecks.Access.Found(PreflightMessages.Unreachable).Fails(error) with
             {
                 // The error names its host.

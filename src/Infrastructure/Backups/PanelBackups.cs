@@ -34,7 +34,12 @@ internal sealed class PanelBackups(BackupStore store, BackupVault vault, Databas
         catch (Exception e) when (e is ConflictException or StartRefusedException or IOException)
         {
             var next = due.Next(time.GetUtcNow());
-            await store.AdvanceAsync(claimed, next < claimed.DueAt ? next : claimed.DueAt, e.Message, cancellationToken);
+            await store.AdvanceAsync(
+                claimed,
+                next < claimed.DueAt ? next : claimed.DueAt,
+                (e as IExplained)?.Reason ?? e.Message,
+                cancellationToken
+            );
             if (due.Problem is null)
             {
                 await store.NotifyAsync(Notification.OfPanelBackup(e.Message, now), cancellationToken);

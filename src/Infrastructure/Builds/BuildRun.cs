@@ -46,7 +46,7 @@ internal sealed partial class BuildRun(
         catch (Exception e) when (!stoppingToken.IsCancellationRequested)
         {
             var problem = Explain(e, build);
-            folder.Save(progress.Now with { Status = BuildStatus.Failed, Problem = problem.English });
+            folder.Save(progress.Now with { Status = BuildStatus.Failed, Problem = problem });
             await audit.AddAsync(build.By.Failed(BuildService.Action, build.Title, problem), stoppingToken);
         }
     }

@@ -14,13 +14,7 @@ internal static class IdentityMessages
     public static Message AlreadySetUp => Texts.Get();
 
     // ASP.NET Core Identity gives the reasons.
-    public static Message PasswordRefused(string why) => Texts.Get([Message.Recognize(why)]);
+    public static Message PasswordRefused(string why) => Texts.Get([why]);
 
-    public static Message UserNameRefused(string why) => Texts.Get([Message.Recognize(why)]);
-
-    public static Message PasswordTooShort(int length) => Texts.Get([length]);
-
-    public static Message UserNameInvalid(string? name) => Texts.Get([name]);
-
-    public static Message UserNameTaken(string name) => Texts.Get([name]);
+    public static Message UserNameRefused(string why) => Texts.Get([why]);
 }

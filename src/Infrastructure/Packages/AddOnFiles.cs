@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Infrastructure.Packages;
@@ -42,22 +43,22 @@ internal sealed partial class AddOnFiles
     public IReadOnlyList<AddOn> In(IReadOnlyList<string> images) =>
         [.. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)]))];
 
-    public IEnumerable<string> Notes(IReadOnlyList<string> images)
+    public IEnumerable<Message> Notes(IReadOnlyList<string> images)
     {
         if (_ignored is not null)
         {
-            yield return PackageFileMessages.AddOnIgnored(_ignored, Most, LongestMiB).English;
+            yield return PackageFileMessages.AddOnIgnored(_ignored, Most, LongestMiB);
         }
 
         foreach (var (name, (named, pulls)) in _found)
         {
             if (named.Except(images).ToList() is { Count: > 0 } missing)
             {
-                yield return PackageFileMessages.AddOnLacksImages(name, missing).English;
+                yield return PackageFileMessages.AddOnLacksImages(name, missing);
             }
             else if (pulls)
             {
-                yield return PackageFileMessages.AddOnNeedsRegistry(name).English;
+                yield return PackageFileMessages.AddOnNeedsRegistry(name);
             }
         }
     }

@@ -11,7 +11,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
     private int _matching;
 
     /// <summary>Irregularities that do not prevent the use of the package.</summary>
-    public List<string> Notes { get; } = [];
+    public List<Message> Notes { get; } = [];
 
     /// <summary>Full names of all images, sorted.</summary>
     /// <exception cref="PackageProblemException">An image cannot be imported. The message names it and what is missing.</exception>
@@ -35,7 +35,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
 
         if (_others.Count > 0)
         {
-            Notes.Add(PackageFileMessages.SomeImagesOfOtherArchitecture(Others()).English);
+            Notes.Add(PackageFileMessages.SomeImagesOfOtherArchitecture(Others()));
         }
 
         return names;

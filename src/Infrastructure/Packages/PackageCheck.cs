@@ -19,11 +19,11 @@ internal static class PackageCheck
     public static PackageManifest Judge(PackageLayout layout, string fileName)
     {
         CheckFiles(layout);
-        var notes = new List<string>();
+        var notes = new List<Message>();
         var metadata = PackageMetadata.Read(layout.Text(Metadata) ?? "{}");
         if (metadata is null || (layout.Files.ContainsKey(Metadata) && layout.Text(Metadata) is null))
         {
-            notes.Add(PackageFileMessages.MetadataInvalid.English);
+            notes.Add(PackageFileMessages.MetadataInvalid);
         }
 
         var architecture = FindArchitecture(layout, metadata, fileName, notes);
@@ -38,12 +38,12 @@ internal static class PackageCheck
 
         CheckImages(version, images, metadata?.IsSimulator == true, notes);
         notes.AddRange(layout.AddOns.Notes(images));
-        notes.AddRange(OldFlags(layout, version).Select(m => m.English));
+        notes.AddRange(OldFlags(layout, version));
 
         var cni = layout.CniManifests;
         if (cni.Count == 0)
         {
-            notes.Add(PackageFileMessages.NoPodNetwork.English);
+            notes.Add(PackageFileMessages.NoPodNetwork);
         }
 
         var texts = cni.Where(c => layout.Text(c) is not null).ToDictionary(c => c, c => layout.Text(c)!, StringComparer.Ordinal);
@@ -91,7 +91,7 @@ internal static class PackageCheck
         }
     }
 
-    private static string FindArchitecture(PackageLayout layout, PackageMetadata? metadata, string fileName, List<string> notes)
+    private static string FindArchitecture(PackageLayout layout, PackageMetadata? metadata, string fileName, List<Message> notes)
     {
         var known = layout.Programs.Where(p => p.Value.Architecture is not null).ToDictionary(p => p.Key, p => p.Value.Architecture!);
         var main = Main.Concat(known.Keys.Where(PackageLayout.IsRuntime)).Where(known.ContainsKey).ToList();
@@ -111,28 +111,28 @@ internal static class PackageCheck
         notes.AddRange(
             known
                 .Where(p => p.Value != architecture && !main.Contains(p.Key))
-                .Select(p => PackageFileMessages.ProgramOfOtherArchitecture(p.Key, p.Value).English)
+                .Select(p => PackageFileMessages.ProgramOfOtherArchitecture(p.Key, p.Value))
         );
         if (stated is not null && stated != architecture)
         {
-            notes.Add(PackageFileMessages.MetadataArchitectureDiffers(stated, architecture).English);
+            notes.Add(PackageFileMessages.MetadataArchitectureDiffers(stated, architecture));
         }
 
         if (architecture != "arm64" && fileName.Contains("arm64", StringComparison.OrdinalIgnoreCase))
         {
-            notes.Add(PackageFileMessages.NameArchitectureDiffers(architecture).English);
+            notes.Add(PackageFileMessages.NameArchitectureDiffers(architecture));
         }
 
         return architecture;
     }
 
-    private static void CheckImages(KubernetesVersion version, IReadOnlyList<string> images, bool isSimulator, List<string> notes)
+    private static void CheckImages(KubernetesVersion version, IReadOnlyList<string> images, bool isSimulator, List<Message> notes)
     {
         if (PackageImages.Missing(version, images, anyTag: isSimulator) is { Count: > 0 } missing)
         {
             if (PackageImages.MadeFor(version, images) is { } source)
             {
-                notes.Add(PackageFileMessages.ImagesOfOtherVersion(source, version, missing).English);
+                notes.Add(PackageFileMessages.ImagesOfOtherVersion(source, version, missing));
                 return;
             }
 
@@ -141,7 +141,7 @@ internal static class PackageCheck
 
         if (!isSimulator && PackageImages.OtherEtcd(version, images) is { } etcd)
         {
-            notes.Add(PackageFileMessages.OtherEtcd(etcd.Found, version, etcd.Needed).English);
+            notes.Add(PackageFileMessages.OtherEtcd(etcd.Found, version, etcd.Needed));
         }
     }
 

@@ -14,7 +14,7 @@ internal static partial class PackageVersion
 
     /// <summary>Returns the version, and adds a note for every other source that differs.</summary>
     /// <exception cref="PackageProblemException">No image has a version, or kubelet has another one.</exception>
-    public static KubernetesVersion Find(IReadOnlyList<string> images, PackageLayout layout, string fileName, List<string> notes)
+    public static KubernetesVersion Find(IReadOnlyList<string> images, PackageLayout layout, string fileName, List<Message> notes)
     {
         var tags = images
             .Where(i => i.Contains(ApiServer, StringComparison.Ordinal))
@@ -46,7 +46,7 @@ internal static partial class PackageVersion
         notes.AddRange(
             others
                 .Where(o => o.Version is not null && o.Version != version)
-                .Select(o => PackageFileMessages.VersionsDiffer(o.Source, o.Version, version).English)
+                .Select(o => PackageFileMessages.VersionsDiffer(o.Source, o.Version, version))
         );
         return version;
     }

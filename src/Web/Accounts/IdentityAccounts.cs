@@ -217,7 +217,7 @@ internal sealed partial class IdentityAccounts<TUser>(
         var changed = await own.ChangeAsync(Entry("account.own-password", user.Identity?.Name ?? "", AuditEntry.Done), async () =>
         {
             var result = await users.ChangePasswordAsync(account, current, password);
-            errors = [.. result.Errors.Select(e => new FieldError("password", Message.Recognize(e.Description)))];
+            errors = [.. result.Errors.Select(e => new FieldError("password", e.Description))];
             return result.Succeeded;
         });
         if (changed)

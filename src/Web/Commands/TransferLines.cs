@@ -20,7 +20,8 @@ internal sealed class TransferLines(TextWriter output, TimeProvider time)
             {
                 _shown[transfer.Name] = time.GetTimestamp();
                 var size = isWhole || transfer.Size is null ? "" : $" of {transfer.Size / MiB:0.0}";
-                var state = transfer.Problem ?? $"{transfer.Received / MiB:0.0}{size} MiB, {transfer.BytesPerSecond / MiB:0.0} MiB/s";
+                var state = transfer.Problem?.English
+                    ?? $"{transfer.Received / MiB:0.0}{size} MiB, {transfer.BytesPerSecond / MiB:0.0} MiB/s";
                 output.WriteLine($"  {transfer.Name}: {state}");
             }
         }

@@ -35,6 +35,6 @@ public sealed record HostFilter(string? Search, string? State, string? Cluster, 
             row.Host.Facts?.OperatingSystem,
             row.Host.Facts?.Architecture,
             row.Host.Labels,
-            row.Host.LastError,
+            row.Host.LastError?.English,
         }.Any(v => v?.Contains(word, StringComparison.OrdinalIgnoreCase) == true);
 }

@@ -59,7 +59,7 @@ internal static class HostsDownload
             facts?.MemoryMiB.ToString(CultureInfo.InvariantCulture),
             host.TrustedKey?.ToString(),
             host.FactsAt?.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture),
-            host.LastError
+            host.LastError?.English
         );
     }
 }

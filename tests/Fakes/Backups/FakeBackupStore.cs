@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
@@ -48,7 +49,7 @@ public sealed class FakeBackupStore(FakeClusterStore? clusters = null) : IBackup
     public Task SaveScheduleAsync(BackupSchedule schedule, AuditEntry entry, CancellationToken cancellationToken) =>
         Task.FromResult(Schedules[schedule.ClusterId] = schedule);
 
-    public Task<bool> AdvanceAsync(BackupSchedule seen, DateTimeOffset? dueAt, string? problem, CancellationToken cancellationToken) =>
+    public Task<bool> AdvanceAsync(BackupSchedule seen, DateTimeOffset? dueAt, Message? problem, CancellationToken cancellationToken) =>
         Task.FromResult(
             Schedules[seen.ClusterId] is var stored
                 && stored.DueAt == seen.DueAt

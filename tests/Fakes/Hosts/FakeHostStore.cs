@@ -92,7 +92,7 @@ public sealed class FakeHostStore(params IEnumerable<Host> hosts) : IHostStore
         return Task.CompletedTask;
     }
 
-    public Task NoteFailureAsync(Guid id, string reason, DateTimeOffset at, CancellationToken cancellationToken)
+    public Task NoteFailureAsync(Guid id, Message reason, DateTimeOffset at, CancellationToken cancellationToken)
     {
         lock (_gate)
         {

@@ -98,7 +98,7 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
             await Task.WhenAll(backups.RunAsync(due, Stop), backups.RunAsync(due, Stop));
             Assert.Equal(
                 fails,
-                (await StateAsync(Backup.OfPanel)).Schedule.Problem?.Contains("No route", StringComparison.Ordinal) == true
+                (await StateAsync(Backup.OfPanel)).Schedule.Problem?.English.Contains("No route", StringComparison.Ordinal) == true
             );
             time.Advance(TimeSpan.FromHours(1));
         }

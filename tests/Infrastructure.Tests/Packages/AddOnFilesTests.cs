@@ -31,7 +31,7 @@ public sealed class AddOnFilesTests : IDisposable
         var manifest = Read(file, text);
 
         Assert.Equal(addOns, manifest.AddOns.Count);
-        Assert.Matches(note, Assert.Single(manifest.Notes));
+        Assert.Matches(note, Assert.Single(manifest.Notes).English);
     }
 
     private PackageManifest Read(string file, string text)

@@ -131,7 +131,7 @@ public sealed class PackageReaderTests : IDisposable
     public async Task Read_MetadataIsNotJson_IsNoted() =>
         Assert.Contains(
             "not valid JSON",
-            Assert.Single((await ReadAsync(PackageBuilder.Good().With("kube/Metadata", "v1.20.2").TarGz())).Manifest.Notes),
+            Assert.Single((await ReadAsync(PackageBuilder.Good().With("kube/Metadata", "v1.20.2").TarGz())).Manifest.Notes).English,
             StringComparison.Ordinal
         );
 
@@ -192,7 +192,9 @@ public sealed class PackageReaderTests : IDisposable
 
         Assert.Contains(
             "say that they are for arm;",
-            Assert.Single((await ReadAsync(PackageBuilder.Good().With(PackageBuilder.Images, images.Tar()).TarGz())).Manifest.Notes),
+            Assert
+                .Single((await ReadAsync(PackageBuilder.Good().With(PackageBuilder.Images, images.Tar()).TarGz())).Manifest.Notes)
+                .English,
             StringComparison.Ordinal
         );
     }
@@ -231,7 +233,7 @@ public sealed class PackageReaderTests : IDisposable
         var package = await ReadAsync(PackageBuilder.Good().Without(n => n.EndsWith("calico.yaml", StringComparison.Ordinal)).TarGz());
 
         Assert.Empty(package.Manifest.CniManifests);
-        Assert.Contains("contains no pod network", Assert.Single(package.Manifest.Notes), StringComparison.Ordinal);
+        Assert.Contains("contains no pod network", Assert.Single(package.Manifest.Notes).English, StringComparison.Ordinal);
     }
 
     [Fact]

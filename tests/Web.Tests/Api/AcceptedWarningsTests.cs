@@ -57,7 +57,7 @@ public sealed class AcceptedWarningsTests : IAsyncLifetime
         Assert.True(started.Status == HttpStatusCode.Accepted, started.Body.ToString());
         var deployments = _panel.Services.GetRequiredService<IDeploymentStore>();
         var stored = await deployments.ReadPlanAsync(started.Body.GetProperty("id").GetGuid(), Stop);
-        Assert.StartsWith("Swap of spare2: /swapfile. ", Assert.Single(stored.AcceptedWarnings!), StringComparison.Ordinal);
+        Assert.StartsWith("Swap of spare2: /swapfile. ", Assert.Single(stored.AcceptedWarnings!).English, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -90,17 +90,6 @@ public sealed class CatalogTests
         Assert.True(output.Contains($"Total: {TranslatedCatalogs.Count}, Errors: 0, Failed: 0", StringComparison.Ordinal), output);
     }
 
-    [Fact]
-    public void Recognize_LastErrorOfAHost_IsChinese()
-    {
-        Assembly.Load("ClusterPanel.Infrastructure");
-        var ssh = new MessageCatalog("SshMessages");
-        var refused = ssh.Get(["master", "root", ssh.Get(null, "Password"), "lab", ssh.Get(null, "CheckPassword")], "LoginRefused");
-        Message[] errors = [refused, ssh.Get(["worker", "master", refused], "BastionFailed"), ssh.Get([refused], "FailedBehindBastion")];
-
-        Assert.All(errors, e => Assert.Equal(e.In(Language.Chinese), Message.Recognize(e.English).In(Language.Chinese)));
-    }
-
     private static Dictionary<string, string> Templates(string catalog, string extension) =>
         XElement
             .Load(Path.ChangeExtension(Files[catalog], extension))

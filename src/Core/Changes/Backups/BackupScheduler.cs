@@ -6,14 +6,20 @@ using ClusterPanel.Core.Engine;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Starts the backups of clusters that are due, and deletes expired ones. Any number of panels can do so at once.</summary>
-public sealed class BackupScheduler(BackupVault vault, IBackupStore store, IDeploymentStore deployments, ClusterChangeService changes, TimeProvider time)
+public sealed class BackupScheduler(
+    BackupVault vault,
+    IBackupStore store,
+    IDeploymentStore deployments,
+    ClusterChangeService changes,
+    TimeProvider time
+)
 {
     /// <summary>Starts a backup that is due. However many times were missed, it runs once. If it cannot start, it stays due.</summary>
     public async Task StartAsync(BackupSchedule due, CancellationToken cancellationToken)
     {
         // The same in every panel, so that the database takes it once, also after a crash before the schedule has advanced.
         var id = new Guid(SHA256.HashData([.. due.ClusterId.ToByteArray(), .. BitConverter.GetBytes(due.DueAt!.Value.UtcTicks)])[..16]);
-        string? problem = null;
+        Message? problem = null;
         try
         {
             if (await deployments.FindAsync(id, cancellationToken) is null)
@@ -27,7 +33,7 @@ public sealed class BackupScheduler(BackupVault vault, IBackupStore store, IDepl
         }
         catch (ConflictException e)
         {
-            problem = await deployments.FindAsync(id, cancellationToken) is null ? e.Reason.English : null;
+            problem = await deployments.FindAsync(id, cancellationToken) is null ? e.Reason : null;
         }
 
         await store.AdvanceAsync(due, problem is null ? due.Next(time.GetUtcNow()) : due.DueAt, problem, cancellationToken);

@@ -86,7 +86,7 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
     /// <param name="accepted">The warnings that the client accepts.</param>
     /// <param name="source">Where the client gets the report. Errors refer to it.</param>
     /// <exception cref="ConflictException">A check failed, or the client does not accept all warnings.</exception>
-    public async Task<IReadOnlyList<string>> AcceptAsync(
+    public async Task<IReadOnlyList<Message>> AcceptAsync(
         ClusterRequest request,
         IReadOnlyList<string> accepted,
         string source,
@@ -102,6 +102,6 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
 
         return report.NotAccepted(accepted).FirstOrDefault() is { } other
             ? throw new ConflictException(RequestMessages.WarningsNotAccepted(source, other.Sentence))
-            : [.. report.Warnings.Select(w => w.English)];
+            : [.. report.Warnings];
     }
 }

@@ -190,7 +190,7 @@ public static class ClusterSpecBuilder
             .Workers.Select(worker =>
             {
                 var (kind, reason) = ChooseLoadBalancer(new(spec), hosts.Single(h => h.Id == worker.HostId), null, errors);
-                return worker with { LoadBalancer = kind, LoadBalancerReason = reason.English };
+                return worker with { LoadBalancer = kind, LoadBalancerReason = reason };
             })
             .ToList();
         InvalidInputException.ThrowIfAny(errors);
@@ -213,7 +213,7 @@ public static class ClusterSpecBuilder
             ClusterMember.AddressOf(host, request)!,
             role,
             balancer?.Kind,
-            (balancer?.Reason ?? "").English
+            balancer?.Reason
         )
         {
             GeneratedName = host.Facts!.GeneratedName,

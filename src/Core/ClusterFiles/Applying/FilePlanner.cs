@@ -76,7 +76,7 @@ public sealed class FilePlanner(
             return backups.SaveScheduleAsync(schedule, cancellationToken);
         }
 
-        var plan = planned.Preview!.Plan.Accepting([.. planned.Preflight?.Warnings.Select(w => w.English) ?? []]);
+        var plan = planned.Preview!.Plan.Accepting([.. planned.Preflight?.Warnings ?? []]);
         return planned.Of.Change is { } change
             ? changes.QueueAsync(actor, change, comparison.Cluster!, plan, id, cancellationToken)
             : queue.CreateAsync(actor, comparison.ClusterId, plan, null, id, cancellationToken);

@@ -44,7 +44,7 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
 
     /// <summary>Warnings of the preflight checks that the user has accepted, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public IReadOnlyList<string>? AcceptedWarnings { get; init; }
+    public IReadOnlyList<Message>? AcceptedWarnings { get; init; }
 
     /// <summary>Names of the risks that the user has accepted, or null. Steps act on them, so they count for the hash.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -66,7 +66,7 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     internal string? EarlierHash { get; init; }
 
     /// <summary>This plan with the warnings that the user has accepted.</summary>
-    public Plan Accepting(IReadOnlyList<string> warnings) => this with { AcceptedWarnings = warnings.Count > 0 ? warnings : null };
+    public Plan Accepting(IReadOnlyList<Message> warnings) => this with { AcceptedWarnings = warnings.Count > 0 ? warnings : null };
 
     /// <summary>
     /// SHA-256 of the plan in lowercase hexadecimal, without what only its start adds, such as <see cref="Start"/>. It covers the keys and

@@ -43,7 +43,7 @@ public sealed class Host
     public DateTimeOffset? AnsweredAt { get; set; }
 
     /// <summary>Why the last connection failed, as a sentence. Null if it succeeded.</summary>
-    public string? LastError { get; set; }
+    public Message? LastError { get; set; }
 
     /// <summary>For optimistic concurrency. Every update increments it.</summary>
     public int Version { get; set; }
@@ -70,7 +70,7 @@ public sealed class Host
         : $"{Address}:{Port}";
 
     /// <summary>A copy with another last contact.</summary>
-    public Host CopyWith(DateTimeOffset? answeredAt, string? lastError)
+    public Host CopyWith(DateTimeOffset? answeredAt, Message? lastError)
     {
         var copy = (Host)MemberwiseClone();
         (copy.AnsweredAt, copy.LastError) = (answeredAt, lastError);

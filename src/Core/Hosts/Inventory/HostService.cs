@@ -178,7 +178,7 @@ public sealed class HostService(
         {
             // Nothing secret was sent now, but the host may know the secrets from an earlier login.
             var (_, secrets) = await credentials.OpenAsync(host.CredentialId, cancellationToken);
-            host.LastError = new Redactor(secrets.All()).Clean(e.Message);
+            host.LastError = new Redactor(secrets.All()).Clean(e.Reason);
         }
 
         await store.UpdateAsync(host, null, cancellationToken);
@@ -279,12 +279,8 @@ public sealed class HostService(
         (await ProbeAsync(id, null, cancellationToken)).Host;
 
     /// <summary>Reads the host's facts, and runs another script in the same command, which costs the host less than a second one.</summary>
-    /// <returns>The stored host, the output of both scripts if they ran, and the error if there is one.</returns>
-    internal async Task<(Host Host, CommandResult? Result, Message? Error)> ProbeAsync(
-        Guid id,
-        HostCommand? next,
-        CancellationToken cancellationToken
-    )
+    /// <returns>The stored host, and the output of both scripts if they ran.</returns>
+    internal async Task<(Host Host, CommandResult? Result)> ProbeAsync(Guid id, HostCommand? next, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
         var host = await RequireAsync(id, cancellationToken);
@@ -295,7 +291,6 @@ public sealed class HostService(
         }
 
         CommandResult? result = null;
-        Message? error = null;
         try
         {
             await using var session = await sessions.ConnectAsync(host, cancellationToken);
@@ -314,14 +309,13 @@ public sealed class HostService(
             var suffices =
                 e is HostAuthenticationException { LoggedIn: true }
                 && BastionRules.Behind(host, await store.ListAsync(cancellationToken)) is not null;
-            error = suffices ? null : e.Reason;
-            host.LastError = suffices ? null : e.Message;
+            host.LastError = suffices ? null : e.Reason;
             host.SeenKey = e is HostKeyChangedException changed ? changed.Seen : host.SeenKey;
         }
 
         await store.UpdateAsync(host, null, cancellationToken);
         var isRenamed = await store.AdoptHostNameAsync(host, actor, cancellationToken);
-        return (isRenamed ? await RequireAsync(id, cancellationToken) : host, result, error);
+        return (isRenamed ? await RequireAsync(id, cancellationToken) : host, result);
     }
 
     private async Task<Credential> CheckAsync(

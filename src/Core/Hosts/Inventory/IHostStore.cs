@@ -32,7 +32,7 @@ public interface IHostStore
     Task NoteAnswersAsync(IReadOnlyCollection<Guid> ids, DateTimeOffset at, CancellationToken cancellationToken);
 
     /// <summary>Stores a host's <see cref="Host.LastError"/>, unless it has answered since. Its version stays.</summary>
-    Task NoteFailureAsync(Guid id, string reason, DateTimeOffset at, CancellationToken cancellationToken);
+    Task NoteFailureAsync(Guid id, Message reason, DateTimeOffset at, CancellationToken cancellationToken);
 
     /// <summary>Deletes a host from the inventory.</summary>
     /// <exception cref="ConflictException">The host is a node of a cluster.</exception>

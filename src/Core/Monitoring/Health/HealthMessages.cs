@@ -89,7 +89,7 @@ internal static class HealthMessages
 
     public static Message BackupFailed(Message reason) => Texts.Get([reason]);
 
-    public static Message BackupOverdue(DateTimeOffset due, string reason) => Texts.Get([due, Message.Recognize(reason)]);
+    public static Message BackupOverdue(DateTimeOffset due, Message reason) => Texts.Get([due, reason]);
 
     public static Message BackupsOnPanelNode(ClusterMember node) => Texts.Get([node.NodeName]);
 

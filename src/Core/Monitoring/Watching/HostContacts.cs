@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 public sealed class HostContacts(IHostStore hosts, TimeProvider time)
 {
     private readonly ConcurrentDictionary<Guid, DateTimeOffset> _answers = new();
-    private readonly ConcurrentDictionary<Guid, (string Error, DateTimeOffset At)> _failures = new();
+    private readonly ConcurrentDictionary<Guid, (Message Error, DateTimeOffset At)> _failures = new();
 
     /// <summary>Notes that a host has just answered.</summary>
     public void Answered(Guid hostId)
@@ -17,7 +17,7 @@ public sealed class HostContacts(IHostStore hosts, TimeProvider time)
     }
 
     /// <summary>Notes that a host does not answer, or refuses the panel.</summary>
-    public void Failed(Guid hostId, HostException error) => _failures[hostId] = (error.Message, time.GetUtcNow());
+    public void Failed(Guid hostId, HostException error) => _failures[hostId] = (error.Reason, time.GetUtcNow());
 
     /// <summary>Stores what was noted since the last call. All answers get the time of the earliest.</summary>
     public async Task SaveAsync(CancellationToken cancellationToken)

@@ -142,7 +142,7 @@ internal sealed class IncomingFolder(IOptions<PanelOptions> options, SecretProte
         Change(package.Id, s =>
             s with
             {
-                Package = s.Package with { Problem = problem.English, IsStopped = true },
+                Package = s.Package with { Problem = problem, IsStopped = true },
                 Tag = keepContent ? s.Tag : null,
             }
         );

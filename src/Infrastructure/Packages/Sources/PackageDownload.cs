@@ -81,7 +81,7 @@ internal sealed class PackageDownload(
                     return;
                 }
 
-                folder.Change(id, s => s with { Package = s.Package with { Problem = PackageFileMessages.Retrying(reason).English } });
+                folder.Change(id, s => s with { Package = s.Package with { Problem = PackageFileMessages.Retrying(reason) } });
             }
 
             await Task.Delay(pause, time, cancellationToken);

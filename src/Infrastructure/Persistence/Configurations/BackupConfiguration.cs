@@ -29,6 +29,6 @@ internal sealed class BackupConfiguration
     {
         builder.HasKey(s => s.ClusterId);
         builder.Property(s => s.ClusterId).ValueGeneratedNever();
-        builder.Property(s => s.Problem).HasConversion<PlainText>();
+        builder.Property(s => s.Problem).HasConversion<MessageColumn>();
     }
 }

@@ -11,7 +11,7 @@ internal sealed class HostConfiguration : IEntityTypeConfiguration<Host>
         builder.Property(h => h.Id).ValueGeneratedNever();
         builder.HasIndex(h => h.Name).IsUnique();
         builder.HasIndex(h => new { h.Address, h.Port }).IsUnique();
-        builder.Property(h => h.LastError).HasConversion<PlainText>();
+        builder.Property(h => h.LastError).HasConversion<MessageColumn>();
         builder.Property(h => h.Version).IsConcurrencyToken();
         builder.HasOne<Host>().WithMany().HasForeignKey(h => h.BastionId).OnDelete(DeleteBehavior.Restrict);
         builder.HasOne<Credential>().WithMany().HasForeignKey(h => h.CredentialId).OnDelete(DeleteBehavior.Restrict);

@@ -10,6 +10,7 @@ internal sealed class OfflinePackageConfiguration : IEntityTypeConfiguration<Off
     {
         builder.Property(p => p.Id).ValueGeneratedNever();
         builder.Ignore(p => p.FileState);
+        builder.Ignore(p => p.Notes);
         builder.HasIndex(p => p.Sha256).IsUnique();
     }
 }

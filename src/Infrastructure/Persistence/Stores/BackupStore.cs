@@ -109,7 +109,7 @@ internal sealed class BackupStore(
             cancellationToken
         );
 
-    public async Task<bool> AdvanceAsync(BackupSchedule seen, DateTimeOffset? dueAt, string? problem, CancellationToken cancellationToken)
+    public async Task<bool> AdvanceAsync(BackupSchedule seen, DateTimeOffset? dueAt, Message? problem, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         var unchanged = db.BackupSchedules.Where(s => s.ClusterId == seen.ClusterId && s.DueAt == seen.DueAt);

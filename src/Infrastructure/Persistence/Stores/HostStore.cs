@@ -92,10 +92,10 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         await db
             .Hosts.Where(h => ids.Contains(h.Id) && (h.AnsweredAt == null || h.AnsweredAt <= at))
-            .ExecuteUpdateAsync(s => s.SetProperty(h => h.AnsweredAt, at).SetProperty(h => h.LastError, (string?)null), cancellationToken);
+            .ExecuteUpdateAsync(s => s.SetProperty(h => h.AnsweredAt, at).SetProperty(h => h.LastError, (Message?)null), cancellationToken);
     }
 
-    public async Task NoteFailureAsync(Guid id, string reason, DateTimeOffset at, CancellationToken cancellationToken)
+    public async Task NoteFailureAsync(Guid id, Message reason, DateTimeOffset at, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         await db

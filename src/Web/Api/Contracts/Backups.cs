@@ -123,5 +123,6 @@ internal sealed record ScheduleAnswer(
     string? Problem
 )
 {
-    public static ScheduleAnswer Of(BackupSchedule s) => new(s.Cron, s.TimeZone, s.TargetId, s.KeepCount, s.KeepDays, s.DueAt, s.Problem);
+    public static ScheduleAnswer Of(BackupSchedule s) =>
+        new(s.Cron, s.TimeZone, s.TargetId, s.KeepCount, s.KeepDays, s.DueAt, s.Problem?.English);
 }

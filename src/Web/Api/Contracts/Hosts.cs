@@ -50,7 +50,7 @@ internal sealed record HostAnswer(
             host.CredentialId,
             host.SeenKey?.Fingerprint,
             host.TrustedKey?.Fingerprint,
-            host.LastError,
+            host.LastError?.English,
             host.Facts?.HostName,
             host.Facts?.OperatingSystem,
             host.Facts?.Cpus,

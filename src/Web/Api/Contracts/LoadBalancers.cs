@@ -22,7 +22,7 @@ internal sealed record BalancerAnswer(
             .. health.Balancers.Select(b => new BalancerAnswer(
                 b.Worker.NodeName,
                 b.Mode,
-                b.Worker.LoadBalancerReason,
+                b.Worker.LoadBalancerReason.English,
                 [
                     .. b.Masters.Select(m => new MasterAnswer(
                         m.Address,
@@ -37,7 +37,7 @@ internal sealed record BalancerAnswer(
             )),
             .. health
                 .Unreachable.Where(s => s.Host.Role == Core.Kubernetes.NodeRole.Worker)
-                .Select(s => new BalancerAnswer(s.Host.NodeName, "", s.Host.LoadBalancerReason, [], health.ReadAt, s.Why.English)),
+                .Select(s => new BalancerAnswer(s.Host.NodeName, "", s.Host.LoadBalancerReason.English, [], health.ReadAt, s.Why.English)),
         ];
 }
 

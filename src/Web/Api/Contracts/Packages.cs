@@ -62,7 +62,7 @@ internal sealed record PackageDetails : PackageAnswer
         (Images, Binaries, Notes, UnpackedSize) = (
             package.Manifest.Images,
             package.Manifest.Binaries,
-            package.Notes,
+            [.. package.Notes.Select(n => n.English)],
             package.Manifest.UnpackedSize
         );
 

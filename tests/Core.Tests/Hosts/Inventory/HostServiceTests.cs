@@ -355,7 +355,7 @@ public sealed class HostServiceTests
         await _service.ProbeAsync(_host.Id, Stop);
 
         Assert.Equal((Approved, Other), (_host.TrustedKey, _host.SeenKey));
-        Assert.Contains("has changed", _host.LastError);
+        Assert.Contains("has changed", _host.LastError?.English);
     }
 
     [Fact]

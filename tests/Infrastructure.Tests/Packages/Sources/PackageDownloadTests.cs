@@ -74,7 +74,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         _bench.Free = 100;
         var run = _bench.NewDownload().RunAsync(begun.Id, Stop);
         string? problem = null;
-        await Eventually.TrueAsync(() => (problem = _bench.Folder.Find(begun.Id)?.Problem) is not null || run.IsCompleted);
+        await Eventually.TrueAsync(() => (problem = _bench.Folder.Find(begun.Id)?.Problem?.English) is not null || run.IsCompleted);
 
         _bench.Free = 1L << 40;
         await run;
@@ -122,7 +122,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         var left = await _bench.FetchAsync(Address, Stop);
 
         Assert.Equal((0, true), (left!.Received, left.IsStopped));
-        Assert.Contains(new string('1', 64), left.Problem, StringComparison.Ordinal);
+        Assert.Contains(new string('1', 64), left.Problem?.English, StringComparison.Ordinal);
         Assert.Contains("failed", Assert.Single(_bench.Audit.Entries).Result, StringComparison.Ordinal);
         Assert.Empty(_bench.Store.Packages);
     }
@@ -141,7 +141,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
 
         Assert.Equal(right ? 1 : 0, _bench.Store.Packages.Count);
         Assert.Equal(right, left is null);
-        Assert.True(right || left!.Problem!.Contains(md5, StringComparison.Ordinal));
+        Assert.True(right || left!.Problem!.English.Contains(md5, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -150,7 +150,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         var left = await _bench.FetchAsync(Address + "x", Stop);
 
         Assert.True(left!.IsStopped);
-        Assert.Contains($"responded with 404 (Not Found) for {Address}x", left.Problem, StringComparison.Ordinal);
+        Assert.Contains($"responded with 404 (Not Found) for {Address}x", left.Problem?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
 
         var left = await bench.FetchAsync(Address, Stop);
 
-        Assert.Contains($"Panel:LocalPackageServers:0={_server.Name}", left!.Problem, StringComparison.Ordinal);
+        Assert.Contains($"Panel:LocalPackageServers:0={_server.Name}", left!.Problem?.English, StringComparison.Ordinal);
         Assert.Empty(_server.Requests);
     }
 
@@ -173,7 +173,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
 
         var left = await bench.FetchAsync($"http://localhost:{_server.Root.Port}/away", Stop);
 
-        Assert.Contains("Panel:LocalPackageServers", left!.Problem, StringComparison.Ordinal);
+        Assert.Contains("Panel:LocalPackageServers", left!.Problem?.English, StringComparison.Ordinal);
         Assert.Equal("/away", Assert.Single(_server.Requests));
     }
 
@@ -184,7 +184,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
 
         var left = await _bench.FetchAsync($"{_server.Root}round", Stop);
 
-        Assert.Contains("redirects more than 5 times", left!.Problem, StringComparison.Ordinal);
+        Assert.Contains("redirects more than 5 times", left!.Problem?.English, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -215,7 +215,7 @@ public sealed class PackageDownloadTests : IAsyncLifetime
 
         var left = await bench.FetchAsync($"https://localhost:{server.Root.Port}{Path}", Stop);
 
-        Assert.StartsWith("The certificate of localhost cannot be trusted", left!.Problem, StringComparison.Ordinal);
+        Assert.StartsWith("The certificate of localhost cannot be trusted", left!.Problem?.English, StringComparison.Ordinal);
         Assert.Empty(server.Requests);
     }
 
@@ -228,7 +228,9 @@ public sealed class PackageDownloadTests : IAsyncLifetime
         using var end = new CancellationTokenSource();
         var fetching = _bench.NewDownload(TimeSpan.FromMilliseconds(100)).RunAsync(begun.Id, end.Token);
 
-        await Eventually.TrueAsync(() => _bench.Folder.Find(begun.Id)?.Problem?.Contains("no checksum", StringComparison.Ordinal) == true);
+        await Eventually.TrueAsync(() =>
+            _bench.Folder.Find(begun.Id)?.Problem?.English.Contains("no checksum", StringComparison.Ordinal) == true
+        );
 
         _server.Files.TryRemove(Path + ".sha256", out _);
         await fetching;

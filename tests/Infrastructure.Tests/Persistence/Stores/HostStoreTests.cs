@@ -2,6 +2,7 @@ using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Infrastructure.Persistence;
 
 namespace ClusterPanel.Infrastructure.Tests.Persistence;
 
@@ -59,13 +60,27 @@ public abstract class HostStoreTests(IDatabases databases) : DatabaseTests(datab
         await Panel.Hosts.AddAsync([host], TestPanel.Seeded, Stop);
 
         await Panel.Hosts.NoteFailureAsync(host.Id, "off\0", Sample.Noon.AddMinutes(-2), Stop);
-        Assert.StartsWith("off", (await Panel.Hosts.FindAsync(host.Id, Stop))!.LastError, StringComparison.Ordinal);
+        Assert.StartsWith("off", (await Panel.Hosts.FindAsync(host.Id, Stop))!.LastError?.English, StringComparison.Ordinal);
         await Panel.Hosts.NoteAnswersAsync([host.Id, Guid.NewGuid()], Sample.Noon, Stop);
         await Panel.Hosts.NoteAnswersAsync([host.Id], Sample.Noon.AddMinutes(-1), Stop);
         await Panel.Hosts.NoteFailureAsync(host.Id, "late", Sample.Noon.AddMinutes(-1), Stop);
 
         var found = (await Panel.Hosts.FindAsync(host.Id, Stop))!;
         Assert.Equal((Sample.Noon, null, host.Version), (found.AnsweredAt, found.LastError, found.Version));
+    }
+
+    [Fact]
+    public async Task NoteFailure_Message_IsReadInTheReadersLanguage()
+    {
+        var host = Sample.Host((await Panel.AddCredentialAsync()).Id);
+        await Panel.Hosts.AddAsync([host], TestPanel.Seeded, Stop);
+        var reason = StoreMessages.ClusterNameTaken("blue");
+
+        await Panel.Hosts.NoteFailureAsync(host.Id, reason, Sample.Noon, Stop);
+
+        var stored = Assert.Single(await Panel.Hosts.ListAsync(Stop)).LastError!;
+        Assert.Equal(reason.In(Translations.Chinese), stored.In(Translations.Chinese));
+        Assert.NotEqual(stored.English, stored.In(Translations.Chinese));
     }
 
     [Fact]

@@ -57,7 +57,7 @@ public sealed partial class InstallKeyForm
             await Keys.InstallAsync(row.Host.Id, password, Leaving);
 
             // The panel logs in with the key now.
-            problem = Message.Recognize((await HostService.ProbeAsync(row.Host.Id, Leaving)).LastError)?.ToString();
+            problem = (await HostService.ProbeAsync(row.Host.Id, Leaving)).LastError?.ToString();
         }
         catch (InvalidInputException e)
         {

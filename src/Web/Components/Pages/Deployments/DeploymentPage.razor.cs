@@ -25,7 +25,6 @@ public sealed partial class DeploymentPage
     private long? _failureLine;
     private LogPanel? _log;
     private DateTimeOffset _now;
-    private List<Message?>? _warnings;
     private Cluster? _cluster;
     private bool _busy;
     private string? _error;
@@ -91,7 +90,7 @@ public sealed partial class DeploymentPage
         if (isOther)
         {
             _watch?.Dispose();
-            (_watch, _snapshot, _failureLine, _warnings) = (Feed.Watch(Id), null, null, null);
+            (_watch, _snapshot, _failureLine) = (Feed.Watch(Id), null, null);
         }
 
         await ReadLogAsync();

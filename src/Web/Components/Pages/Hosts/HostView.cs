@@ -101,7 +101,7 @@ public sealed partial class HostView
                 HostColumn.Cpus => row.Host.Facts?.Cpus.ToString(CultureInfo.InvariantCulture),
                 HostColumn.Memory => row.Host.Facts?.MemoryMiB.ToString(CultureInfo.InvariantCulture),
                 HostColumn.Cluster => row.Cluster?.Name,
-                HostColumn.LastError => row.Host.LastError,
+                HostColumn.LastError => row.Host.LastError?.ToString(),
                 _ => throw new InvalidOperationException($"Unknown column {SortedBy}."),
             }
         );

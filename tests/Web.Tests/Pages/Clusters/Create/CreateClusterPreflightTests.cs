@@ -42,7 +42,7 @@ public sealed class CreateClusterPreflightTests : CreateClusterPageContext
         await page.InvokeAsync(() => Button(page, "Create cluster").Click());
 
         var deployment = Assert.Single(await Deployments.ListAsync(null, 10, Token));
-        var warning = Assert.Single((await Deployments.ReadPlanAsync(deployment.Id, Token)).AcceptedWarnings!);
+        var warning = Assert.Single((await Deployments.ReadPlanAsync(deployment.Id, Token)).AcceptedWarnings!).English;
         Assert.StartsWith("Swap of worker2: /swapfile. ", warning, StringComparison.Ordinal);
     }
 

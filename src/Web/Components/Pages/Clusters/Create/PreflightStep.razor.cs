@@ -120,7 +120,7 @@ public sealed partial class PreflightStep
     {
         var report = accepted ? _report : null;
         Model.AcceptedCodes = [.. report?.HostWarnings.Select(w => w.Code) ?? []];
-        Model.Request.AcceptedWarnings = [.. report?.Warnings.Select(w => w.English) ?? []];
+        Model.Request.AcceptedWarnings = [.. report?.Warnings ?? []];
         return OnReport.InvokeAsync(report is { Passed: true } ? report : null);
     }
 

@@ -49,8 +49,8 @@ public sealed partial class UpgradePage
 
     private bool IsBlocked => Findings.Any(f => f.Blocks);
 
-    private IReadOnlyList<string> Warnings =>
-        [.. _findings!.Where(f => f.Verdict == Verdict.Warning).Select(f => $"{f.Check.Title.English}: {f.Measured.English}")];
+    private IReadOnlyList<Message> Warnings =>
+        [.. _findings!.Where(f => f.Verdict == Verdict.Warning).Select(f => f.Check.Title + ": " + f.Measured)];
 
     protected override Task OnLoadedAsync() => LoadTargetsAsync();
 
