@@ -4,7 +4,7 @@ namespace ClusterPanel.Web.Api;
 internal static class VersionApi
 {
     /// <summary>The panel's version.</summary>
-    /// <param name="Version">For example 0.1.0.</param>
+    /// <param name="Version">For example 1.0.0.</param>
     internal sealed record VersionAnswer(string Version);
 
     public static void Map(RouteGroupBuilder api) =>
