@@ -24,6 +24,19 @@ part_one-file() {
   one "one file" tests/package/one-file "$CLUSTERPANEL_SIMULATOR_PACKAGE"
   if use_micromamba; then one "old libc" tests/package/old-libc; else skipped "old libc: install micromamba"; fi
 }
+from_earlier() { # NAME SCRIPT PACKAGE
+  logged "earlier packages" tests/package/build-earlier
+  case $code in
+    0) one "$1" "$2" "$(tail -n 1 "$log")" "$3" ;;
+    3) skipped "$1: needs the history of the repository: git fetch --unshallow" ;;
+    *) failed "earlier packages ($log)"; excerpt ;;
+  esac
+}
+part_compose() { from_earlier compose tests/container/compose "$CLUSTERPANEL_SIMULATOR_PACKAGE"; }
+part_upgrade() {
+  has_real || { skipped "upgrade by apt: install micromamba"; return; }
+  from_earlier "upgrade by apt" tests/package/upgrade "${CLUSTERPANEL_KUBE_PACKAGE:-$(lab/real/make-package 1.34)}"
+}
 sources_of() {
   case $1 in
     container) echo tests/container build/container-image docker-compose.yml ;;
@@ -43,6 +56,8 @@ scripted() {
   ! wanted package || printf '%s\n' installed one-file
   ! wanted container || echo container
   ! wanted contract || echo contract
+  [ "$full" = no ] || ! wanted package || echo upgrade
+  [ "$full" = no ] || ! wanted container || echo compose
 }
 in_turn() { # Sorts its input: first the parts whose files have changed on the last day with commits, and each commit in another order.
   local commit base

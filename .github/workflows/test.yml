@@ -24,6 +24,9 @@ jobs:
           - --only e2e
     steps:
       - uses: actions/checkout@v4
+        with:
+          # --full upgrades a panel that it builds from an earlier commit.
+          fetch-depth: 0
       - uses: ./.github/actions/test
         with:
           options: ${{ matrix.parts }} ${{ github.event_name == 'schedule' && '--full' || '' }}
