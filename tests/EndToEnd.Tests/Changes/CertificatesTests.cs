@@ -20,39 +20,29 @@ public sealed class CertificatesTests
         + "-o 'jsonpath={.data.ClusterConfiguration}'";
     private static readonly CancellationToken None = CancellationToken.None;
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Certificates_CreatedRenewedAndJoinedLater_AreValidFor98Years(bool real)
+    [Fact]
+    public async Task Certificates_CreatedRenewedAndJoinedLater_AreValidFor98Years()
     {
-        // If there is a real package, the daily test with a real cluster renews certificates in a browser.
-        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
 
-        // The daily test has one master. With a real package there are three, and a master and a worker that join later.
-        string[] masters = real ? ["h1", "h2", "h3"] : ["h1"];
-        var worker = real ? "h4" : "h2";
-        var kill = new FaultPoint(
-            real ? "renew-certificates-h2" : "renew-certificates",
-            real ? "h2" : "h1",
-            FaultMoment.During,
-            FaultAction.Kill
-        )
+        string[] masters = ["h1", "h2", "h3"];
+        var worker = "h4";
+        var kill = new FaultPoint("renew-certificates-h2", "h2", FaultMoment.During, FaultAction.Kill)
         {
             Command = "running kube-apiserver |",
             After = TimeSpan.FromSeconds(1),
         };
-        await using var scenario = await Scenario.BeginAsync(real ? 6 : 2, faults: [kill]);
-        var limit = TimeSpan.FromMinutes(real ? 15 : 12);
+        await using var scenario = await Scenario.BeginAsync(6, faults: [kill]);
+        var limit = TimeSpan.FromMinutes(15);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var created = await scenario.StartAsync(
-            await scenario.RequestAsync([.. hosts.Take(masters.Length + 1)], masters.Length, await RealPackage.OrSimulatorAsync(real))
+            await scenario.RequestAsync([.. hosts.Take(masters.Length + 1)], masters.Length, await RealPackage.AnyAsync())
         );
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var id = created.ClusterId;
         var before = await CertificateFiles.AreLongAsync(scenario, masters, [worker]);
 
-        // Their measurements with the simulator do not count.
-        var clients = await VipClients.StartAsync(scenario.Lab, worker, "h1", "10.103.97.2", real ? 10 : 2);
+        var clients = await VipClients.StartAsync(scenario.Lab, worker, "h1", "10.103.97.2", 10);
         clients.Mark("all certificates renewed, the panel killed meanwhile");
         var renewed = await scenario.StartAsync(new RenewCertificates(id, [], []));
         await Poll.UntilAsync(() => Task.FromResult(scenario.Panel.HasEnded), "the panel to be killed", limit);
@@ -69,18 +59,11 @@ public sealed class CertificatesTests
         clients.Mark("a name added");
         await DoAsync(new ChangeApiServerNames(id, [Added, "10.77.0.9"]));
         var phases = await clients.EndAsync();
-        await File.WriteAllTextAsync(
-            Path.Combine(Repository.Output, $"vip-clients-renewal-{(real ? "real" : "simulator")}.md"),
-            VipClients.Table(phases),
-            None
-        );
+        await File.WriteAllTextAsync(Path.Combine(Repository.Output, "vip-clients-renewal-real.md"), VipClients.Table(phases), None);
         await HaveNameAsync(true, masters);
-        if (real)
-        {
-            await DoAsync(new AddNodes(id, [hosts[4].Id], [hosts[5].Id]));
-            await CertificateFiles.AreLongAsync(scenario, [.. masters, "h5"], [worker, "h6"]);
-            await HaveNameAsync(true, "h5");
-        }
+        await DoAsync(new AddNodes(id, [hosts[4].Id], [hosts[5].Id]));
+        await CertificateFiles.AreLongAsync(scenario, [.. masters, "h5"], [worker, "h6"]);
+        await HaveNameAsync(true, "h5");
 
         // A manual renewal for a year is reported and fixed.
         var last = hosts[masters.Length - 1];
@@ -107,13 +90,10 @@ public sealed class CertificatesTests
         await CertificateFiles.AreLongAsync(scenario, [last.Name], []);
 
         await DoAsync(new ChangeApiServerNames(id, []));
-        await HaveNameAsync(false, [.. masters, .. real ? ["h5"] : Array.Empty<string>()]);
+        await HaveNameAsync(false, [.. masters, "h5"]);
 
-        if (real)
-        {
-            // The number of failed requests is reported. The simulator elects etcd's leaders more slowly.
-            Durations.Record("no API: certificates renewed", phases.Max(p => p.Gap));
-        }
+        // The number of failed requests is reported.
+        Durations.Record("no API: certificates renewed", phases.Max(p => p.Gap));
 
         Task DoAsync(ClusterChange change) => scenario.DoAsync(change, limit);
 

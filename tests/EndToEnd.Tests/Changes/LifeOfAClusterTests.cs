@@ -19,16 +19,13 @@ public sealed class LifeOfAClusterTests
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Life_GrowsLosesNodesAndShrinks_StaysReachableAndLeavesNothing(bool real)
+    [Fact]
+    public async Task Life_GrowsLosesNodesAndShrinks_StaysReachableAndLeavesNothing()
     {
-        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(7);
-        var life = await Life.BeginAsync(scenario, Client, await RealPackage.OrSimulatorAsync(real), TimeSpan.FromMinutes(real ? 15 : 12));
-        // Their measurements with the simulator do not count.
-        var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", "10.103.97.2", real ? 5 : 2);
+        var life = await Life.BeginAsync(scenario, Client, await RealPackage.AnyAsync(), TimeSpan.FromMinutes(15));
+        var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", "10.103.97.2", 5);
 
         await RefusedAsync<InvalidInputException>(
             life,
@@ -85,10 +82,7 @@ public sealed class LifeOfAClusterTests
         await life.RemoveMasterAsync("h1");
         await life.IsAsync(["h2", "h6"], [Client, "h4", "h5"]);
         await life.IsGoneEverywhereAsync("h1", "h2", "h6", Client, "h4", "h5");
-        if (real)
-        {
-            await ClusterUse.ServiceAnswersAsync(scenario, "h2", ["h2", "h6"]);
-        }
+        await ClusterUse.ServiceAnswersAsync(scenario, "h2", ["h2", "h6"]);
 
         await life.IsAsBeforeAsync("h1", reboot: true);
 
@@ -105,7 +99,7 @@ public sealed class LifeOfAClusterTests
             clients.Mark("a worker with a protected pod removed");
             await ProtectedAsync(life);
             await life.IsAsync(["h2", "h6"], [Client]);
-            await life.IsAsBeforeAsync("h4", reboot: real);
+            await life.IsAsBeforeAsync("h4", reboot: true);
             clients.Mark("the cleaned master added again, 2 to 3");
             await life.ServeAsync("h1");
             await life.DoAsync(new AddNodes(life.Id, life.Ids("h1"), []));
@@ -121,11 +115,7 @@ public sealed class LifeOfAClusterTests
         }
 
         var phases = await clients.EndAsync();
-        await File.WriteAllTextAsync(
-            Path.Combine(Repository.Output, $"vip-clients-{(real ? "real" : "simulator")}.md"),
-            VipClients.Table(phases),
-            None
-        );
+        await File.WriteAllTextAsync(Path.Combine(Repository.Output, "vip-clients-real.md"), VipClients.Table(phases), None);
         if (Scenario.NotFull is null)
         {
             await RecoveredAsync(life);
@@ -133,13 +123,9 @@ public sealed class LifeOfAClusterTests
 
         await life.DoAsync(new ResetCluster(life.Id, []));
         Assert.Equal(ClusterStatus.Removed, (await life.ClusterAsync()).Status);
-        await Task.WhenAll(life.Names.Select(host => life.IsAsBeforeAsync(host, reboot: real)));
+        await Task.WhenAll(life.Names.Select(host => life.IsAsBeforeAsync(host, reboot: true)));
 
-        if (real)
-        {
-            // The simulator elects leaders more slowly than etcd, and runs in parallel with all other tests.
-            AssertReachable(phases);
-        }
+        AssertReachable(phases);
     }
 
     // Clients do not notice planned work with three masters. Otherwise the API is unreachable for a short time.

@@ -13,17 +13,15 @@ public sealed class QuorumRecoveryTests
     private const string Acknowledged = "/root/acknowledged";
     private static readonly CancellationToken None = CancellationToken.None;
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Recover_TwoOfThreeDisksAreDestroyed_KeepsEveryAcknowledgedWrite(bool real)
+    [Fact]
+    public async Task Recover_TwoOfThreeDisksAreDestroyed_KeepsEveryAcknowledgedWrite()
     {
-        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(4);
-        var (lab, limit) = (scenario.Lab, TimeSpan.FromMinutes(real ? 20 : 6));
+        var (lab, limit) = (scenario.Lab, TimeSpan.FromMinutes(20));
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrSimulatorAsync(real)));
+        var created = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync()));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var cluster = $"api/v1/clusters/{created.ClusterId}";
         var early = await api.PostAsync($"{cluster}/etcd/recover?dryRun=true", JsonContent.Create(new { }), None);

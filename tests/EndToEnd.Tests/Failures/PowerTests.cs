@@ -14,16 +14,14 @@ public sealed class PowerTests
     private static readonly string[] Workers = ["h4", "h5"];
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(6);
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task AllHosts_LosePowerOrReboot_FormTheClusterAgainWithoutThePanel(bool real)
+    [Fact]
+    public async Task AllHosts_LosePowerOrReboot_FormTheClusterAgainWithoutThePanel()
     {
-        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(5);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await scenario.EndsAsync(
-            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.OrSimulatorAsync(real))),
+            await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync())),
             DeploymentStatus.Succeeded,
             TimeSpan.FromMinutes(15)
         );
@@ -31,16 +29,16 @@ public sealed class PowerTests
 
         await AllAsync(scenario, "kill", Masters, Workers);
         await AllAsync(scenario, "start", Masters, Workers);
-        await IsBackAsync(scenario, real, "a power cut of all hosts");
+        await IsBackAsync(scenario, "a power cut of all hosts");
 
         await AllAsync(scenario, "reboot", Masters, Workers);
-        await IsBackAsync(scenario, real, "a reboot of all hosts");
+        await IsBackAsync(scenario, "a reboot of all hosts");
 
         await AllAsync(scenario, "kill", Masters, Workers);
         await AllAsync(scenario, "start", Workers);
         await Task.Delay(TimeSpan.FromSeconds(60), TestContext.Current.CancellationToken);
         await AllAsync(scenario, "start", Masters);
-        await IsBackAsync(scenario, real, "workers, and masters a minute later");
+        await IsBackAsync(scenario, "workers, and masters a minute later");
 
         foreach (var host in (string[])["h2", "h4"])
         {
@@ -51,13 +49,13 @@ public sealed class PowerTests
         await AllAsync(scenario, "start", Workers);
         await Task.Delay(TimeSpan.FromSeconds(60), TestContext.Current.CancellationToken);
         await AllAsync(scenario, "start", Masters);
-        await IsBackAsync(scenario, real, "the same with lines lost from the hosts file");
+        await IsBackAsync(scenario, "the same with lines lost from the hosts file");
     }
 
     private static Task AllAsync(Scenario scenario, string action, params string[][] hosts) =>
         Task.WhenAll(hosts.SelectMany(h => h).Select(h => scenario.Lab.DoAsync(action, h)));
 
-    private static async Task IsBackAsync(Scenario scenario, bool real, string after)
+    private static async Task IsBackAsync(Scenario scenario, string after)
     {
         var began = DateTimeOffset.UtcNow;
         string[] all = [.. Masters, .. Workers];
@@ -75,14 +73,11 @@ public sealed class PowerTests
         await scenario.UntilHostAsync("h1", $"{LabHosts.Etcdctl} endpoint health --cluster", Limit);
         await scenario.UntilHostAsync("h1", $"{Life.Kubectl} wait --for=condition=Ready node --all --timeout=10s", Limit);
         var ready = DateTimeOffset.UtcNow - began;
-        await ClusterUse.PodsRunAsync(scenario, "h1", all, real);
-        if (real)
-        {
-            await ClusterUse.ServiceAnswersAsync(scenario, "h1", all);
-        }
+        await ClusterUse.PodsRunAsync(scenario, "h1", all, real: true);
+        await ClusterUse.ServiceAnswersAsync(scenario, "h1", all);
 
         await File.AppendAllTextAsync(
-            Path.Combine(Repository.Output, $"power-{(real ? "real" : "simulator")}.md"),
+            Path.Combine(Repository.Output, "power-real.md"),
             string.Create(
                 System.Globalization.CultureInfo.InvariantCulture,
                 $"| {after} | {ready.TotalSeconds:0} | {(DateTimeOffset.UtcNow - began).TotalSeconds:0} |\n"
