@@ -40,7 +40,7 @@ public sealed class ClusterWatchTests : IDisposable
         Assert.InRange(nodes, 4150, 4350);
         Assert.InRange(hosts, 80, 100);
         Assert.All(_bench.Clusters.Clusters, c => Assert.InRange(Now - ReadAt(c), TimeSpan.Zero, TimeSpan.FromMinutes(69)));
-        Assert.Equal(300, _bench.Sessions.Open);
+        await HasOpenSessionsAsync(300);
     }
 
     [Fact]
@@ -64,10 +64,10 @@ public sealed class ClusterWatchTests : IDisposable
 
         _bench.Clusters.Clusters[..shown].ForEach(c => _bench.Views.Show(c.Id));
         await _bench.WatchAsync(50);
-        Assert.Equal(90 + workers, _bench.Sessions.Open);
+        await HasOpenSessionsAsync(90 + workers);
 
         await _bench.WatchAsync(20);
-        Assert.Equal(90, _bench.Sessions.Open);
+        await HasOpenSessionsAsync(90);
     }
 
     [Fact]
@@ -217,12 +217,12 @@ public sealed class ClusterWatchTests : IDisposable
     public async Task ReadClusters_ClusterIsRemoved_ReleasesItsConnections()
     {
         await StartAsync(1);
-        Assert.Equal(10, _bench.Sessions.Open);
+        await HasOpenSessionsAsync(10);
 
         _bench.Clusters.Clusters.Clear();
         await _bench.WatchAsync(3);
 
-        Assert.Equal(0, _bench.Sessions.Open);
+        await HasOpenSessionsAsync(0);
     }
 
     [Fact]
@@ -314,4 +314,7 @@ public sealed class ClusterWatchTests : IDisposable
         await _bench.WatchAsync(seconds, () => hosts += _bench.Clusters.Clusters.Count(c => ReadAt(c) == Now));
         return (_bench.Api.Reads.Count - before, hosts);
     }
+
+    // Another thread may still read certificates. The clock stands still meanwhile, so no kept connection ends.
+    private Task HasOpenSessionsAsync(int count) => Eventually.TrueAsync(() => _bench.Sessions.Open == count);
 }
