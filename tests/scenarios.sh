@@ -15,6 +15,7 @@ part_installed() {
   one "choice of the SDK" tests/start/sdk
   for architecture in "${architectures[@]}"; do one "package for $architecture" tests/package/contents "$architecture"; done
   for suite in "${suites[@]}"; do
+    [ -s "$saved/master.key" ] || { skipped "package on $suite: needs the data of the fresh clone, which has failed"; continue; }
     CLUSTERPANEL_LAB_SUITE=$suite logged "image $suite" lab/hosts image
     ! grep -q 'Failed getting release file' "$log" || { skipped "package on $suite: the Debian mirror lacks this release"; continue; }
     one "package on $suite" tests/package/run "$suite" "$CLUSTERPANEL_SIMULATOR_PACKAGE" "$saved"
