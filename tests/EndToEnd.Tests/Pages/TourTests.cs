@@ -6,12 +6,15 @@ using static Microsoft.Playwright.Assertions;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>Pictures of every page with a real cluster, for people to look at. <c>build/pictures</c> takes the README's from here.</summary>
+/// <summary>Pictures of every page with a real cluster, for people to look at.</summary>
 [Slow]
 public sealed class TourTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
+
+    // The wizard schedules a backup at 02:00 in the browser's zone, which would keep the cluster busy.
+    internal static string ZoneAtDaytime => TimeProvider.System.GetUtcNow().Hour < 12 ? "Asia/Shanghai" : "America/Phoenix";
 
     [Fact]
     public async Task Pages_EachLanguageThemeAndWidth_FitAndAreAccessible()
@@ -22,7 +25,7 @@ public sealed class TourTests
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(4, postgres.ConnectionString);
         await scenario.StopProcessWatchAsync();
-        await using var browser = await Browser.OpenAsync(scenario.Panel.Address, "Asia/Shanghai");
+        await using var browser = await Browser.OpenAsync(scenario.Panel.Address, ZoneAtDaytime);
         var (page, camera, backend) = (browser.Page, new PageCamera(browser), scenario.Backend);
         await camera.ResizeAsync(1366);
         await VisitAsync("", ("/setup", "/setup"));
@@ -31,11 +34,10 @@ public sealed class TourTests
         await backend.Packages.RegisterAsync(package, None);
         await backend.Backups.CreateRecoveryKeyAsync(None);
 
-        await WizardAsync(browser, camera);
+        await WizardAsync(browser, camera, step => camera.LookAsync($"wizard-{step}"));
         var creation = (await backend.Journal.ListAsync(null, 1, None))[0];
         await scenario.UntilAsync(creation, (_, attempts) => attempts.Count(a => a.Stage == "join-control-plane") > 1, Limit);
         await Expect(page.GetByText("Join masters on h3")).ToBeVisibleAsync();
-        await browser.ShootAsync("pictures/deployment");
         await camera.InBothLanguagesAsync(() => camera.LookAsync("running"));
         await browser.OpenClusterWhenFinishedAsync();
         var backup = await scenario.StartAsync(new BackUpCluster(creation.ClusterId));
@@ -47,8 +49,7 @@ public sealed class TourTests
 
         await page.GotoAsync($"/clusters/{creation.ClusterId}");
         await Expect(page.Locator(".page-title")).ToContainTextAsync("Healthy");
-        await Expect(page.Locator("main")).ToContainTextAsync("UTC+8");
-        await browser.ShootAsync("pictures/cluster");
+        await Expect(page.Locator("main")).ToContainTextAsync(new Regex(@"UTC(\+8|-7)"));
         await scenario.Lab.DoAsync("kill", "h2");
         await Expect(page.Locator(".page-title")).ToContainTextAsync("Degraded");
         await VisitAsync(
@@ -107,20 +108,18 @@ public sealed class TourTests
         Assert.True(camera.Faults.Count == 0, string.Join('\n', camera.Faults));
     }
 
-    private static async Task WizardAsync(Browser browser, PageCamera camera)
+    internal static async Task WizardAsync(Browser browser, PageCamera camera, Func<string, Task> look)
     {
         var page = browser.Page;
         await page.GotoAsync("/clusters/new");
         await page.GetByLabel("Cluster name").FillAsync("production");
         await StepAsync("Next", "nodes");
         await Expect(page.Locator("dd.count")).ToHaveTextAsync(["3", "1"]);
-        await browser.ShootAsync("pictures/wizard");
         await StepAsync("Next", "network");
         await StepAsync("Run preflight", "preflight");
         await browser.AcceptWarningsAsync();
         await StepAsync("Review plan", "plan");
         await browser.OffersAsync("Create cluster");
-        await browser.ShootAsync("pictures/plan");
         await browser.Button("Create cluster").ClickAsync();
         await Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
 
@@ -131,7 +130,7 @@ public sealed class TourTests
             await camera.InBothLanguagesAsync(async () =>
             {
                 await Expect(page.Locator("main .mud-button-filled-primary:enabled, main [type=checkbox]").First).ToBeVisibleAsync();
-                await camera.LookAsync($"wizard-{step}");
+                await look(step);
             });
         }
     }

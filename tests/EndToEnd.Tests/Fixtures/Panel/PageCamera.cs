@@ -21,10 +21,17 @@ internal sealed class PageCamera(Browser browser)
         }
     }
 
+    /// <summary>Writes what the screen shows to <c>output/pictures</c>.</summary>
+    public async Task PictureAsync(string name)
+    {
+        await LoadedAsync();
+        await _page.Mouse.MoveAsync(0, 0);
+        await browser.ShootAsync($"pictures/{name}{(await _page.GetAttributeAsync("html", "lang") == "en" ? "" : ".zh-CN")}");
+    }
+
     public async Task LookAsync(string name)
     {
-        await Expect(_page.Locator("h1")).ToBeVisibleAsync();
-        await Expect(_page.Locator("p.muted[role=status] > .spinner")).ToHaveCountAsync(0, new() { Timeout = 120_000 });
+        await LoadedAsync();
         name = $"tour/{name}.{await _page.GetAttributeAsync("html", "lang")}";
         await ShootAsync($"{name}.1366.light", withAxe: true);
         await File.WriteAllTextAsync(Path.Combine(Repository.Output, $"{name}.txt"), await _page.InnerTextAsync("body"));
@@ -41,6 +48,12 @@ internal sealed class PageCamera(Browser browser)
     {
         await _page.SetViewportSizeAsync(width, 800);
         await Expect(_page.Locator(width == 390 ? ".mud-drawer--open" : ".mud-drawer--closed")).ToHaveCountAsync(0);
+    }
+
+    private async Task LoadedAsync()
+    {
+        await Expect(_page.Locator("h1")).ToBeVisibleAsync();
+        await Expect(_page.Locator("p.muted[role=status] > .spinner")).ToHaveCountAsync(0, new() { Timeout = 120_000 });
     }
 
     private async Task UseThemeAsync(string theme)
