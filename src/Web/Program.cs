@@ -197,7 +197,7 @@ static async Task<int> RunAsync(PanelCommand command)
             await Console.Error.WriteLineAsync(
                 "Warning: the panel again has the recovery key, the accounts and the tokens that it had at the time of this backup. If you "
                     + "have replaced the key since, new backups would need the old one. Test your copy, or replace the key, "
-                    + "on the page Backups."
+                    + "on the Backups page."
             );
             break;
         case PanelCommand.RotateMasterKey:

@@ -339,7 +339,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
 
         Assert.Equal(403, status);
         Assert.Equal(
-            "This token lacks the permission Manage accounts. An administrator can grant it on the page Tokens.",
+            "This token lacks the permission Manage accounts. An administrator can grant it on the Tokens page.",
             body.GetProperty("detail").GetString()
         );
         Assert.Equal(1, (await administrator.GetAsync("/accounts")).Body.GetProperty("total").GetInt32());

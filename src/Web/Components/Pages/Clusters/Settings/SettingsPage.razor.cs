@@ -12,10 +12,7 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 public sealed partial class SettingsPage
 {
     private static string Lead =>
-        T(
-            "The plan shows the difference and what restarts. Masters change one at a time, and a component that does not come up "
-                + "goes back."
-        );
+        T("The plan shows the difference and what restarts. Masters change one at a time, and roll back if a component does not start.");
 
     private readonly FieldErrors _errors = new();
     private ClusterSettings _loaded = new();
