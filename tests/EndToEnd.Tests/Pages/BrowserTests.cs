@@ -31,4 +31,17 @@ public sealed class BrowserTests
 
         Assert.Equal(Enumerable.Repeat("answer", 10), await browser.Page.EvaluateAsync<string[]>("Promise.all(answers)"));
     }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(100)]
+    public async Task FaultsForReaders_OnePaleLineAmongOthers_FindsIt(int others)
+    {
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        await using var browser = await Browser.OpenAsync("http://localhost");
+        var lines = string.Concat(Enumerable.Repeat("<p class='log-line'>text</p>", others));
+        await browser.Page.SetContentAsync($"{lines}<p class='log-line pale' style='color: #eee'>text</p>{lines}");
+
+        Assert.Contains(await browser.FaultsForReadersAsync(), f => f.Contains("color-contrast", StringComparison.Ordinal));
+    }
 }

@@ -13,6 +13,7 @@ internal sealed class Browser : IAsyncDisposable
     private const string FirstPassword = "a long enough password";
 
     // After a change of the theme, text has its new color at once, but backgrounds fade. axe would measure the contrast in between.
+    // It gets ten log lines of each kind. On a busy machine, a whole log blocks the page so long that the panel closes its connection.
     private const string FindFaults = """
         async () => {
           const fading = () => document.getAnimations().filter(a => a instanceof CSSTransition && a.playState === 'running');
@@ -20,7 +21,9 @@ internal sealed class Browser : IAsyncDisposable
             fading().forEach(a => a.finish());
           }
 
-          return (await axe.run(document, { resultTypes: ['violations'] })).violations
+          const kinds = Map.groupBy(document.querySelectorAll('.log-line'), line => line.className);
+          const exclude = [...kinds.values()].flatMap(lines => lines.slice(5, -5));
+          return (await axe.run({ exclude }, { resultTypes: ['violations'] })).violations
             .filter(v => v.impact === 'serious' || v.impact === 'critical')
             .map(v => `${v.help} (${v.id}): ${v.nodes.slice(0, 3).map(n => n.html).join(', ')}`);
         }
