@@ -21,7 +21,7 @@ public sealed record Stage(string Key, string Step, Message Title, int Width, IR
 
     /// <summary>
     /// Key of another stage of the same group, or null. Hosts start this stage only after all have completed that one, except those for
-    /// which that one is still to come.
+    /// which that one is still to come. With a <see cref="Width"/> of 1, each also waits for the hosts that are listed before it.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? After { get; init; }

@@ -21,6 +21,7 @@ public sealed class WaitingHostsTests
         Create((context, stop) => Task.Delay(TimeSpan.FromSeconds(random.Next(3) * random.Next(20)), context.Time, stop)).Run();
 
         Assert.Equal(DeploymentStatus.Succeeded, _bench.Store.Outcome);
+        IsBefore("join-control-plane h2 ends", "join-control-plane h3 begins");
         foreach (var host in (string[])["h2", "h3", "h4", "h5"])
         {
             IsBefore("check-settings h1 ends", $"send-package {host} begins");
@@ -36,6 +37,15 @@ public sealed class WaitingHostsTests
         Create((context, stop) => Task.Delay(TimeSpan.FromSeconds(context.Target.HostName == "h5" ? 60 : 1), context.Time, stop)).Run();
 
         IsBefore("join-control-plane h3 ends", "import-images h5 ends");
+    }
+
+    [Fact]
+    public void RunAsync_SlowSecondMaster_StillJoinsBeforeTheThird()
+    {
+        Create((context, stop) => Task.Delay(TimeSpan.FromSeconds(context.Target.HostName == "h2" ? 60 : 1), context.Time, stop)).Run();
+
+        IsBefore("join-control-plane h2 ends", "join-control-plane h3 begins");
+        IsBefore("join-control-plane h3 ends", "own-api-server h2 ends");
     }
 
     [Fact]
