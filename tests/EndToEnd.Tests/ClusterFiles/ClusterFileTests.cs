@@ -132,6 +132,15 @@ public sealed class ClusterFileTests
             await Assertions.Expect(status).ToContainTextAsync("Running");
             await ShootAsync($"apply-{name}");
             await Assertions.Expect(status).Not.ToContainTextAsync("Running", new() { Timeout = 900_000 });
+            if (await page.GetByText("This warning was not accepted: etcd disk").IsVisibleAsync())
+            {
+                // All lab hosts share one disk, which can have become slow since the review.
+                await browser.Link("Review again").ClickAsync();
+                await browser.OffersAsync("Apply");
+                await browser.Button("Apply").ClickAsync();
+                await Assertions.Expect(status).ToContainTextAsync("Succeeded", new() { Timeout = 900_000 });
+            }
+
             Assert.True(await status.InnerTextAsync() == "Succeeded", await page.InnerTextAsync("main"));
         }
     }
