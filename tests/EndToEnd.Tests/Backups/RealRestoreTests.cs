@@ -20,7 +20,7 @@ public sealed class RealRestoreTests
     [Fact]
     public async Task InPlace_UndoneAndRepeatedWithoutQuorum_NeverRepeatsARevision()
     {
-        await using var scenario = await BeginAsync(5);
+        await using var scenario = await Scenario.BeginAsync(5);
         var cluster = await BackedUpCluster.CreateAsync(scenario, 3, await RealPackage.OfAsync("1.34"));
         await scenario.DoAsync(new AddNodes(cluster.Id, [], [cluster.Hosts[4].Id]), Limit);
         var restore = new RestoreCluster(cluster.Id, cluster.Backup.Id);
@@ -51,7 +51,7 @@ public sealed class RealRestoreTests
     [Fact]
     public async Task NewPanel_OnlyFileKeyPackageAndLogin_TakesOverAndRestores()
     {
-        await using var scenario = await BeginAsync(3);
+        await using var scenario = await Scenario.BeginAsync(3);
         var package = await RealPackage.OfAsync("1.34");
         var cluster = await BackedUpCluster.CreateAsync(scenario, 1, package);
         var file = await File.ReadAllBytesAsync(Path.Combine(scenario.DataDirectory, "backups", cluster.Backup.FileName), None);
@@ -75,7 +75,7 @@ public sealed class RealRestoreTests
     [Fact]
     public async Task Upgrade_ItsBackupIsRestored_GoesBackWithTheOldPackage()
     {
-        await using var scenario = await BeginAsync(2);
+        await using var scenario = await Scenario.BeginAsync(2);
         var cluster = await BackedUpCluster.CreateAsync(scenario, 1, await RealPackage.OfAsync("1.33"));
         var old = Assert.Single(await scenario.Backend.Packages.ListAsync(None));
         var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
@@ -96,7 +96,7 @@ public sealed class RealRestoreTests
     [Fact]
     public async Task Docker_NameAndQuotaChangedSince_RestoresInPlaceAndKeepsThem()
     {
-        await using var scenario = await BeginAsync(2);
+        await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.WithDockerAsync("1.17"));
         await OwnersEdits.AreNoneAsync(scenario, id);
@@ -118,14 +118,9 @@ public sealed class RealRestoreTests
     internal static Task UntilItCanBePlannedAsync(Scenario scenario, RestoreCluster restore) =>
         Poll.UntilAsync(() => CanPlanAsync(scenario, restore), "the load balancer to miss the masters", TimeSpan.FromMinutes(2));
 
-    private static Task<Scenario> BeginAsync(int hosts)
-    {
-        return Scenario.BeginAsync(hosts);
-    }
-
     private static async Task LoseMastersAsync(string version)
     {
-        await using var scenario = await BeginAsync(8);
+        await using var scenario = await Scenario.BeginAsync(8);
         var cluster = await BackedUpCluster.CreateAsync(scenario, 3, await RealPackage.OfAsync(version));
         var kubeconfig = await scenario.Lab.RunAsync("h1", "cat /etc/kubernetes/admin.conf");
         foreach (var master in new[] { "h1", "h2", "h3" })

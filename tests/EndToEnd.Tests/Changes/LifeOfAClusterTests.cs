@@ -93,33 +93,26 @@ public sealed class LifeOfAClusterTests
         clients.Mark("removed hosts switched on again, and cleaned");
         await ReturnedAsync(life);
 
-        // The rest is slow, and the part before covers it well enough for every day.
-        if (Scenario.NotFull is null)
-        {
-            clients.Mark("a worker with a protected pod removed");
-            await ProtectedAsync(life);
-            await life.IsAsync(["h2", "h6"], [Client]);
-            await life.IsAsBeforeAsync("h4", reboot: true);
-            clients.Mark("the cleaned master added again, 2 to 3");
-            await life.ServeAsync("h1");
-            await life.DoAsync(new AddNodes(life.Id, life.Ids("h1"), []));
-            await life.IsAsync(["h2", "h6", "h1"], [Client]);
-            clients.Mark("a master removed, 3 to 2");
-            await life.RemoveMasterAsync("h2");
-            await life.IsAsync(["h6", "h1"], [Client]);
-            clients.Mark("a master removed, 2 to 1");
-            // A failing master: it responds, but its kubelet no longer stops pods.
-            await scenario.Lab.RunAsync("h1", "systemctl stop kubelet");
-            await life.DoAsync(new RemoveNodes(life.Id, life.Ids("h1"), [], [], new DrainOptions { Force = true }));
-            await life.IsAsync(["h6"], [Client]);
-        }
+        clients.Mark("a worker with a protected pod removed");
+        await ProtectedAsync(life);
+        await life.IsAsync(["h2", "h6"], [Client]);
+        await life.IsAsBeforeAsync("h4", reboot: true);
+        clients.Mark("the cleaned master added again, 2 to 3");
+        await life.ServeAsync("h1");
+        await life.DoAsync(new AddNodes(life.Id, life.Ids("h1"), []));
+        await life.IsAsync(["h2", "h6", "h1"], [Client]);
+        clients.Mark("a master removed, 3 to 2");
+        await life.RemoveMasterAsync("h2");
+        await life.IsAsync(["h6", "h1"], [Client]);
+        clients.Mark("a master removed, 2 to 1");
+        // A failing master: it responds, but its kubelet no longer stops pods.
+        await scenario.Lab.RunAsync("h1", "systemctl stop kubelet");
+        await life.DoAsync(new RemoveNodes(life.Id, life.Ids("h1"), [], [], new DrainOptions { Force = true }));
+        await life.IsAsync(["h6"], [Client]);
 
         var phases = await clients.EndAsync();
         await File.WriteAllTextAsync(Path.Combine(Repository.Output, "vip-clients-real.md"), VipClients.Table(phases), None);
-        if (Scenario.NotFull is null)
-        {
-            await RecoveredAsync(life);
-        }
+        await RecoveredAsync(life);
 
         await life.DoAsync(new ResetCluster(life.Id, []));
         Assert.Equal(ClusterStatus.Removed, (await life.ClusterAsync()).Status);

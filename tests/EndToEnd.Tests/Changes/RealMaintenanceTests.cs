@@ -33,7 +33,7 @@ public sealed class RealMaintenanceTests
 
         await life.DoAsync(new ReplaceMaster(life.Id, life.Ids("h1")[0], life.Ids("h5")[0], false, new DrainOptions()));
         await life.IsAsync(["h2", "h3", "h5"], ["h4"]);
-        await ClusterUse.PodsRunAsync(scenario, "h5", ["h4", "h5"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h5", ["h4", "h5"]);
         await OwnersEdits.AreNoneAsync(scenario, life.Id);
 
         await life.DoAsync(new ResetCluster(life.Id, []));

@@ -7,48 +7,32 @@ namespace ClusterPanel.EndToEnd.Tests;
 [Slow]
 public sealed class ClassicExampleTests
 {
-    private static readonly string[] Masters = ["h1", "h2", "h3"];
-
     [Fact]
-    public Task Create_ThreeMastersAndThreeWorkers_HasCertificatesFor99Years() =>
-        CreateAndResetAsync(6, Masters, ["h4", "h5", "h6"], async (scenario, _) =>
-        {
-            await CertificateFiles.AreLongAsync(scenario, Masters, ["h4", "h5", "h6"]);
-            await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5", "h6"], real: true);
-        });
-
-    [Fact]
-    public Task Change_OneMasterWithWorkers_GrowsByRangesAndShrinks() =>
-        CreateAndResetAsync(7, ["h1"], ["h4", "h5"], async (scenario, browser) =>
-        {
-            var hosts = scenario.Lab.Hosts;
-            await browser.AddNodesAsync("masters", $"{hosts[1].Address}-{hosts[2].Address}");
-            await browser.AddNodesAsync("workers", $"{hosts[5].Address}-{hosts[6].Address}");
-            await browser.ShowsReadyAsync(7);
-            await CertificateFiles.AreLongAsync(scenario, Masters, ["h6", "h7"]);
-
-            await browser.RemoveNodesAsync("classic", ["h1", "h2", "h4", "h6"]);
-            await browser.ShowsReadyAsync(3);
-            await ClusterUse.PodsRunAsync(scenario, "h3", ["h5", "h7"], real: true);
-        });
-
-    private static async Task CreateAndResetAsync(int hosts, string[] masters, string[] workers, Func<Scenario, Browser, Task> use)
+    public async Task Change_OneMasterWithWorkers_GrowsByRangesAndShrinks()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.WithDockerAsync("1.17");
-        await using var scenario = await Scenario.BeginAsync(hosts);
+        await using var scenario = await Scenario.BeginAsync(7);
         await using var browser = await scenario.BrowseAsync();
         var before = await SnapshotsAsync();
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
         await AddRootPasswordAsync(browser, scenario.Password);
         await browser.AddHostsAsync(scenario.Lab.Hosts);
         await browser.RegisterPackageAsync(package);
-        await browser.StartCreationAsync("classic", masters, workers);
+        await browser.StartCreationAsync("classic", ["h1"], ["h4", "h5"]);
         await browser.OpenClusterWhenFinishedAsync();
-        await browser.ShowsReadyAsync(masters.Length + workers.Length);
-        await browser.ShootAsync($"classic-{masters.Length}-masters", whole: true);
+        await browser.ShowsReadyAsync(3);
+        await browser.ShootAsync("classic", whole: true);
 
-        await use(scenario, browser);
+        var hosts = scenario.Lab.Hosts;
+        await browser.AddNodesAsync("masters", $"{hosts[1].Address}-{hosts[2].Address}");
+        await browser.AddNodesAsync("workers", $"{hosts[5].Address}-{hosts[6].Address}");
+        await browser.ShowsReadyAsync(7);
+        await CertificateFiles.AreLongAsync(scenario, ["h1", "h2", "h3"], ["h4", "h5", "h6", "h7"]);
+
+        await browser.RemoveNodesAsync("classic", ["h1", "h2", "h4", "h6"]);
+        await browser.ShowsReadyAsync(3);
+        await ClusterUse.PodsRunAsync(scenario, "h3", ["h5", "h7"]);
 
         await browser.OpenTabAsync("Settings");
         await browser.Link("Reset cluster").ClickAsync();

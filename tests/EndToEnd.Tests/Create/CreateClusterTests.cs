@@ -47,54 +47,6 @@ public sealed class CreateClusterTests
 
     [Fact]
     [Slow]
-    public async Task Create_PanelKilledInTheMiddle_ContinuesAfterTheRestart()
-    {
-        // The crash matrix causes the same faults every day.
-        await using var scenario = await Scenario.BeginAsync(3);
-        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        await scenario.Lab.SetFaultAsync("h1", "init: slow=8");
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
-
-        await scenario.UntilAsync(deployment, (_, attempts) => attempts.Any(a => a.Stage == "kubeadm-init"), Limit);
-        await scenario.UntilHostAsync("h1", "ls /var/lib/clusterpanel/run/*kubeadm-init*init/boot", Limit);
-        await scenario.Panel.KillAsync();
-        await scenario.Panel.StartAsync();
-        await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
-
-        // One unit ran init, and the log contains its complete output once.
-        Assert.Equal("1", (await scenario.Lab.RunAsync("h1", "ls -d /var/lib/clusterpanel/run/*kubeadm-init*init | wc -l")).Trim());
-        var log = await scenario.LogAsync(deployment);
-        var printed = (await scenario.Lab.RunAsync("h1", "cat /var/lib/clusterpanel/run/*kubeadm-init*init/out")).TrimEnd('\n').Split('\n');
-        var stored = log.Where(l => l is { Stage: "kubeadm-init", Stream: LineSource.Output }).Select(l => l.Text).ToList();
-        Assert.Equal(printed, stored);
-        Assert.Contains(log, l => l.Text.Contains("continues after an interruption", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    [Slow]
-    public async Task Create_NonRootUserWithSudoPassword_IsVerified()
-    {
-        // CanaryTests and the daily test with a real cluster use such a user.
-        await using var scenario = await Scenario.BeginAsync(2);
-        var credential = await scenario.Backend.Credentials.AddAsync(
-            "ops",
-            "ops",
-            CredentialKind.Password,
-            new CredentialSecrets { Password = scenario.Password, SudoPassword = scenario.Password },
-            null,
-            None
-        );
-        var hosts = await scenario.AddHostsAsync(credential);
-        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 1, Scenario.Simulator!));
-
-        await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
-
-        Assert.All(hosts, h => Assert.Null(h.LastError));
-        Assert.DoesNotContain(await scenario.LogAsync(deployment), l => l.Text.Contains(scenario.Password, StringComparison.Ordinal));
-    }
-
-    [Fact]
-    [Slow]
     public async Task Create_WrongPassword_FailsAtOnceAndSaysWhatToChange()
     {
         await using var scenario = await Scenario.BeginAsync(1);
@@ -160,13 +112,11 @@ public sealed class CreateClusterTests
         );
     }
 
-    [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
+    [Fact]
     [Slow]
-    public async Task Create_SecondMasterIsLostAfterItsMemberWasAnnounced_QuorumIsRestored(bool real)
+    public async Task Create_SecondMasterIsLostAfterItsMemberWasAnnounced_QuorumIsRestored()
     {
-        Assert.SkipWhen(real && RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
 
@@ -182,9 +132,7 @@ public sealed class CreateClusterTests
             """
         );
         // Later versions add the member as a learner, which cannot cost the quorum.
-        var deployment = await scenario.StartAsync(
-            await scenario.RequestAsync(hosts, 3, real ? await RealPackage.AnyAsync("1.23") : Scenario.Simulator!)
-        );
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync("1.23")));
         await scenario.UntilHostAsync("h1", $"{LabHosts.Etcdctl} member list | grep unstarted", TimeSpan.FromMinutes(20));
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
 
@@ -220,28 +168,6 @@ public sealed class CreateClusterTests
         );
         Assert.Equal(3, members.Length);
         Assert.All(members, m => Assert.Contains(", started,", m, StringComparison.Ordinal));
-    }
-
-    [Fact]
-    [Slow]
-    public async Task Create_HostUnreachableForAWhile_WaitsAndContinuesByItself()
-    {
-        // The crash matrix causes the same faults every day.
-        await using var scenario = await Scenario.BeginAsync(2);
-        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync(hosts, 1, Scenario.Simulator!);
-        await scenario.Lab.DoAsync("cut", "h2");
-
-        var deployment = await scenario.StartAsync(request);
-        await scenario.UntilAsync(
-            deployment,
-            (_, attempts) => attempts.Any(a => a.Activity?.English.Contains("Retrying", StringComparison.Ordinal) == true),
-            TimeSpan.FromMinutes(2)
-        );
-        await scenario.Lab.DoAsync("reconnect", "h2");
-        await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
-
-        Assert.Contains(await scenario.LogAsync(deployment), l => l.Host == "h2" && l.Text.Contains("Retrying", StringComparison.Ordinal));
     }
 
     [Fact]

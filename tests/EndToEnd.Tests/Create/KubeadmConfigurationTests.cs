@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -9,25 +8,12 @@ namespace ClusterPanel.EndToEnd.Tests;
 [Slow]
 public sealed class KubeadmConfigurationTests
 {
-    private const string Configuration = """
-        apiVersion: kubeadm.k8s.io/v1beta4
-        kind: ClusterConfiguration
-        apiServer:
-          certSANs: [k8s.example.org]
-          extraArgs:
-            - name: event-ttl
-              value: 12h
-        ---
-        apiVersion: kubelet.config.k8s.io/v1beta1
-        kind: KubeletConfiguration
-        maxPods: 250
-        """;
-
     // Each document has another version of the API.
-    private const string ForRealComponents = """
+    private const string Configuration = """
         apiVersion: kubeadm.k8s.io/v1beta1
         kind: ClusterConfiguration
         apiServer:
+          certSANs: [k8s.example.org]
           extraArgs:
             event-ttl: 12h
             feature-gates: TTLAfterFinished=true
@@ -64,33 +50,17 @@ public sealed class KubeadmConfigurationTests
         """;
 
     [Fact]
-    public async Task Create_OwnConfiguration_ReachesEveryNode()
-    {
-        await using var scenario = await Scenario.BeginAsync(3);
-        var hosts = await CreateAndGrowAsync(scenario, Scenario.Simulator!, Configuration, TimeSpan.FromMinutes(8));
-
-        foreach (var master in hosts.Take(2))
-        {
-            await scenario.Lab.RunAsync(master.Name, "grep -e '--event-ttl=12h' /etc/kubernetes/manifests/kube-apiserver.yaml");
-            await scenario.Lab.RunAsync(
-                master.Name,
-                "openssl x509 -noout -text -in /etc/kubernetes/pki/apiserver.crt | grep DNS:k8s.example.org"
-            );
-        }
-
-        foreach (var host in hosts)
-        {
-            await scenario.Lab.RunAsync(host.Name, "grep 'maxPods: 250' /var/lib/kubelet/config.yaml");
-        }
-    }
-
-    [Fact]
     public async Task Create_OwnConfiguration_CountsInRunningComponents()
     {
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
         await using var scenario = await Scenario.BeginAsync(3);
         await Task.WhenAll(scenario.Lab.Hosts.Take(2).Select(h => scenario.Lab.RunAsync(h.Name, AuditPolicy)));
-        var hosts = await CreateAndGrowAsync(scenario, await RealPackage.AnyAsync("1.20"), ForRealComponents, TimeSpan.FromMinutes(20));
+        var (hosts, limit) = (await scenario.AddHostsAsync(await scenario.RootPasswordAsync()), TimeSpan.FromMinutes(20));
+        var request = await scenario.RequestAsync([hosts[0]], 1, await RealPackage.AnyAsync("1.20"));
+        request.Settings = request.Settings with { KubeadmConfiguration = Configuration };
+
+        await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, limit);
+        await scenario.DoAsync(new AddNodes(request.ClusterId, [hosts[1].Id], [hosts[2].Id]), limit);
 
         foreach (var master in hosts.Take(2))
         {
@@ -98,6 +68,7 @@ public sealed class KubeadmConfigurationTests
             Assert.Contains("--event-ttl=12h\n", arguments, StringComparison.Ordinal);
             Assert.Contains("--feature-gates=TTLAfterFinished=true\n", arguments, StringComparison.Ordinal);
             await scenario.Lab.RunAsync(master.Name, "grep -m 1 '\"kind\":\"Event\"' /srv/audit/log/kubernetes.log");
+            await scenario.Lab.RunAsync(master.Name, "openssl x509 -text -in /etc/kubernetes/pki/apiserver.crt | grep DNS:k8s.example.org");
         }
 
         foreach (var host in hosts)
@@ -114,22 +85,5 @@ public sealed class KubeadmConfigurationTests
                 await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get nodes h1 h2 h3 -o 'jsonpath={{.items[*].metadata.labels.pool}}'")
             ).Trim()
         );
-    }
-
-    // The first host becomes the first master, and the others join the finished cluster: a master and a worker.
-    private static async Task<IReadOnlyList<Host>> CreateAndGrowAsync(
-        Scenario scenario,
-        string package,
-        string configuration,
-        TimeSpan limit
-    )
-    {
-        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var request = await scenario.RequestAsync([hosts[0]], 1, package);
-        request.Settings = request.Settings with { KubeadmConfiguration = configuration };
-        var creation = await scenario.StartAsync(request);
-        await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, limit);
-        await scenario.DoAsync(new AddNodes(creation.ClusterId, [hosts[1].Id], [hosts[2].Id]), limit);
-        return hosts;
     }
 }

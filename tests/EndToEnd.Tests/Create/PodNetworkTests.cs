@@ -12,23 +12,6 @@ public sealed class PodNetworkTests
     private const string Pods = "10.32.0.0/16";
     private static readonly CancellationToken None = CancellationToken.None;
 
-    [Theory]
-    [InlineData("Calico")]
-    [InlineData("Flannel")]
-    public Task Create_ManifestForAnotherNetwork_IsFitted(string network)
-    {
-        return CreateAsync(network, real: false);
-    }
-
-    [Theory]
-    [InlineData("Calico")]
-    [InlineData("Flannel")]
-    public Task Create_RealKubernetesWithAManifestForAnotherNetwork_PodsReachEachOther(string network)
-    {
-        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
-        return CreateAsync(network, real: true);
-    }
-
     [Fact]
     public async Task Create_OperatorInstallsTheNetwork_SucceedsAndAddedNodesWaitForIt()
     {
@@ -57,19 +40,23 @@ public sealed class PodNetworkTests
         Assert.Equal(ClusterStatus.Ready, (await scenario.Backend.Clusters.FindAsync(deployment.ClusterId, None))!.Status);
     }
 
-    private static async Task CreateAsync(string network, bool real)
+    [Theory]
+    [InlineData("Calico")]
+    [InlineData("Flannel")]
+    public async Task Create_RealKubernetesWithAManifestForAnotherNetwork_PodsReachEachOther(string network)
     {
-        await using var scenario = await Scenario.BeginAsync(real ? 3 : 2);
+        var parts = await RealPackage.AnyAsync();
+        await using var scenario = await Scenario.BeginAsync(3);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var package = await NetworkPackage.MakeAsync(
-            await RealPackage.OrSimulatorAsync(real),
+            parts,
             network == "Calico" ? NetworkPackage.Calico : NetworkPackage.Flannel,
             scenario.DataDirectory
         );
         var request = await scenario.RequestAsync(hosts, 1, package);
         request.Settings = request.Settings with { PodSubnet = Pods };
 
-        await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, TimeSpan.FromMinutes(real ? 20 : 12));
+        await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, TimeSpan.FromMinutes(20));
 
         var ranges = await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get nodes -o 'jsonpath={{.items[*].spec.podCIDR}}'");
         Assert.All(ranges.Trim().Split(' '), r => Assert.StartsWith("10.32.", r, StringComparison.Ordinal));
@@ -96,7 +83,7 @@ public sealed class PodNetworkTests
             applied,
             StringComparison.Ordinal
         );
-        await ClusterUse.PodsRunAsync(scenario, "h1", [.. hosts.Select(h => h.Name)], real);
+        await ClusterUse.PodsRunAsync(scenario, "h1", [.. hosts.Select(h => h.Name)]);
     }
 
     private static Task<string> ReadyAsync(Scenario scenario) =>

@@ -41,7 +41,7 @@ public sealed partial class RealClusterTests
             await UpgradeAsync(browser, scenario, id);
         }
 
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
         await CertificateFiles.AreLongAsync(scenario, ["h1"], ["h2"]);
         browser.AssertClean();
     }
@@ -73,7 +73,7 @@ public sealed partial class RealClusterTests
         await browser.ShootAsync("cluster");
         await RenewAsync(browser);
         await AssertUsableFromOutsideAsync(scenario, await DownloadKubeconfigAsync(browser, scenario.DataDirectory));
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"]);
         await AssertWorkerSurvivesLossOfMasterAsync(scenario);
         await AssertLossIsShownAsync(browser);
 

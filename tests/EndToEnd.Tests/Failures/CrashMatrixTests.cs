@@ -51,18 +51,6 @@ public sealed class CrashMatrixTests
 
     [Fact]
     [Slow]
-    public async Task Create_PowerFailuresInTheMiddle_FinishesByItself()
-    {
-        await RunAsync([
-            CrashPoint.At("kubernetes-binaries", "h4", CrashFault.Reboot, FaultMoment.During),
-            CrashPoint.At("kubeadm-init", "h1", CrashFault.Reboot, FaultMoment.During),
-            CrashPoint.At("join-control-plane", "h3", CrashFault.Reboot, FaultMoment.During),
-            CrashPoint.At("join-worker", "h4", CrashFault.Reboot, FaultMoment.During),
-        ]);
-    }
-
-    [Fact]
-    [Slow]
     public async Task Create_PanelKilledWithARealKubernetes_FinishesByItself()
     {
         Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");

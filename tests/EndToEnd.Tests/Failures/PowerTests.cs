@@ -73,7 +73,7 @@ public sealed class PowerTests
         await scenario.UntilHostAsync("h1", $"{LabHosts.Etcdctl} endpoint health --cluster", Limit);
         await scenario.UntilHostAsync("h1", $"{Life.Kubectl} wait --for=condition=Ready node --all --timeout=10s", Limit);
         var ready = DateTimeOffset.UtcNow - began;
-        await ClusterUse.PodsRunAsync(scenario, "h1", all, real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", all);
         await ClusterUse.ServiceAnswersAsync(scenario, "h1", all);
 
         await File.AppendAllTextAsync(

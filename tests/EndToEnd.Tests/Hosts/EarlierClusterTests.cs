@@ -33,13 +33,6 @@ public sealed class EarlierClusterTests
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
-    public async Task Real_MasterRemovedFromThePanel_IsRefusedUntilItStopsAndThenUsedAgain() =>
-        await UseMasterAgainAsync(await RealPackage.AnyAsync("1.33"));
-
-    [Fact]
-    public Task Simulated_MasterRemovedFromThePanel_IsRefusedUntilItStopsAndThenUsedAgain() => UseMasterAgainAsync(Scenario.Simulator!);
-
-    [Fact]
     public async Task Simulated_UsedHostReplacesADeadMaster_IsFixedInTheBrowser()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
@@ -107,8 +100,10 @@ public sealed class EarlierClusterTests
         }
     }
 
-    private static async Task UseMasterAgainAsync(string package)
+    [Fact]
+    public async Task Real_MasterRemovedFromThePanel_IsRefusedUntilItStopsAndThenUsedAgain()
     {
+        var package = await RealPackage.AnyAsync("1.33");
         await using var scenario = await Scenario.BeginAsync(1);
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());

@@ -31,9 +31,10 @@ public sealed class BuiltPackageTests
         await Shell.RunAsync("sh", ["-ec", ReadWithSkopeo, "-", folder], TimeSpan.FromMinutes(5));
         await using var scenario = await Scenario.BeginAsync(2);
 
-        await Life.BeginAsync(scenario, "h2", package.Trim(), TimeSpan.FromMinutes(15));
+        var life = await Life.BeginAsync(scenario, "h2", package.Trim(), TimeSpan.FromMinutes(15));
+        await OwnersEdits.AreNoneAsync(scenario, life.Id);
 
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
     }
 
     [Fact]
@@ -93,6 +94,6 @@ public sealed class BuiltPackageTests
         await browser.FinishedAsync();
 
         await UpgradeLab.RunsAsync(scenario, id, (await scenario.Backend.Packages.ListAsync(CancellationToken.None))[0], 2);
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
     }
 }

@@ -39,7 +39,7 @@ public sealed class PackageGenerationTests
         await life.DoAsync(new AddNodes(life.Id, life.Ids("h2", "h3"), []));
         Assert.Equal(["h1", "h2", "h3"], await HealthyMembersAsync(life));
         Assert.Empty(await life.DriftAsync());
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3", "h4"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3", "h4"]);
         Assert.Equal(began, await OwnersDocker.RunsSinceAsync(scenario.Lab, "h4"));
 
         await life.RemoveMasterAsync("h2");
@@ -63,7 +63,7 @@ public sealed class PackageGenerationTests
             15 * Minute
         );
 
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
         await ResetAsync(life);
     }
 

@@ -41,7 +41,7 @@ public sealed class UpstreamTests
         request.AddOns = addOns;
         var id = (await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit)).ClusterId;
         var image = own is null ? Image : ClusterUse.LabImage;
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true, image);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], image);
 
         await scenario.Backend.Backups.CreateRecoveryKeyAsync(CancellationToken.None);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create secret generic kept --from-literal=a=b");
@@ -51,7 +51,7 @@ public sealed class UpstreamTests
         await scenario.DoAsync(new RestoreCluster(id, backup.Id), Limit);
 
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get secret kept");
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], real: true, image);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], image);
     }
 
     private static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;

@@ -17,28 +17,70 @@ public sealed class FirstUseTests
     public async Task Mouse_WithReloadsAndBack_CreatesWithinTwelveClicks()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        await using var scenario = await Scenario.BeginAsync(1);
-        await using var browser = await scenario.BrowseAsync();
-
-        await ClickToCreateAsync(scenario, browser, Scenario.Simulator!, ["1", "0"]);
-
-        browser.AssertClean();
-    }
-
-    [Fact]
-    [Slow]
-    public async Task RealKubernetes_WithinTwelveClicks_RunsPods()
-    {
-        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        var package = await RealPackage.AnyAsync();
         await using var scenario = await Scenario.BeginAsync(5);
         await using var browser = await scenario.BrowseAsync();
 
-        await ClickToCreateAsync(scenario, browser, package, ["3", "2"]);
+        var (page, hosts) = (browser.Page, scenario.Lab.Hosts);
+        await SignInAsync(scenario, browser);
+        await ClickAsync(browser.Link("Create cluster"));
+        await TypeAsync(page.GetByLabel("Cluster name"), "first");
+        await ClickAsync(browser.Button("Register package"));
+        await TypeAsync(page.GetByLabel("Path of a package"), Scenario.Simulator!);
+        await ClickAsync(browser.Button("Register"));
+        await RegisteredAsync(page);
+        await ClickAsync(browser.Button("Next"));
 
-        await browser.OpenClusterWhenFinishedAsync();
-        await browser.ShowsReadyAsync(5);
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"], real: true);
+        // The draft has the list although its field was never left.
+        await Expect(page.GetByLabel("Host list")).ToBeFocusedAsync();
+        var before = await page.EvaluateAsync<int>("sessionStorage['cluster-draft'].length");
+        await TypeAsync(page.GetByLabel("Host list"), string.Join('\n', hosts.Select(h => h.Address)));
+        await Poll.UntilAsync(
+            async () => await page.EvaluateAsync<int>("sessionStorage['cluster-draft'].length") > before + 40,
+            "the list in the draft",
+            TimeSpan.FromMinutes(1)
+        );
+        await page.ReloadAsync();
+        await Expect(page.GetByLabel("Host list")).ToBeFocusedAsync();
+        await ClickAsync(Password(page));
+        await TypeAsync(Password(page), scenario.Password);
+        await ClickAsync(browser.Button("Add and read keys"));
+        var key = await scenario.Lab.RunAsync("h1", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub");
+        await Expect(page.GetByText(key.Split(' ')[1]).First).ToBeInViewportAsync();
+        await ClickAsync(browser.Button($"Approve all {hosts.Count}"));
+        await ClickAsync(browser.Button("Next"));
+
+        await Expect(browser.Button("Run preflight")).ToBeVisibleAsync();
+        await Expect(page).ToHaveURLAsync(new Regex("step=network$"));
+        await Expect(page.Locator("main").Locator("input, select, textarea")).ToHaveCountAsync(0);
+        await page.GoBackAsync();
+        await Expect(page.Locator("dd.count")).ToHaveTextAsync(["3", "2"]);
+        await page.GoForwardAsync();
+        await ClickAsync(browser.Button("Run preflight"));
+        await browser.AcceptWarningsAsync();
+        await ClickAsync(browser.Button("Review plan"));
+        await Expect(page).ToHaveURLAsync(new Regex("step=plan$"));
+        await page.ReloadAsync();
+
+        // Preflight runs again, and a busy lab may get a warning that it did not have. That click is the reload's.
+        var warning = page.GetByRole(AriaRole.Checkbox, new() { Name = "I accept these warnings", Checked = false });
+        await Expect(browser.Button("Create cluster").Or(warning)).ToBeVisibleAsync(new() { Timeout = 120_000 });
+        if (await warning.IsVisibleAsync())
+        {
+            await warning.PressAsync("Space");
+        }
+
+        await ClickAsync(browser.Button("Create cluster"));
+        await Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
+
+        // Eleven if preflight has no warnings to accept.
+        var clicks = await ClicksAsync(page);
+        await File.WriteAllTextAsync(
+            Path.Combine(Repository.Output, "first-use-clicks.txt"),
+            $"{clicks}\n",
+            TestContext.Current.CancellationToken
+        );
+        Assert.InRange(clicks, 11, 12);
+
         browser.AssertClean();
     }
 
@@ -99,66 +141,6 @@ public sealed class FirstUseTests
         await LookAsync(browser, "add-nodes", browser.Button("Add nodes"));
         Assert.Equal(0, await ClicksAsync(page));
         browser.AssertClean();
-    }
-
-    private static async Task ClickToCreateAsync(Scenario scenario, Browser browser, string package, string[] roles)
-    {
-        var (page, hosts) = (browser.Page, scenario.Lab.Hosts);
-        await SignInAsync(scenario, browser);
-        await ClickAsync(browser.Link("Create cluster"));
-        await TypeAsync(page.GetByLabel("Cluster name"), "first");
-        await ClickAsync(browser.Button("Register package"));
-        await TypeAsync(page.GetByLabel("Path of a package"), package);
-        await ClickAsync(browser.Button("Register"));
-        await RegisteredAsync(page);
-        await ClickAsync(browser.Button("Next"));
-
-        // The draft has the list although its field was never left.
-        await Expect(page.GetByLabel("Host list")).ToBeFocusedAsync();
-        var before = await page.EvaluateAsync<int>("sessionStorage['cluster-draft'].length");
-        await TypeAsync(page.GetByLabel("Host list"), string.Join('\n', hosts.Select(h => h.Address)));
-        await Poll.UntilAsync(
-            async () => await page.EvaluateAsync<int>("sessionStorage['cluster-draft'].length") > before + 40,
-            "the list in the draft",
-            TimeSpan.FromMinutes(1)
-        );
-        await page.ReloadAsync();
-        await Expect(page.GetByLabel("Host list")).ToBeFocusedAsync();
-        await ClickAsync(Password(page));
-        await TypeAsync(Password(page), scenario.Password);
-        await ClickAsync(browser.Button("Add and read keys"));
-        var key = await scenario.Lab.RunAsync("h1", "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub");
-        await Expect(page.GetByText(key.Split(' ')[1]).First).ToBeInViewportAsync();
-        await ClickAsync(browser.Button($"Approve all {hosts.Count}"));
-        await ClickAsync(browser.Button("Next"));
-
-        await Expect(browser.Button("Run preflight")).ToBeVisibleAsync();
-        await Expect(page).ToHaveURLAsync(new Regex("step=network$"));
-        await Expect(page.Locator("main").Locator("input, select, textarea")).ToHaveCountAsync(0);
-        await page.GoBackAsync();
-        await Expect(page.Locator("dd.count")).ToHaveTextAsync(roles);
-        await page.GoForwardAsync();
-        await ClickAsync(browser.Button("Run preflight"));
-        await browser.AcceptWarningsAsync();
-        await ClickAsync(browser.Button("Review plan"));
-        await Expect(page).ToHaveURLAsync(new Regex("step=plan$"));
-        await page.ReloadAsync();
-
-        // Preflight runs again, and a busy lab may get a warning that it did not have. That click is the reload's.
-        var warning = page.GetByRole(AriaRole.Checkbox, new() { Name = "I accept these warnings", Checked = false });
-        await Expect(browser.Button("Create cluster").Or(warning)).ToBeVisibleAsync(new() { Timeout = 120_000 });
-        if (await warning.IsVisibleAsync())
-        {
-            await warning.PressAsync("Space");
-        }
-
-        await ClickAsync(browser.Button("Create cluster"));
-        await Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
-
-        // Eleven if preflight has no warnings to accept.
-        var clicks = await ClicksAsync(page);
-        await File.WriteAllTextAsync(Path.Combine(Repository.Output, "first-use-clicks.txt"), $"{clicks}\n");
-        Assert.InRange(clicks, 11, 12);
     }
 
     private static async Task SignInAsync(Scenario scenario, Browser browser)

@@ -1,55 +1,61 @@
 using System.Text.RegularExpressions;
-using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using static Microsoft.Playwright.Assertions;
 
 namespace ClusterPanel.EndToEnd.Tests;
 
-/// <summary>Pictures of every page with a real cluster, for people to look at.</summary>
+/// <summary>Pictures of every page with a real cluster, for people to look at and for the manual.</summary>
 [Slow]
 public sealed class TourTests
 {
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
 
-    // The wizard schedules a backup at 02:00 in the browser's zone, which would keep the cluster busy.
-    internal static string ZoneAtDaytime => TimeProvider.System.GetUtcNow().Hour < 12 ? "Asia/Shanghai" : "America/Phoenix";
-
     [Fact]
     public async Task Pages_EachLanguageThemeAndWidth_FitAndAreAccessible()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
-        var package = await RealPackage.AnyAsync();
+        var (package, next) = (await RealPackage.OfAsync("1.33"), await RealPackage.OfAsync("1.34"));
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(4, postgres.ConnectionString);
         await scenario.StopProcessWatchAsync();
-        await using var browser = await Browser.OpenAsync(scenario.Panel.Address, ZoneAtDaytime);
+        // The wizard schedules a backup at 02:00 in the browser's zone, which would keep the cluster busy.
+        var (zone, offset) = TimeProvider.System.GetUtcNow().Hour < 12 ? ("Asia/Shanghai", "UTC+8") : ("America/Phoenix", "UTC-7");
+        await using var browser = await Browser.OpenAsync(scenario.Panel.Address, zone);
         var (page, camera, backend) = (browser.Page, new PageCamera(browser), scenario.Backend);
+        var manual = new ManualPictures(scenario, browser, camera);
         await camera.ResizeAsync(1366);
         await VisitAsync("", ("/setup", "/setup"));
+        await camera.PictureAsync("setup");
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await backend.Packages.RegisterAsync(package, None);
-        await backend.Backups.CreateRecoveryKeyAsync(None);
+        await manual.BeforeTheClusterAsync();
 
-        await WizardAsync(browser, camera, step => camera.LookAsync($"wizard-{step}"));
+        await WizardAsync(browser, camera);
         var creation = (await backend.Journal.ListAsync(null, 1, None))[0];
         await scenario.UntilAsync(creation, (_, attempts) => attempts.Count(a => a.Stage == "join-control-plane") > 1, Limit);
         await Expect(page.GetByText("Join masters on h3")).ToBeVisibleAsync();
+        await camera.InBothLanguagesAsync(() => camera.PictureAsync("deployment"));
         await camera.InBothLanguagesAsync(() => camera.LookAsync("running"));
-        await browser.OpenClusterWhenFinishedAsync();
-        var backup = await scenario.StartAsync(new BackUpCluster(creation.ClusterId));
-        await scenario.EndsAsync(backup, DeploymentStatus.Succeeded, Limit);
-        var routes = PageRoutes.Of(creation.ClusterId, hosts[1].Id, creation.Id, backup.Id);
+        await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, Limit);
+        await Expect(page.GetByText("recovery key").First).ToBeVisibleAsync();
+        await camera.PictureAsync("created");
+        Assert.NotNull((await backend.Backups.GetScheduleAsync(creation.ClusterId, None)).DueAt);
+
+        var cluster = $"/clusters/{creation.ClusterId}";
+        var backup = await manual.OfHealthyClusterAsync(cluster, next);
+        var routes = PageRoutes.Of(creation.ClusterId, hosts[1].Id, creation.Id, backup);
         await VisitAsync("", [.. routes]);
         await page.GotoAsync("/manual/docs/first-cluster.zh-CN.md");
         await camera.LookAsync("manual");
 
-        await page.GotoAsync($"/clusters/{creation.ClusterId}");
-        await Expect(page.Locator(".page-title")).ToContainTextAsync("Healthy");
-        await Expect(page.Locator("main")).ToContainTextAsync(new Regex(@"UTC(\+8|-7)"));
+        await manual.OfEditedNodeAsync(cluster);
+        await page.GotoAsync(cluster);
+        await Expect(page.Locator(".page-title")).ToContainTextAsync("Healthy", new() { Timeout = 180_000 });
+        await Expect(page.Locator("main")).ToContainTextAsync(offset);
         await scenario.Lab.DoAsync("kill", "h2");
         await Expect(page.Locator(".page-title")).ToContainTextAsync("Degraded");
         await VisitAsync(
@@ -108,7 +114,7 @@ public sealed class TourTests
         Assert.True(camera.Faults.Count == 0, string.Join('\n', camera.Faults));
     }
 
-    internal static async Task WizardAsync(Browser browser, PageCamera camera, Func<string, Task> look)
+    private static async Task WizardAsync(Browser browser, PageCamera camera)
     {
         var page = browser.Page;
         await page.GotoAsync("/clusters/new");
@@ -130,7 +136,8 @@ public sealed class TourTests
             await camera.InBothLanguagesAsync(async () =>
             {
                 await Expect(page.Locator("main .mud-button-filled-primary:enabled, main [type=checkbox]").First).ToBeVisibleAsync();
-                await look(step);
+                await camera.PictureAsync(step == "nodes" ? "wizard" : step);
+                await camera.LookAsync($"wizard-{step}");
             });
         }
     }

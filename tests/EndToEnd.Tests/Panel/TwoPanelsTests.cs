@@ -1,6 +1,7 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.EndToEnd.Faults;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
@@ -30,9 +31,13 @@ public sealed class TwoPanelsTests
         await scenario.Panel.KillAsync();
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
 
-        var takenOver = Assert.Single(await scenario.LogAsync(deployment), l => l.Text.Contains(": resumed.", StringComparison.Ordinal));
+        var log = await scenario.LogAsync(deployment);
+        var takenOver = Assert.Single(log, l => l.Text.Contains(": resumed.", StringComparison.Ordinal));
         Durations.Record("another panel takes over", (takenOver.Time - killed).TotalSeconds);
         Assert.Equal("1", (await scenario.Lab.RunAsync("h1", "ls -d /var/lib/clusterpanel/run/*kubeadm-init*init | wc -l")).Trim());
+        var printed = (await scenario.Lab.RunAsync("h1", "cat /var/lib/clusterpanel/run/*kubeadm-init*init/out")).TrimEnd('\n').Split('\n');
+        Assert.Equal(printed, log.Where(l => l is { Stage: "kubeadm-init", Stream: LineSource.Output }).Select(l => l.Text));
+        Assert.Contains(log, l => l.Text.Contains("continues after an interruption", StringComparison.Ordinal));
     }
 
     [Fact]

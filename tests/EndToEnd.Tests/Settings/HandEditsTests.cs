@@ -40,22 +40,19 @@ public sealed class HandEditsTests
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 
     [Fact]
-    public Task OneMaster_EditedByHand_LosesNothing() => RunAsync(1, "1.33", "1.34", "--containerd-2");
-
-    [Fact]
-    public Task ThreeMasters_EditedByHand_LoseNothing() => RunAsync(3, "1.33", "1.34");
+    public Task ThreeMasters_EditedByHand_LoseNothing() => RunAsync(3, "1.33", "1.34", "--containerd-2");
 
     [Fact]
     public Task WithoutKubeletPatches_EditedByHand_LosesNothing() => RunAsync(1, "1.23", "1.24");
 
-    public static TheoryData<int> Minors => [17, 18, 20, 21, 22, 25, 29, 30, 31, 32];
+    public static TheoryData<int> Minors => [21, 22, 31, 32];
 
-    // The tests above begin with the other versions, or upgrade to them.
+    // Other scenarios check this on their clusters of the remaining versions.
     [Theory]
     [MemberData(nameof(Minors))]
     public async Task Untouched_EachVersion_HasNoEdits(int minor)
     {
-        var package = await (minor < 20 ? RealPackage.WithDockerAsync($"1.{minor}") : RealPackage.OfAsync($"1.{minor}"));
+        var package = await RealPackage.OfAsync($"1.{minor}");
         await using var scenario = await Scenario.BeginAsync(2);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
 

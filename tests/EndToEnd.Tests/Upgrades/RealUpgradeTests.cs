@@ -9,7 +9,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 public sealed class RealUpgradeTests
 {
     [Fact]
-    public Task ThreeMasters_PanelKilled_ClientsAndPodsNoticeNothing() => UpgradeWithClients.RunAsync(real: true);
+    public Task ThreeMasters_PanelKilled_ClientsAndPodsNoticeNothing() => UpgradeWithClients.RunAsync();
 
     [Fact]
     public Task From120_MinorByMinor_Runs125() => UpgradeAsync(20, 25);
@@ -28,6 +28,7 @@ public sealed class RealUpgradeTests
         }
 
         var life = await Life.BeginAsync(scenario, "h2", first, TimeSpan.FromMinutes(60));
+        await OwnersEdits.AreNoneAsync(scenario, life.Id);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create secret generic kept --from-literal=a=b");
 
         await life.DoAsync(new UpgradeCluster(life.Id, [.. packages.Select(p => p.Id)]));
@@ -39,6 +40,6 @@ public sealed class RealUpgradeTests
         var spec = (await life.ClusterAsync()).Spec;
         Assert.Equal((null, null, null), (spec.KubeadmConfiguration, spec.Patches, spec.KeptEdits));
         await CertificateFiles.AreLongAsync(scenario, ["h1", "h3"], ["h2"]);
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3"], real: true);
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3"]);
     }
 }

@@ -76,7 +76,7 @@ internal sealed record BackedUpCluster(Scenario Scenario, Guid Id, IReadOnlyList
             Assert.Equal(keepsPod.Value ? Container : "", await ContainersAsync("before"));
         }
 
-        await ClusterUse.PodsRunAsync(Scenario, master, [Worker], real: true);
+        await ClusterUse.PodsRunAsync(Scenario, master, [Worker]);
     }
 
     public async Task<int> CountAsync(string master, string label) =>

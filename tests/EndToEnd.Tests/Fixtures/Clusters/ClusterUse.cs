@@ -9,10 +9,8 @@ internal static class ClusterUse
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(4);
 
-    /// <summary>
-    /// A new pod on every node runs, finds Kubernetes' Service by its name, and reaches the others. The simulator's pods have no network.
-    /// </summary>
-    public static async Task PodsRunAsync(Scenario scenario, string master, IReadOnlyList<string> nodes, bool real, string image = LabImage)
+    /// <summary>A new pod on every node runs, finds Kubernetes' Service by its name, and reaches the others.</summary>
+    public static async Task PodsRunAsync(Scenario scenario, string master, IReadOnlyList<string> nodes, string image = LabImage)
     {
         var kubectl = Life.Kubectl;
         foreach (var node in nodes)
@@ -36,16 +34,12 @@ internal static class ClusterUse
         }
 
         var all = string.Join(' ', nodes);
-        if (real)
-        {
-            await scenario.UntilHostAsync(
-                master,
-                $"for to in {all}; do ip=$({kubectl} get pod on-$to -o 'jsonpath={{.status.podIP}}') && "
-                    + $"for from in {all}; do {kubectl} exec on-$from -- busybox ping -c 1 -W 3 $ip || exit 1; done; done",
-                Limit
-            );
-        }
-
+        await scenario.UntilHostAsync(
+            master,
+            $"for to in {all}; do ip=$({kubectl} get pod on-$to -o 'jsonpath={{.status.podIP}}') && "
+                + $"for from in {all}; do {kubectl} exec on-$from -- busybox ping -c 1 -W 3 $ip || exit 1; done; done",
+            Limit
+        );
         await scenario.Lab.RunAsync(master, $"{kubectl} delete pod {string.Join(' ', nodes.Select(n => $"on-{n}"))}");
     }
 

@@ -18,35 +18,25 @@ internal static class UpgradeWithClients
     private static readonly TimeSpan Minute = TimeSpan.FromMinutes(1);
 
     /// <summary>The panel is killed in the second master. Clients and pods notice nothing, and a new node gets the new version.</summary>
-    public static async Task RunAsync(bool real)
+    public static async Task RunAsync()
     {
-        var limit = (real ? 40 : 20) * Minute;
+        var limit = 40 * Minute;
         await using var scenario = await Scenario.BeginAsync(6);
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(
-            scenario,
-            [.. hosts.Take(5)],
-            3,
-            real ? await RealPackage.OfAsync("1.33") : Scenario.Simulator!
-        );
+        var id = await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(5)], 3, await RealPackage.OfAsync("1.33"));
         var version = (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec.Version;
         await scenario.Lab.ApplyAsync("h1", Life.Deployment("guarded", 3, "") + Life.Budget(version, 2));
         await scenario.UntilHostAsync("h1", $"{Kubectl} rollout status deployment/guarded --timeout=10s", 5 * Minute);
         await scenario.Lab.RunAsync("h1", $"{Kubectl} create configmap kept --from-literal=a=b");
         var kept = await KeptAsync(scenario);
-        var next = await UpgradeLab.RegisterAsync(
-            scenario,
-            real ? await RealPackage.OfAsync("1.34") : await LabPackage.SimulatorAsync("1.21.0")
-        );
+        var next = await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
         var target = Assert.Single(await scenario.Backend.Upgrades.TargetsAsync(id, None));
         Assert.Null(target.Obstacle);
         Assert.Equal([next.Id], target.Hops);
         Assert.Empty(await UpgradeLab.FailedChecksAsync(scenario, id, next));
 
-        // Beside other tests, the simulator's masters can stall for long enough to be reported rightly.
-        await using var health = real ? await HealthWitness.BeginAsync(scenario, id) : null;
-        // Their measurements with the simulator do not count.
-        var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", Vip, real ? 10 : 2);
+        await using var health = await HealthWitness.BeginAsync(scenario, id);
+        var clients = await VipClients.StartAsync(scenario.Lab, Client, "h1", Vip, 10);
         await WatchPodsAsync(scenario);
         await WatchDnsAsync(scenario);
         clients.Mark("upgraded, the panel killed meanwhile");
@@ -60,31 +50,20 @@ internal static class UpgradeWithClients
         var unanswered = queries.Count(q => q != '+');
         var moved = (await scenario.LogAsync(upgrade)).Count(l => l.Text.StartsWith("pod \"coredns-", StringComparison.Ordinal));
         var table = $"{VipClients.Table(phases)}\n{moved} pods of the DNS moved; {unanswered} of {queries.Length} queries got no answer.\n";
-        await File.WriteAllTextAsync(
-            Path.Combine(Repository.Output, $"vip-clients-upgrade-{(real ? "real" : "simulator")}.md"),
-            table,
-            None
-        );
+        await File.WriteAllTextAsync(Path.Combine(Repository.Output, "vip-clients-upgrade-real.md"), table, None);
 
         await UpgradeLab.RunsAsync(scenario, id, next, 5);
         Assert.Equal(kept, await KeptAsync(scenario));
         await CertificateFiles.AreLongAsync(scenario, ["h1", "h2", "h3"], [Client, "h5"]);
         Assert.True(await FewestPodsAsync(scenario) >= 2, "the budget of the pods was not respected");
-        if (real)
-        {
-            // The simulator elects leaders more slowly than etcd, and runs in parallel with all other tests.
-            Assert.All(phases, p => Assert.True(p.Failed == 0, table));
-            Durations.Record("no API: upgrade", phases.Max(p => p.Gap));
-            Assert.True(queries.Length > 100 && unanswered <= 2 * moved, table);
-        }
+        Assert.All(phases, p => Assert.True(p.Failed == 0, table));
+        Durations.Record("no API: upgrade", phases.Max(p => p.Gap));
+        Assert.True(queries.Length > 100 && unanswered <= 2 * moved, table);
 
         await scenario.DoAsync(new AddNodes(id, [], [hosts[5].Id]), limit);
         await UpgradeLab.RunsAsync(scenario, id, next, 6);
-        if (health is not null)
-        {
-            await health.StayedHealthyAsync();
-            health.AssertNoMismatch();
-        }
+        await health.StayedHealthyAsync();
+        health.AssertNoMismatch();
     }
 
     private static Task<string> KeptAsync(Scenario scenario) =>

@@ -27,9 +27,6 @@ internal static class RealPackage
     /// <summary>The user's own package, or else that of this version.</summary>
     public static async Task<string> AnyAsync(string version = "1.34") => Own ?? await OfAsync(version);
 
-    /// <summary>For scenarios that run with both.</summary>
-    public static async Task<string> OrSimulatorAsync(bool real) => real ? await AnyAsync() : Scenario.Simulator!;
-
     /// <summary>A package with Docker, as Sealos' were up to 1.19: from the user's own old one, or else of this version.</summary>
     public static async Task<string> WithDockerAsync(string version) =>
         await LabPackage.MakeAsync("imitations/make", "docker", Variable("CLUSTERPANEL_OLD_KUBE_PACKAGE") ?? await OfAsync(version));
