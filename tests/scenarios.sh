@@ -10,6 +10,11 @@ last_start=34
 
 part_container() { one container tests/container/run; }
 part_contract() { CONTRACT_DIR=$lab/contract one contract lab/contract/run "$CLUSTERPANEL_SIMULATOR_PACKAGE"; }
+part_real-contract() { # The same tests with a real package ensure that the simulator behaves like Kubernetes.
+  has_real || { skipped "contract with a real package: install micromamba"; return; }
+  one "contract with a real package" lab/contract/run "${CLUSTERPANEL_KUBE_PACKAGE:-$(lab/real/make-package 1.20)}"
+}
+part_cgroup2() { one "lab under cgroup v2" lab/guest-cgroup2-check; }
 part_installed() {
   one "fresh clone" tests/start/run "$saved"
   one "choice of the SDK" tests/start/sdk
@@ -60,6 +65,7 @@ scripted() {
   [ "$full" = no ] || ! wanted package || echo upgrade
   [ "$full" = no ] || ! wanted container || echo compose
 }
+of_shard() { sed -n "${shard%/*}~${shard#*/}p"; }
 in_turn() { # Sorts its input: first the parts whose files have changed on the last day with commits, and each commit in another order.
   local commit base
   commit=$(git rev-parse HEAD 2> /dev/null) && base=$(git rev-list -1 --before="$(($(git log -1 --format=%ct) - 86400))" HEAD) || :
@@ -111,9 +117,9 @@ scenarios() {
     ! wanted e2e || parts=("${daily[@]}" "${parts[@]}")
     beside lane 1 "${parts[@]}"; beside lane 2 "${parts[@]}"
   else # Many slow scenarios have a real Kubernetes, so only those that mostly wait run side by side.
-    mapfile -t parts < <(scripted; list methods -trait- Load=Waiting)
+    mapfile -t parts < <({ scripted; list methods -trait- Load=Waiting; } | of_shard)
     beside lane 1 "${parts[@]}"; await
-    mapfile -t parts < <(list methods)
+    mapfile -t parts < <(list methods -trait Load=Waiting | of_shard)
     beside lane 1 "${parts[@]}"; beside lane 2 "${parts[@]}"
   fi
   await

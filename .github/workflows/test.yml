@@ -3,8 +3,6 @@ on:
   push:
     branches: [main]
   pull_request:
-  schedule:
-    - cron: "0 1 * * 0"
   workflow_dispatch:
   workflow_call:
 
@@ -14,7 +12,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ github.event_name == 'schedule' && 360 || 90 }}
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix:
@@ -24,10 +22,7 @@ jobs:
           - --only e2e
     steps:
       - uses: actions/checkout@v4
-        with:
-          # --full upgrades a panel that it builds from an earlier commit.
-          fetch-depth: 0
       - uses: ./.github/actions/test
         with:
-          options: ${{ matrix.parts }} ${{ github.event_name == 'schedule' && '--full' || '' }}
+          options: ${{ matrix.parts }}
           mirror: ${{ vars.DEBIAN_MIRROR }}
