@@ -165,7 +165,7 @@ public sealed class AddNodesPlannerTests
         );
 
         Assert.Equal(
-            "No etcd member responds, so no master can be added or removed. h1: no etcd on h1 h2: no etcd on h2 h3: no etcd on h3",
+            "No etcd member responds, so the panel cannot start this deployment. h1: no etcd on h1 h2: no etcd on h2 h3: no etcd on h3",
             e.Message
         );
     }
