@@ -108,7 +108,7 @@ public sealed partial class RealClusterTests
         await scenario.UntilHostAsync("h1", $"{Container} | grep .", TimeSpan.FromMinutes(3));
         var container = await scenario.Lab.RunAsync("h1", Container);
 
-        await browser.Link("View backups").ClickAsync();
+        await browser.OpenTabAsync("Backups");
         await browser.Button("Back up now").ClickAsync();
         await Assertions.Expect(browser.Page).ToHaveURLAsync(new Regex("/deployments/"));
         await browser.FinishedAsync();
@@ -156,6 +156,7 @@ public sealed partial class RealClusterTests
         await browser.Button("Create the recovery key").ClickAsync();
         await browser.Button("I have saved it").ClickAsync();
         await browser.OpenTabAsync("Overview");
+        await Assertions.Expect(browser.Link("View backups")).ToHaveCountAsync(0);
     }
 
     private static async Task AssertLossIsShownAsync(Browser browser)
