@@ -184,7 +184,7 @@ public sealed class CreateClusterTests
             MasterHostIds = request.MasterHostIds,
             WorkerHostIds = request.WorkerHostIds,
         };
-        await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit);
+        await CreateWithALateWorkerAsync(scenario, request);
         await scenario.DoAsync(new ResetCluster(request.ClusterId, []), Limit);
         await scenario.Lab.SetFaultAsync("h2", "join: fail");
 
@@ -202,5 +202,19 @@ public sealed class CreateClusterTests
                 line
             )
         );
+    }
+
+    private static async Task CreateWithALateWorkerAsync(Scenario scenario, ClusterRequest request)
+    {
+        await scenario.Lab.DoAsync("cut", "h2");
+        var deployment = await scenario.StartAsync(request);
+        await scenario.UntilAsync(
+            deployment,
+            (_, attempts) => attempts.Any(a => a.Activity?.English.Contains("Retrying", StringComparison.Ordinal) == true),
+            TimeSpan.FromMinutes(2)
+        );
+        await scenario.Lab.DoAsync("reconnect", "h2");
+        await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
+        Assert.Contains(await scenario.LogAsync(deployment), l => l.Host == "h2" && l.Text.Contains("Retrying", StringComparison.Ordinal));
     }
 }

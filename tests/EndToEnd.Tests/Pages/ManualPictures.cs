@@ -31,7 +31,7 @@ internal sealed class ManualPictures(Scenario scenario, Browser browser, PageCam
     }
 
     /// <summary>Returns the ID of the backup that it has taken.</summary>
-    public async Task<Guid> OfHealthyClusterAsync(string cluster, string nextPackage)
+    public async Task<Guid> OfHealthyClusterAsync(string cluster)
     {
         await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await _page.GotoAsync($"{cluster}/backups");
@@ -43,10 +43,6 @@ internal sealed class ManualPictures(Scenario scenario, Browser browser, PageCam
         await PageAsync("restore", $"{cluster}/backups/{backup.Id}/restore", browser.Button("Restore cluster"));
         await PageAsync("certificates", $"{cluster}/certificates", _page.GetByText("h3").First);
         await PageAsync("free-etcd", $"{cluster}/etcd/free-space", browser.Button("Free space"));
-        await PageAsync("settings", $"{cluster}/settings", browser.Button("Review plan"));
-        await _page.GetByRole(AriaRole.Textbox, new() { Name = "kubeadm configuration" }).FillAsync(Flag);
-        await browser.Button("Review plan").ClickAsync();
-        await ShowsAsync("kubeadm-configuration", _page.GetByText("Restarts, in this order"));
 
         await _page.GotoAsync(cluster);
         await Expect(_page.Locator(".page-title")).ToContainTextAsync("Healthy");
@@ -56,9 +52,18 @@ internal sealed class ManualPictures(Scenario scenario, Browser browser, PageCam
         await _page.GotoAsync(cluster);
         await browser.Link("Cluster file").ClickAsync();
         await ShowsAsync("cluster-file", browser.Button("Compare"));
-        await scenario.Backend.Packages.RegisterAsync(nextPackage, None);
-        await PageAsync("upgrade", $"{cluster}/upgrade", _page.GetByText("Packages to build").First);
         return backup.Id;
+    }
+
+    /// <summary>The tasks that depend on the cluster's version.</summary>
+    public async Task OfKubernetes133Async(string cluster)
+    {
+        await PageAsync("settings", $"{cluster}/settings", browser.Button("Review plan"));
+        await _page.GetByRole(AriaRole.Textbox, new() { Name = "kubeadm configuration" }).FillAsync(Flag);
+        await browser.Button("Review plan").ClickAsync();
+        await ShowsAsync("kubeadm-configuration", _page.GetByText("Restarts, in this order"));
+        await scenario.Backend.Packages.RegisterAsync(await RealPackage.OfAsync("1.34"), None);
+        await PageAsync("upgrade", $"{cluster}/upgrade", _page.GetByText("Packages to build").First);
     }
 
     public async Task OfEditedNodeAsync(string cluster)

@@ -17,7 +17,7 @@ public sealed class TourTests
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
-        var (package, next) = (await RealPackage.OfAsync("1.33"), await RealPackage.OfAsync("1.34"));
+        var package = await RealPackage.AnyAsync("1.33");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(4, postgres.ConnectionString);
         await scenario.StopProcessWatchAsync();
@@ -46,7 +46,12 @@ public sealed class TourTests
         Assert.NotNull((await backend.Backups.GetScheduleAsync(creation.ClusterId, None)).DueAt);
 
         var cluster = $"/clusters/{creation.ClusterId}";
-        var backup = await manual.OfHealthyClusterAsync(cluster, next);
+        var backup = await manual.OfHealthyClusterAsync(cluster);
+        if (RealPackage.Own is null)
+        {
+            await manual.OfKubernetes133Async(cluster);
+        }
+
         var routes = PageRoutes.Of(creation.ClusterId, hosts[1].Id, creation.Id, backup);
         await VisitAsync("", [.. routes]);
         await page.GotoAsync("/manual/docs/first-cluster.zh-CN.md");

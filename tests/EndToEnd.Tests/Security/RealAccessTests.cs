@@ -23,6 +23,7 @@ public sealed class RealAccessTests
         var request = await scenario.RequestAsync(hosts, 3, package);
         request.Settings = request.Settings with { ExtraSans = [Name] };
         var id = (await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit)).ClusterId;
+        await CertificateFiles.AreLongAsync(scenario, ["h1", "h2", "h3"], []);
         var cluster = (await scenario.Backend.Clusters.FindAsync(id, None))!;
         var (issued, text) = await scenario.Backend.Kubeconfigs.IssueAsync(cluster, KubernetesRole.ClusterAdmin, 1, Name, None);
         await scenario.Lab.RunAsync("h3", "cat >> /etc/hosts", string.Concat(hosts.Select(h => $"{h.Address} {Name}\n")));

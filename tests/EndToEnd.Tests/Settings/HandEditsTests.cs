@@ -26,16 +26,6 @@ public sealed class HandEditsTests
         rm /etc/kubernetes/manifests/kube-controller-manager.yaml
         """;
 
-    // From 1.26 on, an upgrade replaces a containerd that reports this version.
-    private const string EditContainerd = """
-        set -e
-        sed -i 's/max_concurrent_downloads = .*/max_concurrent_downloads = 7/' /etc/containerd/config.toml
-        cd /usr/local/bin
-        mv containerd containerd.real
-        printf '#!/bin/sh\n[ "$1" != --version ] || exec echo containerd x v1.5.0 x\nexec containerd.real "$@"\n' > containerd
-        chmod +x containerd
-        """;
-
     private static readonly CancellationToken None = CancellationToken.None;
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(30);
 

@@ -77,9 +77,11 @@ public sealed class SettingsOverApiTests
         var next = await UpgradeLab.RegisterAsync(scenario, second);
         var risk = Assert.Single((await scenario.Backend.Upgrades.CheckAsync(id, next.Id, false, None)).SelectMany(f => f.Risks));
         Assert.Contains("imageRepository", risk.What.English, StringComparison.Ordinal);
+        await lab.RunAsync("h2", EditContainerd);
         await scenario.DoAsync(new UpgradeCluster(id, [next.Id]) { Accepted = [risk.Name] }, Limit);
 
         await AreKeptAsync();
+        await lab.RunAsync("h2", "containerd --version | grep -F 1.7. && containerd config dump | grep 'max_concurrent_downloads = 7'");
         await lab.RunAsync("h1", $"grep 'kube-scheduler:{next.Manifest.Version}$' {Scheduler}");
         await AreNoneAsync(scenario, id);
         Assert.Contains(risk.Name, await api.GetStringAsync("api/v1/audit", None), StringComparison.Ordinal);

@@ -9,6 +9,16 @@ internal static class OwnersEdits
 {
     public const string InKubeSystem = $"{Life.Kubectl} -n kube-system";
 
+    // From 1.26 on, an upgrade replaces a containerd that reports this version.
+    public const string EditContainerd = """
+        set -e
+        sed -i 's/max_concurrent_downloads = .*/max_concurrent_downloads = 7/' /etc/containerd/config.toml
+        cd /usr/local/bin
+        mv containerd containerd.real
+        printf '#!/bin/sh\n[ "$1" != --version ] || exec echo containerd x v1.5.0 x\nexec containerd.real "$@"\n' > containerd
+        chmod +x containerd
+        """;
+
     private const string Keys = "/etc/kubernetes/keys";
 
     private const string RunsEdited = $"""
