@@ -87,7 +87,9 @@ public sealed class AddOnTests
             await browser.Page.GetByLabel("Package", new() { Exact = true }).SelectOptionAsync($"{next.Id}");
             await browser.Page.GetByLabel("shop lab.local/hostgw:2.0").CheckAsync();
             await browser.Page.GetByLabel("Overwrite").SetCheckedAsync(overwrite);
-            await Assertions.Expect(browser.Page.GetByText(overwrite ? "are lost" : "becomes the cluster's package")).ToBeVisibleAsync();
+            await Assertions
+                .Expect(browser.Page.GetByText(overwrite ? "This overwrites" : "becomes the cluster's package"))
+                .ToBeVisibleAsync();
             await browser.ShootAsync("add-ons", whole: true);
             await browser.Button("Apply add-ons").ClickAsync();
         }
