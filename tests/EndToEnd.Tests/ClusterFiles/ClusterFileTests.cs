@@ -126,7 +126,7 @@ public sealed class ClusterFileTests
             await browser.Button("Close").Last.ClickAsync();
             await browser.OffersAsync("Apply");
             await ShootAsync($"apply-review-{name}");
-            await Assertions.Expect(page.GetByText("Two masters").Or(page.GetByText("could not start"))).ToHaveCountAsync(0);
+            await Assertions.Expect(page.GetByText("Two masters").Or(page.GetByText("cannot start"))).ToHaveCountAsync(0);
             await browser.Button("Apply").ClickAsync();
             var status = page.Locator(".page-title .status");
             await Assertions.Expect(status).ToContainTextAsync("Running");
