@@ -56,13 +56,13 @@ internal sealed class ManualPictures(Scenario scenario, Browser browser, PageCam
     }
 
     /// <summary>The tasks that depend on the cluster's version.</summary>
-    public async Task OfKubernetes133Async(string cluster)
+    public async Task OfKubernetes133Async(string cluster, string nextPackage)
     {
         await PageAsync("settings", $"{cluster}/settings", browser.Button("Review plan"));
         await _page.GetByRole(AriaRole.Textbox, new() { Name = "kubeadm configuration" }).FillAsync(Flag);
         await browser.Button("Review plan").ClickAsync();
         await ShowsAsync("kubeadm-configuration", _page.GetByText("Restarts, in this order"));
-        await scenario.Backend.Packages.RegisterAsync(await RealPackage.OfAsync("1.34"), None);
+        await scenario.Backend.Packages.RegisterAsync(nextPackage, None);
         await PageAsync("upgrade", $"{cluster}/upgrade", _page.GetByText("Packages to build").First);
     }
 

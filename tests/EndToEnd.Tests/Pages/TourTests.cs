@@ -18,6 +18,7 @@ public sealed class TourTests
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         var package = await RealPackage.AnyAsync("1.33");
+        var nextPackage = RealPackage.Own is null ? await RealPackage.OfAsync("1.34") : null;
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(4, postgres.ConnectionString);
         await scenario.StopProcessWatchAsync();
@@ -47,9 +48,9 @@ public sealed class TourTests
 
         var cluster = $"/clusters/{creation.ClusterId}";
         var backup = await manual.OfHealthyClusterAsync(cluster);
-        if (RealPackage.Own is null)
+        if (nextPackage is not null)
         {
-            await manual.OfKubernetes133Async(cluster);
+            await manual.OfKubernetes133Async(cluster, nextPackage);
         }
 
         var routes = PageRoutes.Of(creation.ClusterId, hosts[1].Id, creation.Id, backup);
