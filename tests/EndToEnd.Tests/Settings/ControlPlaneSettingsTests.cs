@@ -45,7 +45,7 @@ public sealed class ControlPlaneSettingsTests
 
         var phases = await clients.EndAsync();
         TestContext.Current.TestOutputHelper?.WriteLine(VipClients.Table(phases));
-        await Task.WhenAll(scenario.Lab.Hosts.Take(3).Select(h => scenario.Lab.RunAsync(h.Name, RunsRight)));
+        await Task.WhenAll(scenario.Lab.Hosts.Take(3).Select(h => RunsRightAsync(scenario, h.Name)));
         await scenario.Lab.RunAsync("h3", "grep -q initial-cluster-state=existing /etc/kubernetes/manifests/etcd.yaml");
         await RealEncryptionTests.AssertEncryptedAsync(scenario);
         await Task.WhenAll(Enumerable.Range(0, 3).Select(master => RealEncryptionTests.AssertReadsAsync(scenario, master)));
@@ -65,7 +65,7 @@ public sealed class ControlPlaneSettingsTests
         await scenario.DoAsync(Change(id, Right), Limit);
         await GoesBackAsync(scenario, id, "20000-32767", "all-ports");
         await GoesBackAsync(scenario, id, "snapshot-count", "no-such-flag");
-        await scenario.Lab.RunAsync("h1", RunsRight);
+        await RunsRightAsync(scenario, "h1");
         await OwnersEdits.AreNoneAsync(scenario, id);
         Assert.Contains("20000-32767", await scenario.Lab.RunAsync("h1", ReadMap), StringComparison.Ordinal);
 
@@ -76,6 +76,9 @@ public sealed class ControlPlaneSettingsTests
 
     private static ChangeSettings Change(Guid id, string fields, bool encrypts = false) =>
         new(id, new() { KubeadmConfiguration = Head + fields, EncryptsSecrets = encrypts });
+
+    // Controller manager and scheduler exit when they cannot renew their leases, and kubelet starts them again after a back-off.
+    private static Task RunsRightAsync(Scenario scenario, string host) => scenario.UntilHostAsync(host, RunsRight, TimeSpan.FromMinutes(3));
 
     private static async Task GoesBackAsync(Scenario scenario, Guid id, string right, string wrong, bool encrypts = false)
     {
