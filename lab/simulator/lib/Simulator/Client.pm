@@ -56,7 +56,7 @@ sub over_tls {
         symlink $program, $link unless -l $link;
         $program = $link;
     }
-    my @verify = $o->{ca} ? ('-CAfile', $o->{ca}, '-no-CApath', '-no-CAstore', '-verify_return_error', '-verify', 3, $name =~ /^[\d.]+$/ ? ('-verify_ip', $name) : ('-verify_hostname', $name)) : ();
+    my @verify = $o->{ca} ? ('-CAfile', $o->{ca}, '-verify_return_error', '-verify', 3, $name =~ /^[\d.]+$/ ? ('-verify_ip', $name) : ('-verify_hostname', $name)) : ();
     my ($ir, $iw, $or, $ow, $er, $ew);
     pipe($ir, $iw); pipe($or, $ow);
     pipe($er, $ew);

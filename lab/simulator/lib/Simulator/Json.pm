@@ -3,12 +3,20 @@
 package Simulator::Json;
 use strict;
 use warnings;
-no warnings 'experimental::builtin';
+no warnings 'experimental';
 use Exporter 'import';
 our @EXPORT = qw(to_json from_json pretty_json true false);
 
-sub true  { return builtin::true }
-sub false { return builtin::false }
+sub true  { return !!1 }
+sub false { return !!0 }
+
+# Debian 11's Perl only knows how a value has been used. That is enough for what a worker writes.
+if ($] < 5.036) {
+    require B;
+    my $has = sub { my ($v, $flags) = @_; return (B::svref_2object(\$v)->FLAGS & $flags) == $flags };
+    *builtin::is_bool = sub { $has->($_[0], B::SVf_IOK() | B::SVf_NOK() | B::SVf_POK()) && $_[0] =~ /^1?\z/ };
+    *builtin::created_as_number = sub { $has->($_[0], B::SVf_IOK()) || $has->($_[0], B::SVf_NOK()) };
+}
 
 # The hosts of an older lab have only the slow module that comes with Perl.
 my $CLASS = eval { require JSON::XS } ? 'JSON::XS' : do { require JSON::PP; 'JSON::PP' };

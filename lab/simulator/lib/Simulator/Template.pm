@@ -2,7 +2,7 @@
 package Simulator::Template;
 use strict;
 use warnings;
-no warnings 'experimental::builtin';
+no warnings 'experimental';
 use Exporter 'import';
 our @EXPORT = qw(go_template);
 
