@@ -13,7 +13,8 @@ guest_ssh() { # GUEST [COMMAND…]
 guest_boot_id() { guest_ssh "$1" cat /proc/sys/kernel/random/boot_id 2> /dev/null; }
 guest_booted_since() { # GUEST BOOT-ID
   local now
-  ssh_answers "$(addr "$1")" && now=$(guest_boot_id "$1") && [ -n "$now" ] && [ "$now" != "$2" ]
+  # Not ssh_answers: a guest that runs a node can need more time for its greeting than that allows.
+  now=$(guest_boot_id "$1") && [ -n "$now" ] && [ "$now" != "$2" ]
 }
 
 guest_up() { # GUEST [--uml] [--selinux] [--mem M] [--cpus N] [--disk FILE] [--cards N]
