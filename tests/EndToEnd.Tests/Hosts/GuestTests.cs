@@ -53,8 +53,6 @@ public sealed class GuestTests
         module: br_netfilter
         module: ip_vs
         module: ip_vs_rr
-        module: ip_vs_sh
-        module: ip_vs_wrr
         module: overlay
         /srv/scratch is a mountpoint
 
