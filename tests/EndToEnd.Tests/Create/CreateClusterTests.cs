@@ -133,13 +133,18 @@ public sealed class CreateClusterTests
         );
         // Later versions add the member as a learner, which cannot cost the quorum.
         var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync("1.23")));
-        await scenario.UntilHostAsync("h1", $"{LabHosts.Etcdctl} member list | grep unstarted", TimeSpan.FromMinutes(20));
+        await scenario.EndsAsync(deployment, DeploymentStatus.Failed, TimeSpan.FromMinutes(20));
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create configmap after-the-failure");
+
+        await scenario.Lab.RunAsync("h2", $"rm {Manifests}/fill");
+        await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
 
         Assert.Contains(await scenario.LogAsync(deployment), l =>
             l.Host == "h2" && l.Text.StartsWith("etcd on h1 has lost its quorum", StringComparison.Ordinal)
         );
-        Assert.True(await scenario.Lab.TryAsync("h1", "[ -s /var/lib/etcd/before-recovery-*/member/snap/db ]"));
+        Assert.True(await scenario.Lab.TryAsync("h1", "find /var/lib/etcd/before-recovery-*/member/snap/db -size +0 | grep ."));
+        Assert.True(await scenario.Lab.TryAsync("h2", $"{Life.Kubectl} get configmap after-the-failure"));
     }
 
     [Fact]

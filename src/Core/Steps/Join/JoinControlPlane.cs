@@ -69,7 +69,16 @@ internal sealed class JoinControlPlane : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        await JoinCommands.TwiceAsync(context, () => JoinAsync(context));
+        try
+        {
+            await JoinCommands.TwiceAsync(context, () => JoinAsync(context));
+        }
+        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && e.CommandKey == JoinCommands.Join.Key)
+        {
+            await TryRegainQuorumAsync(context);
+            throw;
+        }
+
         await EtcdCommands.HealthyAsync(context);
         await context.ChangeAsync(PointToItself);
     }
@@ -151,6 +160,20 @@ internal sealed class JoinControlPlane : IStep
         }
 
         await JoinCommands.UndoAsync(context, master);
+    }
+
+    // The cluster must not stay unavailable until somebody retries. The host keeps the files of the join, which show why it failed.
+    private static async Task TryRegainQuorumAsync(StepContext context)
+    {
+        try
+        {
+            await RegainQuorumAsync(context);
+        }
+        catch (HostException e)
+        {
+            // The user needs the first cause.
+            await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Reason));
+        }
     }
 
     // The second master's etcd member was added, but its host was lost before it started. Without a quorum the API server is unavailable

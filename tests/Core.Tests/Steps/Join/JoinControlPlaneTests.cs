@@ -377,5 +377,22 @@ public sealed class JoinControlPlaneTests
 
         Assert.Contains("Port 10250", e.Message, StringComparison.Ordinal);
         Assert.Equal(2, _bench.Changes.Count(c => c == "h2 join"));
+        Assert.DoesNotContain("h1 begin-anew", _bench.Changes);
+    }
+
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void RunAsync_LastJoinCostsTheQuorum_RestoresItAndFailsWithTheErrorOfTheJoin(int exitCodeOfRestore)
+    {
+        var e = _bench
+            .On("h2", "state", "absent")
+            .On("h1", "members", Etcdctl.Members("h1"), Etcdctl.Members("h1"), Etcdctl.Members("h1!", "h2?"))
+            .On("h2", "join", FakeSessions.Result(1, "", "error creating local etcd static pod manifest file\n"))
+            .On("h1", "begin-anew", FakeSessions.Result(exitCodeOfRestore, "", ""))
+            .RunFails();
+
+        Assert.Contains("static pod manifest", e.Message, StringComparison.Ordinal);
+        Assert.Equal(["h2 join", "h1 begin-anew"], _bench.Changes.TakeLast(2));
     }
 }
