@@ -75,7 +75,8 @@ internal sealed class JoinControlPlane : IStep
         }
         catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent && e.CommandKey == JoinCommands.Join.Key)
         {
-            await TryRegainQuorumAsync(context);
+            // The cluster must not stay unavailable until somebody retries. The host keeps the join's files, which show why it failed.
+            await FailedKubeadm.TryUndoAsync(context, () => RegainQuorumAsync(context));
             throw;
         }
 
@@ -160,20 +161,6 @@ internal sealed class JoinControlPlane : IStep
         }
 
         await JoinCommands.UndoAsync(context, master);
-    }
-
-    // The cluster must not stay unavailable until somebody retries. The host keeps the files of the join, which show why it failed.
-    private static async Task TryRegainQuorumAsync(StepContext context)
-    {
-        try
-        {
-            await RegainQuorumAsync(context);
-        }
-        catch (HostException e)
-        {
-            // The user needs the first cause.
-            await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Reason));
-        }
     }
 
     // The second master's etcd member was added, but its host was lost before it started. Without a quorum the API server is unavailable

@@ -22,16 +22,7 @@ internal static class RejectedConfiguration
         catch (CommandFailedException rejected) when (rejected.ExitCode == ExitCode)
         {
             await context.SayAsync(NodeStepMessages.ConfigurationRejected);
-            try
-            {
-                await undo();
-            }
-            catch (HostException e)
-            {
-                // The user needs the first cause, and the next attempt begins by undoing the rest.
-                await context.SayAsync(NodeStepMessages.RejectedNotUndone(e.Reason));
-            }
-
+            await FailedKubeadm.TryUndoAsync(context, undo);
             throw;
         }
     }
