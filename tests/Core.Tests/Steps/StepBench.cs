@@ -134,7 +134,15 @@ internal sealed class StepBench
     }
 
     /// <summary>Runs the step.</summary>
-    public void Run() => Virtual.Run(Time, async () =>
+    public void Run() => Call((step, context) => step.RunAsync(context));
+
+    /// <summary>Runs the step, which must fail with a command.</summary>
+    public CommandFailedException RunFails() => Assert.Throws<CommandFailedException>(Run);
+
+    /// <summary>Runs what the step does after a user has stopped it.</summary>
+    public void AfterStop() => Call((step, context) => step.AfterStopAsync(context));
+
+    private void Call(Func<IStep, StepContext, Task> method) => Virtual.Run(Time, async () =>
         {
             var plan = new Plan("", [_stage with { Hosts = [_work] }], _input.Spec) { Format = _format };
             _stage = EarlierPlans.Catalog.Runnable(plan).Stages[0];
@@ -176,13 +184,9 @@ internal sealed class StepBench
                 Number = 1,
                 StartedAt = Samples.Now,
             };
-            await EarlierPlans
-                .Catalog.Find(_stage.Step)
-                .RunAsync(new StepContext(new AttemptScope(run, _stage, _work, attempt), CancellationToken.None));
+            var context = new StepContext(new AttemptScope(run, _stage, _work, attempt), CancellationToken.None);
+            await method(EarlierPlans.Catalog.Find(_stage.Step), context);
         });
-
-    /// <summary>Runs the step, which must fail with a command.</summary>
-    public CommandFailedException RunFails() => Assert.Throws<CommandFailedException>(Run);
 
     private static ClusterSpec WithMember(ClusterSpec spec, ClusterMember member) => spec with { Members = [.. spec.Members, member] };
 

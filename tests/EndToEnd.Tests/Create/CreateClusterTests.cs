@@ -136,7 +136,17 @@ public sealed class CreateClusterTests
         await scenario.EndsAsync(deployment, DeploymentStatus.Failed, TimeSpan.FromMinutes(20));
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create configmap after-the-failure");
 
-        await scenario.Lab.RunAsync("h2", $"rm {Manifests}/fill");
+        // Now the member cannot reach its peer, and the user stops the join that waits for it.
+        const string Firewall = "INPUT ! -i lo -p tcp --dport 2380 -j DROP";
+        await scenario.Lab.RunAsync("h1", $"iptables -I {Firewall}");
+        await scenario.Lab.RunAsync("h2", $"rm -f {Manifests}/fill {Manifests}/etcd.yaml");
+        await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
+        await scenario.UntilHostAsync("h2", $"[ -s {Manifests}/etcd.yaml ]", TimeSpan.FromMinutes(5));
+        await scenario.Backend.Deployments.StopAsync(deployment.Id, None);
+        await scenario.EndsAsync(deployment, DeploymentStatus.Canceled, TimeSpan.FromMinutes(10));
+        await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create configmap after-the-stop");
+
+        await scenario.Lab.RunAsync("h1", $"iptables -D {Firewall}");
         await scenario.Backend.Deployments.RetryAsync(deployment.Id, null, None);
         await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, TimeSpan.FromMinutes(15));
 
@@ -144,7 +154,7 @@ public sealed class CreateClusterTests
             l.Host == "h2" && l.Text.StartsWith("etcd on h1 has lost its quorum", StringComparison.Ordinal)
         );
         Assert.True(await scenario.Lab.TryAsync("h1", "find /var/lib/etcd/before-recovery-*/member/snap/db -size +0 | grep ."));
-        Assert.True(await scenario.Lab.TryAsync("h2", $"{Life.Kubectl} get configmap after-the-failure"));
+        Assert.True(await scenario.Lab.TryAsync("h2", $"{Life.Kubectl} get configmap after-the-failure after-the-stop"));
     }
 
     [Fact]

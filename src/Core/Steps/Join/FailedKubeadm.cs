@@ -3,7 +3,7 @@ using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Cleans up after an init or join whose failure is about to be reported.</summary>
+/// <summary>Cleans up after an init or join that has failed or was stopped.</summary>
 internal static class FailedKubeadm
 {
     public static async Task TryUndoAsync(StepContext context, Func<Task> undo)

@@ -84,7 +84,11 @@ internal sealed class JoinControlPlane : IStep
         await context.ChangeAsync(PointToItself);
     }
 
-    public Task AfterStopAsync(StepContext context) => context.ChangeAsync(PointToItself);
+    public async Task AfterStopAsync(StepContext context)
+    {
+        await FailedKubeadm.TryUndoAsync(context, () => RegainQuorumAsync(context));
+        await context.ChangeAsync(PointToItself);
+    }
 
     private static async Task JoinAsync(StepContext context)
     {

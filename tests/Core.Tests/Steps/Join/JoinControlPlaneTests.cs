@@ -12,7 +12,7 @@ public sealed class JoinControlPlaneTests
     private readonly StepBench _bench = Bench(Samples.NewVersion);
 
     // h2 joins while h1 is the only master.
-    private static StepBench Bench(string version) => Bench(new StepBench("join-control-plane", "h2", version));
+    internal static StepBench Bench(string version) => Bench(new StepBench("join-control-plane", "h2", version));
 
     private static StepBench Bench(StepBench bench) =>
         bench
@@ -233,48 +233,6 @@ public sealed class JoinControlPlaneTests
     }
 
     [Fact]
-    public void RunAsync_EtcdRestartWasInterrupted_IsCompletedFirst()
-    {
-        _bench.On("h2", "state", "partial", "absent").On("h1", "begins-anew", "yes").Run();
-
-        Assert.Equal(["h1 begin-anew", "h1 remove-node", "h2 forget undo", "h2 undo"], _bench.Changes.Take(4));
-    }
-
-    [Fact]
-    public void RunAsync_AnnouncedMemberCausedTheLossOfTheQuorum_RestartsEtcdAloneAndThenUndoes()
-    {
-        _bench.On("h2", "state", "partial", "absent").On("h1", "members", Etcdctl.Members("h1!", "h2?"), Etcdctl.Members("h1")).Run();
-
-        Assert.Equal(
-            [
-                "h1 begin-anew",
-                "h1 remove-node",
-                "h2 forget undo",
-                "h2 undo",
-                "h2 forget join",
-                "h1 snapshot",
-                "h2 point-elsewhere",
-                "h2 copy-pki",
-                "h1 token",
-                "h2 join",
-                "h2 final-line",
-            ],
-            _bench.Changes
-        );
-        Assert.Contains(_bench.Store.LogTexts, t => t.StartsWith("etcd on h1 has lost its quorum", StringComparison.Ordinal));
-    }
-
-    [Theory]
-    [InlineData("h1!", "h2!")]
-    [InlineData("h1!", "h2?", "h3!")]
-    public void RunAsync_QuorumIsLostForAnotherReason_DoesNotChangeEtcd(params string[] members)
-    {
-        _bench.On("h2", "state", "partial").On("h1", "members", Etcdctl.Members(members)).RunFails();
-
-        Assert.Empty(_bench.Changes);
-    }
-
-    [Fact]
     public void RunAsync_IncompleteJoinWithoutAMember_RemovesNone()
     {
         _bench.On("h2", "state", "partial", "absent").On("h1", "members", Etcdctl.Members("h1")).Run();
@@ -378,21 +336,5 @@ public sealed class JoinControlPlaneTests
         Assert.Contains("Port 10250", e.Message, StringComparison.Ordinal);
         Assert.Equal(2, _bench.Changes.Count(c => c == "h2 join"));
         Assert.DoesNotContain("h1 begin-anew", _bench.Changes);
-    }
-
-    [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    public void RunAsync_LastJoinCostsTheQuorum_RestoresItAndFailsWithTheErrorOfTheJoin(int exitCodeOfRestore)
-    {
-        var e = _bench
-            .On("h2", "state", "absent")
-            .On("h1", "members", Etcdctl.Members("h1"), Etcdctl.Members("h1"), Etcdctl.Members("h1!", "h2?"))
-            .On("h2", "join", FakeSessions.Result(1, "", "error creating local etcd static pod manifest file\n"))
-            .On("h1", "begin-anew", FakeSessions.Result(exitCodeOfRestore, "", ""))
-            .RunFails();
-
-        Assert.Contains("static pod manifest", e.Message, StringComparison.Ordinal);
-        Assert.Equal(["h2 join", "h1 begin-anew"], _bench.Changes.TakeLast(2));
     }
 }
