@@ -65,9 +65,12 @@ public sealed class CertificatesTests
         await CertificateFiles.AreLongAsync(scenario, [.. masters, "h5"], [worker, "h6"]);
         await HaveNameAsync(true, "h5");
 
-        // A manual renewal for a year is reported and fixed.
+        // A manual renewal for a year is reported and fixed. Without --config, kubeadm 1.31 and later use the cluster's 99 years.
         var last = hosts[masters.Length - 1];
-        await scenario.Lab.RunAsync(last.Name, "kubeadm certs renew all");
+        await scenario.Lab.RunAsync(
+            last.Name,
+            "kubeadm config print init-defaults > /tmp/defaults.yaml && kubeadm certs renew all --config /tmp/defaults.yaml"
+        );
         var read = await scenario.Backend.Certificates.ReadAsync((await ClusterAsync())!, None);
         var shorter = read.MadeForLess(99);
         Assert.Equal(
