@@ -77,13 +77,19 @@ internal sealed class BackgroundCommands(AttemptScope scope)
     /// <summary>Stops this attempt's commands on the host and reads the rest of their output.</summary>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
-        foreach (var command in await ListStartedAsync(cancellationToken))
+        var started = await ListStartedAsync(cancellationToken);
+        foreach (var command in started)
         {
             var unit = scope.UnitOf(command.Key);
             await scope.SayAsync(EngineMessages.UnitStopping(unit), cancellationToken);
             await HousekeepAsync(EngineMessages.StopUnit(unit), scope.Run.Fence.Check(unit.Stop()), cancellationToken);
             await FollowAsync(unit, command, scope.Run.Time.GetTimestamp(), HousekeepingTimeout, cancellationToken);
-            await ForgetAsync(unit, cancellationToken);
+        }
+
+        // Deleting a unit's files needs the host's lock, which is held as long as any of these commands runs.
+        foreach (var command in started)
+        {
+            await ForgetAsync(scope.UnitOf(command.Key), cancellationToken);
         }
     }
 
