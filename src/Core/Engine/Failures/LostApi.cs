@@ -17,7 +17,7 @@ internal static partial class LostApi
 
     [GeneratedRegex(
         """
-            \A(The connection to .* was refused|Unable to connect .*(timeout|EOF|reset)|Error .*etcdserver: (request timed|leader))
+            \A(The connection to .* was refused|Unable to connect .*(timeout|deadline|EOF|reset)|Error .*etcdserver: (request timed|leader))
             """,
         RegexOptions.CultureInvariant
     )]

@@ -161,6 +161,7 @@ public sealed class DeploymentRunnerRetryTests
     [InlineData("The connection to the server h1:6443 was refused - did you specify the right host or port?\n", DeploymentStatus.Succeeded)]
     [InlineData("Error from server: etcdserver: request timed out\n", DeploymentStatus.Succeeded)]
     [InlineData("Unable to connect to the server: net/http: TLS handshake timeout\n", DeploymentStatus.Succeeded)]
+    [InlineData("Unable to connect to the server: context deadline exceeded\n", DeploymentStatus.Succeeded)]
     [InlineData("Unable to connect to the server: x509: certificate has expired or is not yet valid\n", DeploymentStatus.Failed)]
     [InlineData("Error from server: etcdserver: mvcc: database space exceeded\n", DeploymentStatus.Failed)]
     public void RunAsync_CommandFailsOnce_IsRetriedOnlyIfSystemdOrTheApiWentAway(string error, DeploymentStatus outcome)
