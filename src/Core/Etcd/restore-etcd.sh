@@ -1,6 +1,7 @@
 . etcd-function.sh
 . etcd-works-function.sh
 . stop-container-function.sh
+. remove-ended-function.sh
 . commit-all-function.sh
 . peer-members-function.sh
 . within-function.sh
@@ -30,6 +31,7 @@ stop() {
   rm -f "$manifest"
   within 60 stopped || running etcd | while read -r container; do stop_container 30 "$container" || :; done
   within 60 stopped || give_up "etcd did not stop within two minutes"
+  remove_ended etcd || :
 }
 # Without a quorum, etcd may respond only to its peers.
 answers() { etcd endpoint status >/dev/null 2>&1 || peer_members "$peer" >/dev/null; }

@@ -22,16 +22,7 @@ last_words_of() {
   mv -f starts.new starts
   cat starts
 }
-# While a pod has an ended container, kubelet delays the next one for up to five minutes. crictl removes them with their sandbox.
-remove_ended() {
-  if with_docker; then
-    running "$1" -a --filter status=exited | xargs -r docker rm
-  else
-    static_pods "$1" | while read -r name; do
-      crictl pods -q --label io.kubernetes.pod.namespace=kube-system --label "io.kubernetes.pod.name=$name"
-    done | xargs -r crictl rmp -f
-  fi > /dev/null 2>&1
-}
+. remove-ended-function.sh
 # Restarts a static pod, and fails with $reason if it does not come up.
 switch() {
   old=$(running "$1" | head -n 1) began=$(date +%s) patience=45 healthy=0 silent=0 reason="the manifest of $1 cannot be written"
