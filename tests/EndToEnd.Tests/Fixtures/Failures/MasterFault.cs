@@ -23,9 +23,9 @@ internal sealed record MasterFault(string Name, string Begin, string End)
         new(
             "answers 500 (its etcd is dead)",
             "mv /etc/kubernetes/manifests/etcd.yaml /root/ && pkill -KILL -f '[e]tcd .*--advertise-client-urls'",
-            // kubelet may have stopped the unhealthy API server, and would wait for minutes before it starts it again. A restarted kubelet
-            // does not wait.
-            "mv /root/etcd.yaml /etc/kubernetes/manifests/ && systemctl restart kubelet"
+            // kubelet starts etcd only after its requests to this API server have failed, which takes two minutes while that hangs.
+            // A restarted kubelet does not delay the start of an API server that has ended before.
+            $"pkill -KILL -f {Process} || :; mv /root/etcd.yaml /etc/kubernetes/manifests/ && systemctl restart kubelet"
         ),
         new(
             "cut off by dropped packets",
