@@ -163,6 +163,9 @@ internal static class EngineMessages
     public static Message StepMayStillRun(Stage stage, ClusterMember member, HostException e) =>
         Texts.Get([stage.Title, member.HostName, e.Reason]);
 
+    public static Message StepNotCleanedUp(Stage stage, ClusterMember member, HostException e) =>
+        Texts.Get([stage.Title, member.HostName, e.Reason]);
+
     public static Message StepFailed(Stage stage, Message why) => Texts.Get([stage.Title, why]);
 
     public static Message InternalError(Exception e) => Texts.Get([e.Reason]);

@@ -133,7 +133,8 @@ public sealed class CreateClusterTests
         );
         // Later versions add the member as a learner, which cannot cost the quorum.
         var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync("1.23")));
-        await scenario.EndsAsync(deployment, DeploymentStatus.Failed, TimeSpan.FromMinutes(20));
+        var failed = await scenario.EndsAsync(deployment, DeploymentStatus.Failed, TimeSpan.FromMinutes(20));
+        Assert.Contains("error creating local etcd static pod manifest file", $"{failed.Reason}", StringComparison.Ordinal);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create configmap after-the-failure");
 
         // Now the member cannot reach its peer, and the user stops the join that waits for it.

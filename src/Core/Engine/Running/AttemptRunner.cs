@@ -76,12 +76,23 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         try
         {
             await _background.StopAsync(cancellationToken);
-            await steps.Find(stage.Step).AfterStopAsync(new StepContext(_scope, cancellationToken));
         }
         catch (HostException e)
         {
             await _scope.SayAsync(EngineMessages.CommandsNotStopped(e), cancellationToken);
             run.NotStopped.Add(EngineMessages.StepMayStillRun(stage, host.Member, e));
+            return;
+        }
+
+        try
+        {
+            await steps.Find(stage.Step).AfterStopAsync(new StepContext(_scope, cancellationToken));
+        }
+        catch (HostException e)
+        {
+            var message = EngineMessages.StepNotCleanedUp(stage, host.Member, e);
+            await _scope.SayAsync(message, cancellationToken);
+            run.NotStopped.Add(message);
         }
     }
 

@@ -75,7 +75,7 @@ internal sealed class DeploymentRun
     /// <summary>Why the deployment pauses after the current hosts, or null.</summary>
     public Message? WhyPaused { get; set; }
 
-    /// <summary>Messages about commands that could not be stopped on hosts.</summary>
+    /// <summary>Messages about commands that could not be stopped on hosts, and steps that could not clean up after the stop.</summary>
     public ConcurrentBag<Message> NotStopped { get; } = [];
 
     /// <summary>The input from which the steps of a stage were computed.</summary>

@@ -86,8 +86,14 @@ internal sealed class JoinControlPlane : IStep
 
     public async Task AfterStopAsync(StepContext context)
     {
-        await FailedKubeadm.TryUndoAsync(context, () => RegainQuorumAsync(context));
-        await context.ChangeAsync(PointToItself);
+        try
+        {
+            await RegainQuorumAsync(context);
+        }
+        finally
+        {
+            await context.ChangeAsync(PointToItself);
+        }
     }
 
     private static async Task JoinAsync(StepContext context)

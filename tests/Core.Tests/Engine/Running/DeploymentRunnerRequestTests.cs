@@ -45,6 +45,39 @@ public sealed class DeploymentRunnerRequestTests
     }
 
     [Fact]
+    public void RunAsync_StopRequestedAfterAnUndo_EndsAllCommandsBeforeItNeedsTheLock()
+    {
+        var undo = BackgroundUnit.For(Samples.DeploymentId, "undoes", "h1", 1, "undo");
+        var change = BackgroundUnit.For(Samples.DeploymentId, "undoes", "h1", 1, "long");
+        _bench.Sessions.Respond = (_, command, _) =>
+            Task.FromResult(
+                command.Summary.English.StartsWith("Check for commands", StringComparison.Ordinal)
+                    ? FakeSessions.Ok($"{undo.Name}\n{change.Name}\n")
+                    : FakeSessions.Ok("lost 0 0 -\n")
+            );
+
+        _bench.Stage("undoes", 50, 1, WorkUntilStopped).Run();
+
+        string[] order = [Samples.Fence.Check(change.Stop()), Samples.Fence.Guard(undo.Forget()), Samples.Fence.Guard(change.Forget())];
+        Assert.Equal(order, _bench.Sessions.Ran.Select(r => r.Command.Script).Where(order.Contains));
+    }
+
+    [Fact]
+    public void RunAsync_StopRequestedAndStepCannotCleanUp_SaysWhy()
+    {
+        _bench.Sessions.Respond = (_, command, _) =>
+            Task.FromResult(command.Summary == "Change for undoes" ? FakeSessions.Result(1, "", "No room.\n") : FakeSessions.Ok(""));
+
+        _bench.Stage("undoes", 50, 1, WorkUntilStopped).Run();
+
+        Assert.Equal(
+            "Stopped by olga. \"Title of undoes\" was stopped on h1, but the panel could not clean up after it: "
+                + "Change for undoes: exit code 1 on h1: No room. Use Resume to continue.",
+            _bench.Store.Reason
+        );
+    }
+
+    [Fact]
     public void RunAsync_StopRequestedAndHostUnreachable_SaysWhatMayStillRun()
     {
         _bench.Sessions.Respond = (_, command, _) =>
@@ -52,13 +85,7 @@ public sealed class DeploymentRunnerRequestTests
                 ? throw new HostUnreachableException("h1", "h1 does not respond.")
                 : Task.FromResult(FakeSessions.Ok(""));
 
-        _bench
-            .Stage("first", 50, 1, async (context, stop) =>
-            {
-                _bench.Store.Ask(RequestKind.Stop);
-                await Task.Delay(TimeSpan.FromMinutes(5), context.Time, stop);
-            })
-            .Run();
+        _bench.Stage("first", 50, 1, WorkUntilStopped).Run();
 
         Assert.Equal(
             "Stopped by olga. Title of first may still run on h1: h1 does not respond. Use Resume to continue.",
@@ -78,13 +105,7 @@ public sealed class DeploymentRunnerRequestTests
             );
         _bench.Store.OnRenew = _ => Task.FromResult(false);
 
-        _bench
-            .Stage("first", 50, 1, async (context, stop) =>
-            {
-                _bench.Store.Ask(RequestKind.Stop);
-                await Task.Delay(TimeSpan.FromMinutes(5), context.Time, stop);
-            })
-            .Run();
+        _bench.Stage("first", 50, 1, WorkUntilStopped).Run();
 
         Assert.Null(_bench.Store.Outcome);
         Assert.Equal(StepStatus.Running, Assert.Single(_bench.Store.Attempts).Status);
@@ -169,5 +190,11 @@ public sealed class DeploymentRunnerRequestTests
         {
             _bench.Store.Requests.Add(DeploymentRequest.Retry(attempt, "olga", Samples.Now));
         }
+    }
+
+    private Task WorkUntilStopped(StepContext context, CancellationToken stop)
+    {
+        _bench.Store.Ask(RequestKind.Stop);
+        return Task.Delay(TimeSpan.FromMinutes(5), context.Time, stop);
     }
 }

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Hosts;
+
 namespace ClusterPanel.Core.Tests.Steps;
 
 /// <summary>The join of a second master has added an etcd member that does not start.</summary>
@@ -63,15 +65,22 @@ public sealed class SecondMasterQuorumTests
         Assert.Equal(["h2 join", "h1 begin-anew"], _bench.Changes.TakeLast(2));
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    public void AfterStopAsync_JoinHasCostTheQuorum_RestoresItAndPointsTheNameToItself(int exitCodeOfRestore)
+    [Fact]
+    public void AfterStopAsync_JoinHasCostTheQuorum_RestoresItAndPointsTheNameToItself()
     {
-        _bench.On("h1", "members", Etcdctl.Members("h1!", "h2?"));
+        _bench.On("h1", "members", Etcdctl.Members("h1!", "h2?")).AfterStop();
 
-        _bench.On("h1", "begin-anew", FakeSessions.Result(exitCodeOfRestore, "", "")).AfterStop();
+        Assert.Equal(["h1 begin-anew", "h2 final-line"], _bench.Changes);
+    }
 
+    [Fact]
+    public void AfterStopAsync_RestoreFails_PointsTheNameToItselfAndFails()
+    {
+        _bench.On("h1", "members", Etcdctl.Members("h1!", "h2?")).On("h1", "begin-anew", FakeSessions.Result(1, "", "etcd did not stop\n"));
+
+        var e = Assert.Throws<CommandFailedException>(_bench.AfterStop);
+
+        Assert.Contains("etcd did not stop", e.Message, StringComparison.Ordinal);
         Assert.Equal(["h1 begin-anew", "h2 final-line"], _bench.Changes);
     }
 
