@@ -90,10 +90,13 @@ internal sealed class JoinControlPlane : IStep
         {
             await RegainQuorumAsync(context);
         }
-        finally
+        catch (HostException)
         {
-            await context.ChangeAsync(PointToItself);
+            await FailedKubeadm.TryUndoAsync(context, () => context.ChangeAsync(PointToItself));
+            throw;
         }
+
+        await context.ChangeAsync(PointToItself);
     }
 
     private static async Task JoinAsync(StepContext context)

@@ -71,7 +71,7 @@ public sealed class DeploymentRunnerRequestTests
         _bench.Stage("undoes", 50, 1, WorkUntilStopped).Run();
 
         Assert.Equal(
-            "Stopped by olga. \"Title of undoes\" was stopped on h1, but the panel could not clean up after it: "
+            "Stopped by olga. The panel could not clean up after \"Title of undoes\" on h1: "
                 + "Change for undoes: exit code 1 on h1: No room. Use Resume to continue.",
             _bench.Store.Reason
         );

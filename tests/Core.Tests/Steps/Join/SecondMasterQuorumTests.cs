@@ -73,9 +73,12 @@ public sealed class SecondMasterQuorumTests
         Assert.Equal(["h1 begin-anew", "h2 final-line"], _bench.Changes);
     }
 
-    [Fact]
-    public void AfterStopAsync_RestoreFails_PointsTheNameToItselfAndFails()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    public void AfterStopAsync_RestoreFails_PointsTheNameToItselfAndReportsTheRestore(int exitCodeOfPointing)
     {
+        _bench.On("h2", "final-line", FakeSessions.Result(exitCodeOfPointing, "", ""));
         _bench.On("h1", "members", Etcdctl.Members("h1!", "h2?")).On("h1", "begin-anew", FakeSessions.Result(1, "", "etcd did not stop\n"));
 
         var e = Assert.Throws<CommandFailedException>(_bench.AfterStop);
