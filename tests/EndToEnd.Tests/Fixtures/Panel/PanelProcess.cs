@@ -29,14 +29,7 @@ internal sealed class PanelProcess : IAsyncDisposable
 
     /// <summary>The program that was built with the tests. Panels run the packaged one instead if ./test names it.</summary>
     public static string Program { get; } =
-        Path.Combine(
-            Repository.Root,
-            "artifacts",
-            "bin",
-            "Web",
-            AppContext.BaseDirectory.Contains("/release/", StringComparison.OrdinalIgnoreCase) ? "release" : "debug",
-            "ClusterPanel.Web.dll"
-        );
+        Path.Combine(Repository.Root, "artifacts", "bin", "Web", new DirectoryInfo(AppContext.BaseDirectory).Name, "ClusterPanel.Web.dll");
 
     /// <summary>Its output in the terminal so far.</summary>
     public string Output
