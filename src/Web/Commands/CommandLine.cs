@@ -43,35 +43,8 @@ internal static class CommandLine
     {
         var words = args.ToLookup(a => IsSetting(a, args[0]));
         string[] settings = [.. words[true]];
-        var prepare = new Option<bool>(PanelCommand.Prepare) { Description = "Only prepare the key file", Arity = ArgumentArity.Zero };
-        var rotate = Panel(PanelCommand.RotateMasterKey, "Change the master key", r => r.GetValue(prepare) ? prepare.Name : "");
-        rotate.Add(prepare);
         var clients = new ClientCommands(local(settings)).Create();
-        var root = new Command("clusterpanel", About)
-        {
-            Panel(PanelCommand.SetupCode, "Print a new setup code for the first administrator", _ => ""),
-            With("ACCOUNT", PanelCommand.ResetPassword, "Print a new password for an account, and end its sessions and tokens"),
-            With("ADDRESS", PanelCommand.Listen, "Serve the panel at this address: 0.0.0.0, 192.0.2.5:443, http://localhost:8080"),
-            With("FILE", PanelCommand.BackUp, "Save the database, without the master key; \"-\" is standard output"),
-            With("FILE", PanelCommand.Restore, "Replace the database with a backup; \"-\" is standard input"),
-            rotate,
-            Wrapped("move-data", "Move an older installation's data, so that its server can be a node", "Only an installed panel has it."),
-            new Command("service", "Run the panel as a systemd service")
-            {
-                Wrapped("install", "Install and start the service, or upgrade it to this file", OnlyOneFile),
-                Wrapped("remove", "Remove the service, and keep its settings and data", OnlyOneFile),
-            },
-            new Command("package", "Build offline packages") { new BuildCommand(reader, settings).Create() },
-            new Option<bool>("--version") { Description = "Print the version", Arity = ArgumentArity.Zero },
-            new HelpOption("--help", "-h") { Action = new HelpWithExamples() },
-        };
-        foreach (var (index, client) in clients.Index())
-        {
-            root.Subcommands.Insert(index, client);
-        }
-
-        root.Add(Completion.Create(root));
-        Flags.AcceptYes(root);
+        var root = Create(clients, run, reader, settings);
         root.SetAction(_ => output.WriteLine(PanelVersion.Current));
 
         // A file's name can begin with @.
@@ -101,6 +74,40 @@ internal static class CommandLine
                 ProcessTerminationTimeout = TimeSpan.FromSeconds(clients.Any(c => c.Name == args[0]) ? 40 : 2),
             }
         );
+    }
+
+    /// <summary>All commands, with their flags and arguments.</summary>
+    public static Command Create(IEnumerable<Command> clients, Func<PanelCommand, Task<int>> run, IPackageReader reader, string[] settings)
+    {
+        var prepare = new Option<bool>(PanelCommand.Prepare) { Description = "Only prepare the key file", Arity = ArgumentArity.Zero };
+        var rotate = Panel(PanelCommand.RotateMasterKey, "Change the master key", r => r.GetValue(prepare) ? prepare.Name : "");
+        rotate.Add(prepare);
+        var root = new Command("clusterpanel", About)
+        {
+            Panel(PanelCommand.SetupCode, "Print a new setup code for the first administrator", _ => ""),
+            With("ACCOUNT", PanelCommand.ResetPassword, "Print a new password for an account, and end its sessions and tokens"),
+            With("ADDRESS", PanelCommand.Listen, "Serve the panel at this address: 0.0.0.0, 192.0.2.5:443, http://localhost:8080"),
+            With("FILE", PanelCommand.BackUp, "Save the database, without the master key; \"-\" is standard output"),
+            With("FILE", PanelCommand.Restore, "Replace the database with a backup; \"-\" is standard input"),
+            rotate,
+            Wrapped("move-data", "Move an older installation's data, so that its server can be a node", "Only an installed panel has it."),
+            new Command("service", "Run the panel as a systemd service")
+            {
+                Wrapped("install", "Install and start the service, or upgrade it to this file", OnlyOneFile),
+                Wrapped("remove", "Remove the service, and keep its settings and data", OnlyOneFile),
+            },
+            new Command("package", "Build offline packages") { new BuildCommand(reader, settings).Create() },
+            new Option<bool>("--version") { Description = "Print the version", Arity = ArgumentArity.Zero },
+            new HelpOption("--help", "-h") { Action = new HelpWithExamples() },
+        };
+        foreach (var (index, client) in clients.Index())
+        {
+            root.Subcommands.Insert(index, client);
+        }
+
+        root.Add(Completion.Create(root));
+        Flags.AcceptYes(root);
+        return root;
 
         Command Panel(string name, string description, Func<ParseResult, string> argument)
         {
