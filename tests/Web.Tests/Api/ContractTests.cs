@@ -10,6 +10,10 @@ namespace ClusterPanel.Web.Tests.Api;
 /// </summary>
 public sealed class ContractTests
 {
+    private static readonly Frozen Documents = new("Web.Tests/Api/Earlier", "openapi.json");
+
+    public static TheoryData<string> Releases => [.. Documents.Releases];
+
     private static CancellationToken Token => Xunit.TestContext.Current.CancellationToken;
 
     [Fact]
@@ -32,16 +36,12 @@ public sealed class ContractTests
 
     // The files are what these releases served. Nothing writes them again.
     [Theory]
-    [InlineData("8791b25")]
-    [InlineData("4534669")]
+    [MemberData(nameof(Releases))]
     public async Task Document_ComparedWithAnEarlierRelease_LacksNothing(string release)
     {
-        using var earlier = JsonDocument.Parse(
-            await File.ReadAllTextAsync(Path.Combine(Folder(), "Earlier", $"{release}.openapi.json"), Token)
-        );
         using var current = await CurrentAsync();
 
-        var gone = new ApiContract(earlier.RootElement).Promises().Except(new ApiContract(current.RootElement).Promises()).ToList();
+        var gone = Promises(Documents.Read(release)).Except(new ApiContract(current.RootElement).Promises()).ToList();
 
         // 4534669 described this response, but always answered 403. The operation returns 201, as in 8791b25.
         gone.Remove("POST /api/v1/accounts 204 nothing");
@@ -49,6 +49,16 @@ public sealed class ContractTests
         gone.RemoveAll(line => release == "8791b25" && line.Contains(" 200 .stages[].hosts[].", StringComparison.Ordinal));
         Assert.True(gone.Count == 0, $"Programs for {release} can depend on:\n{string.Join('\n', gone)}");
     }
+
+    [Fact]
+    public async Task Document_OfARelease_IsFrozen()
+    {
+        using var current = await CurrentAsync();
+
+        Documents.Require(JsonSerializer.Serialize(current) + "\n", Promises);
+    }
+
+    private static IEnumerable<string> Promises(string document) => new ApiContract(JsonElement.Parse(document)).Promises();
 
     private static async Task<JsonDocument> CurrentAsync()
     {
