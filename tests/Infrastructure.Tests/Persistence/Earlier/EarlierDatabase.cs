@@ -51,7 +51,7 @@ internal static class EarlierDatabase
         AssertKept("$", JsonNode.Parse(stored), JsonNode.Parse(now));
     }
 
-    private static void AssertKept(string path, JsonNode? before, JsonNode? now)
+    public static void AssertKept(string path, JsonNode? before, JsonNode? now)
     {
         switch (before)
         {
