@@ -1,4 +1,4 @@
-using System.Runtime.CompilerServices;
+using System.Globalization;
 using System.Text.Json;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Compatibility;
@@ -10,20 +10,30 @@ namespace ClusterPanel.Core.Tests.Compatibility;
 
 public sealed class EarlierPlansTests
 {
+    private const string FormatLine = "# format ";
+
+    private static readonly Frozen Stages = new("Core.Tests/Compatibility", "stages.txt");
+
+    public static TheoryData<string> Releases => [.. Stages.Releases];
+
     // If this fails, a step has got a command that stored plans lack. Raise Plan.CurrentFormat, and add a placeholder to EarlierCommands.
-    [Fact]
-    public void Runnable_StagesOf4534669_HaveEveryCommandOfTheirSteps() => Assert.All(Stored(), plan =>
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void Runnable_StagesOfARelease_HaveEveryCommandOfTheirSteps(string release) => Assert.All(Stored(release), plan =>
         {
             var stage = EarlierPlans.Catalog.Runnable(plan).Stages[0];
-            var input = Samples.Input(plan.Spec.Version.ToString());
+            var package = stage.Step == "update-etcd" ? Samples.PackageWithEtcdUpdate() : Samples.Package(plan.Spec.Version.ToString());
 
-            var needed = Commands(stage, new PlanInput(input.ClusterId, plan.Spec, input.Package));
+            var needed = Commands(stage, new PlanInput(Samples.ClusterId, plan.Spec, package));
 
-            Assert.Empty(Names(needed).Except(Names(stage.Hosts[0].Commands)));
+            // SaveBackup runs this command only if the plan has it.
+            var required = needed.Where(c => (stage.Step, c.Key) != ("save-backup", "joined"));
+            Assert.Empty(Names(required).Except(Names(stage.Hosts[0].Commands)));
         });
 
-    [Fact]
-    public void Runnable_StagesOf4534669_GetOnlyPlaceholders() => Assert.All(Stored(), plan =>
+    [Theory]
+    [MemberData(nameof(Releases))]
+    public void Runnable_StagesOfARelease_GetOnlyPlaceholders(string release) => Assert.All(Stored(release), plan =>
         {
             var commands = EarlierPlans.Catalog.Runnable(plan).Stages[0].Hosts[0].Commands;
 
@@ -42,6 +52,37 @@ public sealed class EarlierPlansTests
         Assert.EndsWith(EngineMessages.PlanTooNew(bench.Store.Plans[Samples.DeploymentId]).English, bench.Store.Reason);
     }
 
+    [Fact]
+    public void Stages_OfARelease_AreFrozen()
+    {
+        var stages =
+            from version in (string[])[Samples.OldVersion, Samples.NewVersion, Samples.DockerVersion]
+            from stage in Samples.Stages(version)
+            from host in stage.Hosts
+            let keys = Enum.GetValues<CommandKind>().Select(k => string.Join(' ', host.Commands.Where(c => c.Kind == k).Select(c => c.Key)))
+            let content = $"{string.Join(" | ", keys)} | {Arguments(stage, version)}"
+            group $"{stage.Step} | {version} | {host.Member.HostName} | {content}" by (stage.Step, host.Member.Role, content) into same
+            select same.First();
+        string[] lines =
+        [
+            $"{FormatLine}{Plan.CurrentFormat}",
+            "# step | version | host | reads | changes | background commands | uploads | arguments",
+            .. stages,
+        ];
+
+        Stages.Require(string.Join('\n', lines) + "\n", Lines);
+    }
+
+    // Unlike in real plans, some sample stages lack their arguments.
+    private static string Arguments(Stage stage, string version)
+    {
+        var step = AllSteps.Catalog.Find(stage.Step);
+        var defaults = step.GetType().GetInterface(typeof(IStep<>).Name)?.GetMethod(nameof(IStep<>.DefaultArguments));
+        return JsonSerializer.Serialize(stage.Arguments ?? defaults?.Invoke(step, [Samples.Input(version)]), JsonSerializerOptions.Web);
+    }
+
+    private static string[] Lines(string text) => text.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+
     private static IEnumerable<(string, CommandKind)> Names(IEnumerable<PlannedCommand> commands) => commands.Select(c => (c.Key, c.Kind));
 
     // What the step would plan today, with the stage's arguments.
@@ -53,7 +94,7 @@ public sealed class EarlierPlansTests
             return step.Commands(input, host);
         }
 
-        if (step is SendPackage)
+        if (step is SendPackage && stage.Hosts[0].Commands.Any(c => c.Key == "unpacked"))
         {
             // Earlier plans send the whole package, and have a download only if it has a URL.
             return [.. WholePackage.Commands(input, host, "https://files.example", withPrograms: true).Where(c => c.Key != "fetch")];
@@ -65,12 +106,19 @@ public sealed class EarlierPlansTests
     }
 
     // A plan for each line.
-    private static IEnumerable<Plan> Stored([CallerFilePath] string file = "")
+    private static IEnumerable<Plan> Stored(string release)
     {
-        foreach (var line in File.ReadLines(Path.Combine(Path.GetDirectoryName(file)!, "4534669.stages.txt")).Where(l => l[0] != '#'))
+        var lines = Lines(Stages.Read(release));
+        var format = int.Parse(lines[0][FormatLine.Length..], CultureInfo.InvariantCulture);
+        foreach (var line in lines.Where(l => l[0] != '#'))
         {
             var columns = line.Split('|', StringSplitOptions.TrimEntries);
-            var spec = Samples.Spec(columns[1]) with { EtcdQuotaGiB = columns[0].Contains("quota", StringComparison.Ordinal) ? 4 : null };
+            var spec = Samples.Spec(columns[1]) with
+            {
+                EtcdQuotaGiB = columns[0].Contains("quota", StringComparison.Ordinal) ? 4 : null,
+                DataDirectory = columns[0] == "data-directory" ? "/data" : null,
+                ImageProxy = columns[0] == "image-proxy" ? new("http://proxy.example:3128") : null,
+            };
             var commands = Enum.GetValues<CommandKind>()
                 .SelectMany(
                     kind => columns[3 + (int)kind].Split(' ', StringSplitOptions.RemoveEmptyEntries),
@@ -80,7 +128,7 @@ public sealed class EarlierPlansTests
             {
                 Arguments = JsonSerializer.Deserialize<JsonElement?>(columns[7]),
             };
-            yield return new Plan(line, [stage], spec) { Format = 0 };
+            yield return new Plan(line, [stage], spec) { Format = format };
         }
     }
 }
