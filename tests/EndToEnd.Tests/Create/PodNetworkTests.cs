@@ -65,7 +65,7 @@ public sealed class PodNetworkTests
             // The settings that the network's program received on that node, from its process. Others end while they are read.
             var settings = await scenario.Lab.RunAsync(
                 host.Name,
-                "for p in $(pgrep -f hostgw); do cat /proc/$p/cmdline /proc/$p/environ 2> /dev/null; done | tr '\\0' '\\n'"
+                "for p in $(pgrep -f hostgw); do cat /proc/$p/cmdline /proc/$p/environ 2> /dev/null || :; done | tr '\\0' '\\n'"
             );
             Assert.Contains(
                 network == "Calico" ? $"IP_AUTODETECTION_METHOD=can-reach={host.Address}\n" : $"--iface={host.Address}\n",

@@ -98,7 +98,7 @@ public sealed class RealSettingsTests
             "NoProxyGate"
         );
         var containers = withDocker ? "docker ps -aq" : "ctr -n k8s.io containers ls -q";
-        Assert.Empty((await scenario.Lab.RunAsync("h1", $"ls /etc/kubernetes/manifests; {containers}")).Trim());
+        Assert.Empty((await scenario.Lab.RunAsync("h1", $"ls /etc/kubernetes/manifests || :; {containers}")).Trim());
         await scenario.DoAsync(new ResetCluster(creation.ClusterId, []), Limit);
     }
 

@@ -14,7 +14,7 @@ public sealed class MissingToolTests
     // The host's conntrack becomes a package that needs another one. The owner's package needs that one too.
     private const string Prepare = """
         set -e
-        mkdir -p /srv/repository && cd /srv/repository
+        mkdir -p /srv/repository; cd /srv/repository
         install -D -t conntrack/usr/sbin /usr/sbin/conntrack
         for package in conntrack:library library:libc6 owners:library; do
           name=${package%:*}

@@ -61,7 +61,7 @@ internal static partial class CertificateFiles
             {
                 await scenario.Lab.RunAsync(
                     master,
-                    $"{Served("127.0.0.1", port)} > /tmp/served; "
+                    $"{Served("127.0.0.1", port)} > /tmp/served || :; "
                         + $"openssl x509 -noout -checkend {300 * 86400} < /tmp/served; "
                         + $"! openssl x509 -noout -checkend {367 * 86400} < /tmp/served"
                 );

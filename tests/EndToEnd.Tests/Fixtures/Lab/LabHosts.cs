@@ -52,9 +52,12 @@ internal sealed class LabHosts : IAsyncDisposable
         );
     }
 
-    /// <summary>Runs a shell script inside a host, without SSH.</summary>
+    /// <summary>
+    /// Runs a shell script inside a host, without SSH, and fails with its first failing command. The shell ignores a failure of
+    /// <c>! a</c>, and of <c>a</c> in <c>a &amp;&amp; b</c>, so such a check must come last.
+    /// </summary>
     public Task<string> RunAsync(string host, string script, string input = "") =>
-        Shell.RunAsync(_tool, ["exec", host, "sh", "-c", script], TimeSpan.FromMinutes(2), input);
+        Shell.RunAsync(_tool, ["exec", host, "sh", "-ec", script], TimeSpan.FromMinutes(2), input);
 
     /// <summary>Applies a manifest to the cluster of a master.</summary>
     public Task<string> ApplyAsync(string master, string manifest) =>

@@ -191,7 +191,7 @@ internal sealed class CanarySearch(Canaries canaries)
             $$"""
             umask 077
             cat > /dev/shm/canaries
-            grep -rlaF -D skip -f /dev/shm/canaries {{Everywhere}} 2>/dev/null | grep -vE '{{WhereTheyBelong}}'
+            grep -rlaF -D skip -f /dev/shm/canaries {{Everywhere}} 2>/dev/null | grep -vE '{{WhereTheyBelong}}' || [ $? = 1 ]
             journalctl --no-pager -o cat 2>/dev/null | grep -qaF -f /dev/shm/canaries && echo 'its journal'
             rm -f /dev/shm/canaries
             """,
