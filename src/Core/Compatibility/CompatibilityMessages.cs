@@ -11,4 +11,8 @@ internal static class CompatibilityMessages
     public static Message CommandSkipped(string key) => Texts.Get([key]);
 
     public static Message NeedsForwarding => Texts.Get();
+
+    public static Message FindVolumes => Texts.Get();
+
+    public static Message CleaningUnsafe(string path) => Texts.Get([path]);
 }

@@ -16,7 +16,12 @@ public static class EarlierPlans
     /// <summary>The steps for stored plans of every known format.</summary>
     public static StepCatalog Catalog { get; } =
         new(
-            [.. AllSteps.Catalog.Keys.Select(AllSteps.Catalog.Find), new JoinAndUseOwnApiServer(), new CheckEncryptionForUpgrade()],
+            [
+                .. AllSteps.Catalog.Keys.Select(AllSteps.Catalog.Find),
+                new JoinAndUseOwnApiServer(),
+                new CheckEncryptionForUpgrade(),
+                new GuardedCleanHost(),
+            ],
             Convert
         );
 
@@ -50,8 +55,17 @@ public static class EarlierPlans
         plan with
         {
             Format = Plan.CurrentFormat,
-            Stages = plan.Format > 0 ? plan.Stages : [.. plan.Stages.Select(stage => Convert(plan, stage))],
+            Stages = [.. plan.Stages.Select(s => plan.Format > 0 ? s : Convert(plan, s)).Select(s => plan.Format > 2 ? s : Guard(s))],
         };
+
+    private static Stage Guard(Stage stage) =>
+        stage.Step != "clean-host"
+            ? stage
+            : stage with
+            {
+                Step = GuardedCleanHost.StepKey,
+                Hosts = [.. stage.Hosts.Select(h => h with { Commands = [.. h.Commands, GuardedCleanHost.Check] })],
+            };
 
     private static Stage Convert(Plan plan, Stage stage)
     {

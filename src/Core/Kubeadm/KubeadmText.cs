@@ -47,16 +47,4 @@ public static class KubeadmText
     /// Undoes an incomplete init or join on this host. <c>kubeadm reset</c> would also delete the owner's files in the same folders.
     /// </summary>
     public static string Undo(ClusterSpec spec) => ShellScript.Text("undo-kubeadm", ("END_PODS", ContainerRuntimes.Of(spec).EndPods));
-
-    /// <summary>
-    /// Empties kubeadm's folders on a host that is cleaned. Skips kubeadm's cluster phases, because they would wait for an API that is
-    /// unavailable. The panel removes the member and the Node itself. Directories that can be mount points stay, and of etcd's only
-    /// kubeadm's files are removed.
-    /// </summary>
-    public static string Reset(ClusterSpec spec) =>
-        ShellScript.Text(
-            "reset-kubeadm",
-            ("SOCKET", ContainerRuntimes.Of(spec).Socket(spec.Version)),
-            ("PHASES", spec.Version.Release.HasClusterStatus ? "update-cluster-status,remove-etcd-member" : "remove-etcd-member")
-        );
 }

@@ -58,7 +58,7 @@ public sealed class PanelOnNodeTests : IDisposable
             _box.Folder.Write($"etc/clusterpanel/{name}", "");
         }
 
-        var deleted = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /etc/clusterpanel");
+        var deleted = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /etc/clusterpanel echo");
 
         Assert.Equal("/etc/clusterpanel/hosts\n/etc/clusterpanel/apilb.conf.new\n", _box.Globalize(deleted.Output));
     }

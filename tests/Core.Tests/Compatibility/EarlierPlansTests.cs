@@ -37,7 +37,7 @@ public sealed class EarlierPlansTests
         {
             var commands = EarlierPlans.Catalog.Runnable(plan).Stages[0].Hosts[0].Commands;
 
-            Assert.Equal(plan.Stages[0].Hosts[0].Commands, commands.Where(c => !Placeholder.Is(c)));
+            Assert.Equal(plan.Stages[0].Hosts[0].Commands, commands.Where(c => !Placeholder.Is(c) && c != GuardedCleanHost.Check));
         });
 
     [Fact]

@@ -17,7 +17,7 @@ public sealed partial class OldProgramsTests
         ip 46o
         iptables ACDSjmpw comment
         flock nsuwx
-        umount fl
+        umount cfil
         unshare imnu
         swapon a
         swapoff a

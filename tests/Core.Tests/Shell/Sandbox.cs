@@ -16,6 +16,7 @@ internal sealed partial class Sandbox : IDisposable
     {
         Directory.CreateDirectory(Folder["bin"]);
         Directory.CreateDirectory(Folder["etc"]);
+        Folder.Write("proc/mounts", "");
         Folder.Write("proc/swaps", "Filename\tType\tSize\tUsed\tPriority\n");
         Folder.Write("proc/sys/kernel/random/boot_id", File.ReadAllText("/proc/sys/kernel/random/boot_id"));
         File.CreateSymbolicLink(Folder["proc/uptime"], "/proc/uptime");

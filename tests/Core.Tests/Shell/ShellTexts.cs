@@ -60,6 +60,7 @@ internal static class ShellTexts
             ["leftovers-interfaces"] = Final(new InterfacesCheck(), Samples.Facts(1) with { Addresses = ["cni0 10.244.0.1/24"] }),
             ["leftovers-kubernetes"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Leftovers = ["/var/lib/etcd/member"] }),
             ["leftovers-of-a-panel"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Owner = "panel cluster" }),
+            ["leftovers-unsafe"] = Core.Compatibility.GuardedCleanHost.Check.Script,
             ["hosts-keeper"] = HostsFile.Keeper,
             ["load-balancer"] = ApiLoadBalancer.Script,
             ["load-balancer-rules"] = ShellScript.Text("apilb-rules"),

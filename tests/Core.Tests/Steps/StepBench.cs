@@ -89,10 +89,10 @@ internal sealed class StepBench
     }
 
     /// <summary>Turns it into a stage that an earlier version stored: without arguments, and with other commands.</summary>
-    public StepBench StoredEarlier(Func<PlannedCommand, PlannedCommand?>? change = null)
+    public StepBench StoredEarlier(Func<PlannedCommand, PlannedCommand?>? change = null, int format = 0)
     {
         _stage = _stage with { Arguments = null };
-        _format = 0;
+        _format = format;
         _work = _work with { Commands = [.. _work.Commands.Select(c => change is null ? c : change(c)).OfType<PlannedCommand>()] };
         return this;
     }

@@ -8,7 +8,6 @@ internal static class FixRefusal
     public const int OtherOwner = 80;
     public const int ControlPlaneRuns = 81;
     public const int NodeRuns = 82;
-    public const int StillMounted = 83;
     public const int StillLoops = 84;
 
     /// <summary>Why the script has refused, or null if it has not.</summary>
@@ -20,7 +19,7 @@ internal static class FixRefusal
             OtherOwner => FixMessages.OtherOwner(host),
             ControlPlaneRuns => FixMessages.ControlPlaneRuns(host, obstacle),
             NodeRuns => FixMessages.NodeRuns(host, obstacle),
-            StillMounted => FixMessages.StillMounted(host, obstacle),
+            StillMounted.ExitCode => FixMessages.StillMounted(host, StillMounted.PathIn([obstacle])),
             StillLoops => FixMessages.StillLoops(host, obstacle),
             _ => null,
         };

@@ -30,8 +30,7 @@ internal static class EarlierKubernetes
         var script = ShellScript.Text(
             "remove-kubernetes",
             ("CONTROL_PLANE_RUNS", FixRefusal.ControlPlaneRuns),
-            ("NODE_RUNS", FixRefusal.NodeRuns),
-            ("STILL_MOUNTED", FixRefusal.StillMounted)
+            ("NODE_RUNS", FixRefusal.NodeRuns)
         );
         var fix = new HostFix(script, "")
         {
@@ -53,10 +52,8 @@ internal static class EarlierKubernetes
         var runtime = ContainerRuntimes.Of(facts.Commands.Contains("dockerd") ? RuntimeKind.Docker : RuntimeKind.Containerd);
         return ShellScript.Text(
             "remove-panel-node",
-            ("TREES", string.Join(' ', HostSnapshot.Trees.Concat(HostSnapshot.LinkedTrees))),
             ("MARK", runtime.Mark()),
             ("STOP", runtime.Stop),
-            ("RUNTIME_TREES", string.Join(' ', runtime.Trees)),
             ("UNDO", HostRestore.UndoUnknownCluster(runtime))
         );
     }

@@ -22,7 +22,7 @@ if [ ! -e "$b/done" ]; then
   # Saves small files from the directories that kubeadm reset empties, such as kubelet's credentials for a registry. The panel's database
   # stores the record, so its size is limited, and the smallest files come first.
   for t in /etc/kubernetes /var/lib/kubelet /var/lib/cni; do
-    if [ -d "$t" ]; then find -H "$t" -xdev \( -type f -size -1025k -o -type l \) -printf '%s %p\n'; fi
+    if [ -d "$t" ]; then find -H "$t" -xdev -name "$(printf '*\n*')" -prune -o \( -type f -size -1025k -o -type l \) -printf '%s %p\n'; fi
   done | sort -n | awk '{ sum += $1; sub(/^[^ ]* /, "") } sum <= 2097152' > "$b/small"
   while IFS= read -r f; do keep "$f"; done < "$b/small"
   rm -f "$b/small"

@@ -38,7 +38,7 @@ internal sealed class CleanHost : IStep
             Reset.Plan(HostStepMessages.ResetKubernetes, HostRestore.Reset(input.Spec), minutes: 10),
             Undo.Plan(HostStepMessages.RemoveLeftovers, HostRestore.Undo(input.Spec), minutes: 10),
             ListDifferences.Plan(HostStepMessages.CompareWithOriginalState, HostRestore.Differences, minutes: 2),
-            Release.Plan(HostStepMessages.ReleaseHost, ShellScript.Text("release-host")),
+            Release.Plan(HostStepMessages.ReleaseHost, ShellScript.Text("delete-functions") + "\n" + ShellScript.Text("release-host")),
         ];
 
     public async Task RunAsync(StepContext context)
@@ -84,8 +84,16 @@ internal sealed class CleanHost : IStep
             await context.SayAsync(HostStepMessages.LeftoverFound(line));
         }
 
-        await context.RunInBackgroundAsync(Reset);
-        await context.RunInBackgroundAsync(Undo);
+        try
+        {
+            await context.RunInBackgroundAsync(Reset);
+            await context.RunInBackgroundAsync(Undo);
+        }
+        catch (CommandFailedException e) when (e.ExitCode == StillMounted.ExitCode)
+        {
+            throw context.Failure(e.Summary, HostStepMessages.VolumeInUse(StillMounted.PathIn(e.LastLines)), FailureKind.Configuration);
+        }
+
         await VerifyAsync(context);
 
         // Without the two records, another run skips the host, and does not undo later changes of its owner.

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
@@ -22,7 +21,6 @@ internal static class HostRestore
         var runtime = ContainerRuntimes.Of(spec);
         return ShellScript.Text(
             "reset-host",
-            ("RESET_KUBEADM", KubeadmText.Reset(spec)),
             ("MARK", runtime.Mark()),
             ("END_PODS", runtime.EndPods),
             ("STOP", ForInstalled(r => r.Stop)),
@@ -33,7 +31,8 @@ internal static class HostRestore
     }
 
     /// <summary>Undoes everything else. The order allows the script to run again after an interruption.</summary>
-    public static string Undo(ClusterSpec spec) => Undo(ContainerRuntimes.Of(spec), Functions(spec));
+    public static string Undo(ClusterSpec spec) =>
+        Undo(ContainerRuntimes.Of(spec), Functions(spec) + "\n" + ShellScript.Text("detach-function"));
 
     /// <summary>The same for a cluster without a spec, whose ranges the host knows.</summary>
     public static string UndoUnknownCluster(IContainerRuntime runtime)
@@ -73,7 +72,8 @@ internal static class HostRestore
     public static string Differences { get; } = ShellScript.Text("host-differences", ("TREES", string.Join(' ', HostSnapshot.Trees)));
 
     /// <summary>Shell functions that list the objects on a host and decide which ones belong to the cluster.</summary>
-    public static string Functions(ClusterSpec spec) => Functions(spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet);
+    public static string Functions(ClusterSpec spec) =>
+        ShellScript.Text("delete-functions") + "\n" + Functions(spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet);
 
     // After a change of the runtime, a host can have two that the panel has installed.
     private static string ForInstalled(Func<IContainerRuntime, string> script) =>

@@ -8,7 +8,7 @@ fi
 if [ -e /etc/systemd/system/clusterpanel-hosts.path ]; then
   systemctl disable -q --now clusterpanel-hosts.path clusterpanel-hosts.service || :
 fi
-our_mounts | sort -r | while read -r m; do umount -l "$m" || :; done
+for t in $trees; do new_in "$t" detach; done
 . unmount-data-function.sh
 if [ -e /etc/systemd/system/clusterpanel-data.service ]; then systemctl disable -q --now clusterpanel-data || :; fi
 unmount_data containerd docker kubelet etcd
@@ -39,9 +39,7 @@ our_firewalld_zones | while read -r zone; do
   grep -v '<service name="clusterpanel"/>' "$zone" > "$work/zone" || :
   cat "$work/zone" > "$zone"
 done
-for t in $trees; do
-  new_in "$t" | while read -r p; do rm -rf "$p" || :; done
-done
+for t in $trees; do new_in "$t" delete; done
 # Programs such as containerd restrict the access to their directories.
 while read -r mode owner t; do
   chmod "$mode" "$t" || :

@@ -1,3 +1,4 @@
+## Needs delete-functions.sh.
 before=/var/lib/clusterpanel/before
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -16,37 +17,24 @@ done
 was() { grep -qxF -- "$1" "$before/state" 2>/dev/null; }
 # True if the file was copied before its first change. Only the host has the copies of programs.
 was_there() { grep -qxF -- "$1" "$before/copied" 2>/dev/null; }
-# Lists what is new in a directory, or the directory itself if all of it is new. A mount point stays, but empty. Directories that
-# already existed next to etcd's data belong to another etcd, which still writes to them.
+existed() { grep -qsxF -- "$1" "$before/trees"; }
+each_new() {
+  if is_mount "$2" && existed "$2"; then return; fi
+  if ! existed "$2"; then "$1" "$2"
+  # Directories that already existed next to etcd's data belong to another etcd, which still writes to them.
+  elif [ "${2%/*}" != /var/lib/etcd ] && [ ! -L "$2" ]; then each_in "$2" each_new "$1"; fi
+}
+# "new_in FOLDER COMMAND" runs the command with what is new in a folder, or with the folder if all of it is new. A mount or link stays.
 new_in() {
   [ -e "$1" ] || return 0
   if [ "$1" = /etc/clusterpanel ] && [ -e "$1/settings.json" ]; then
     # A panel on this host has its settings and their secrets there, and may have been installed after the host joined.
     for own in hosts apilb.conf ca.crt accept-ipip; do
-      for name in "$1/$own" "$1/$own.new"; do
-        if [ -e "$name" ] && ! grep -qxF "$name" "$before/trees" 2>/dev/null; then echo "$name"; fi
-      done
+      for name in "$1/$own" "$1/$own.new"; do [ ! -e "$name" ] || each_new "$2" "$name"; done
     done
-  elif ! grep -qxF "$1" "$before/trees" 2>/dev/null && ! awk -v m="$1" '$2 == m { found = 1 } END { exit !found }' /proc/mounts; then
-    echo "$1"
-  else
-    { cat "$before/trees" 2>/dev/null; echo "$1"; } | sort -u > "$work/trees"
-    depth=9999
-    [ "${1##*/}" != etcd ] || depth=1
-    find -H "$1" -maxdepth "$depth" | sort | comm -23 - "$work/trees"
-  fi
-}
-# A directory can be a link to another disk.
-our_mounts() {
-  real=
-  for t in $trees; do
-    if [ -e "$t" ]; then real="$real $(readlink -f "$t")"; fi
-  done
-  awk '{ print $2 }' /proc/mounts | while read -r m; do
-    for t in $real; do
-      case $m in "$t"/*) grep -q "^mount $m " "$before/state" 2>/dev/null || echo "$m" ;; esac
-    done
-  done
+  elif existed "$1" || is_mount "$1"; then each_in "$1" each_new "$2"
+  # Nobody knows what the target of a newer link had before.
+  elif [ ! -L "$1" ]; then "$2" "$1"; fi
 }
 ## Interfaces that pod networks and kube-proxy create. Those of pods (veth…) disappear with the pods, and other containers can have the same
 ## names.

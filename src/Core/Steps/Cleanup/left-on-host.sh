@@ -12,7 +12,7 @@ left() {
   for p in kubelet kube-apiserver kube-controller-manager kube-scheduler kube-proxy; do
     if pgrep -x "$(echo "$p" | cut -c 1-15)" >/dev/null; then echo "process $p runs"; fi
   done
-  our_mounts | sed 's/^/mount /'
+  for t in $trees; do new_in "$t" mounts_at; done | sed 's/^/mount /'
   our_links | sed 's/^/interface /'
   our_routes | sed 's/^/route /'
   our_addresses | sed 's/^/address /'
@@ -30,7 +30,7 @@ left() {
   our_firewalld_zones | sed 's/$/ has the ports of the cluster/'
   our_services | wc -l | sed '/^0$/d; s/^/IPVS: services /'
   for t in $trees; do
-    new_in "$t" | head -n 5
+    new_in "$t" echo | head -n 5
   done
   if [ -e "$before/kept" ]; then
     while read -r f; do

@@ -1,5 +1,6 @@
 ## "owner_files" prints "deleted FILE" or "restored FILE" for the files in Kubernetes' folders that neither Kubernetes nor the panel has
 ## written. With $rejoins, it prints "carried FILE" for those that the host gets back after its cleaning.
+. delete-functions.sh
 . node-files-function.sh
 before=/var/lib/clusterpanel/before
 files() {
@@ -14,7 +15,8 @@ files() {
           pods | plugins | plugins_registry | device-plugins | pod-resources | image_manager | *_state) continue ;;
         esac ;;
     esac
-    find "$entry" -path '/etc/kubernetes/tmp/kubeadm-*' -type d -prune -o \( -type f -o -type l \) -print || :
+    [ "$(mounts_at "$entry")" ] || find "$entry" -name "$(printf '*\n*')" -prune -o \
+      -path '/etc/kubernetes/tmp/kubeadm-*' -type d -prune -o \( -type f -o -type l \) -print || :
   done
 }
 is_carried() {

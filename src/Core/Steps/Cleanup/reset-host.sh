@@ -1,6 +1,7 @@
-if command -v kubeadm >/dev/null 2>&1; then
-@RESET_KUBEADM@
-fi
+. delete-functions.sh
+. detach-function.sh
+. node-files-function.sh
+systemctl stop kubelet 2>/dev/null || :
 systemctl disable -q --now kubelet 2>/dev/null || :
 @END_PODS@
 @STOP@
@@ -10,3 +11,8 @@ if [ ! -e @MARK@ ] && [ -e /var/lib/clusterpanel/before/images ]; then
 @UNPIN@
 fi
 . kill-pods.sh
+## kubeadm reset does not run: some versions delete the content of a volume that they could not unmount.
+detach /var/lib/kubelet/
+each_in /var/lib/kubelet/pods delete
+delete /var/lib/etcd/member /var/lib/etcd/clusterpanel.db*
+for file in $(node_files); do delete "$file"; done

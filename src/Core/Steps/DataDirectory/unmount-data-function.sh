@@ -4,7 +4,7 @@ unmount_data() {
   for name in "$@"; do
     # shellcheck disable=SC3013 # dash has -ef
     if [ "/var/lib/$name" -ef "$data/clusterpanel/$name" ]; then umount -l "/var/lib/$name"; fi
-    rm -rf --one-file-system "${data:?}/clusterpanel/$name"
+    delete "${data:?}/clusterpanel/$name"
   done
   rmdir "$data/clusterpanel" 2> /dev/null || :
 }

@@ -171,4 +171,6 @@ internal static class HostStepMessages
     public static Message PutOwnerFilesBackTitle => Texts.Get();
 
     public static Message PutOwnerFilesBack(string folder) => Texts.Get([folder]);
+
+    public static Message VolumeInUse(string path) => Texts.Get([path]);
 }

@@ -14,14 +14,14 @@ end_docker_pods() {
   docker ps -q --filter label=io.kubernetes.docker.type=container | xargs -r docker stop > /dev/null || :
   # Only kubelet would call the CNI plugins. The old rule of a hostPort would come first, and lead to an address without a pod.
   if [ "$sandboxes" ]; then
-    grep -lsF "$sandboxes" /var/lib/cni/networks/*/* | xargs -r rm -f
+    for lease in /var/lib/cni/networks/*/*; do ! grep -qsF "$sandboxes" "$lease" || rm -f "$lease"; done
     rules=$(iptables-save -t nat 2> /dev/null | grep -F "$sandboxes" | sed -n 's/^-A/-D/p')
     [ -z "$rules" ] || printf '*nat\n%s\nCOMMIT\n' "$rules" | iptables-restore --noflush || :
   fi
 . end-docker-pods.sh
   kill_pods
   # containerd cannot open a log that is a link into the folder of a removed container.
-  find /var/log/pods/ -xtype l -delete || :
+  for log in /var/log/pods/*/*/*.log; do [ -e "$log" ] || rm -f "$log"; done
 }
 use_containerd() {
   flags="--container-runtime=remote --container-runtime-endpoint=unix:///run/containerd/containerd.sock"

@@ -1,2 +1,2 @@
 . staged-files-function.sh
-if [ "$(staged_files)" ]; then echo "@FOLDER@ has programs or images"; else echo right; fi
+if [ "$(staged_files echo)" ]; then echo "@FOLDER@ has programs or images"; else echo right; fi

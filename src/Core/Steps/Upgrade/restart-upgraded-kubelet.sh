@@ -24,7 +24,8 @@ if [ -e "$flags" ]; then
 fi
 systemctl daemon-reload
 systemctl restart kubelet
+. delete-functions.sh
 # Only the current package is needed. Each takes about a gigabyte.
 for old in /var/lib/clusterpanel/package/*; do
-  case $old in */@PACKAGE@*) ;; *) rm -rf "$old" ;; esac
+  case $old in */@PACKAGE@*) ;; *) delete "$old" ;; esac
 done

@@ -115,6 +115,38 @@ public sealed class CleanHostTests
         Assert.Contains("Skipped: the host was reinstalled, so nothing of the cluster is on it.", _bench.Store.LogTexts);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(2)]
+    public void RunAsync_EarlierPlanAndAMountedVolume_StopsBeforeAnyChange(int format)
+    {
+        var e = _bench.StoredEarlier(format: format).On("h4", "unsafe", "/var/lib/kubelet/plugins/pv").RunFails();
+
+        Assert.Contains("/var/lib/kubelet/plugins/pv. Start the same change again", e.Message, StringComparison.Ordinal);
+        Assert.Empty(_bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_EarlierPlanWithoutVolumes_Cleans()
+    {
+        _bench.StoredEarlier(format: 2).On("h4", "unsafe", "").On("h4", "owner", Ours).On("h4", "record", "there");
+
+        _bench.On("h4", "left", "clean\n").On("h4", "differences", "").Run();
+
+        Assert.Equal(["h4 reset", "h4 undo", "h4 forget"], _bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_VolumeIsBusy_NamesItAndTheWayOut()
+    {
+        _bench.On("h4", "owner", Ours).On("h4", "record", "there").On("h4", "left", "unit kubelet runs\n");
+
+        var e = _bench.On("h4", "reset", FakeSessions.Result(83, "", "still mounted: /var/lib/kubelet/pv 1\n")).RunFails();
+
+        Assert.Equal(Core.Steps.HostStepMessages.VolumeInUse("/var/lib/kubelet/pv 1"), e.Cause);
+        Assert.Equal(["h4 reset"], _bench.Changes);
+    }
+
     [Fact]
     public void RunAsync_NeverChanged_ChangesNothing()
     {

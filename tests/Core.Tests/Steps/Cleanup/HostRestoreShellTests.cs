@@ -102,7 +102,7 @@ public sealed class HostRestoreShellTests : IDisposable
         _box.LinkToAnotherDisk("var/lib/etcd", "own", "member");
         _box.Folder.Write("var/lib/clusterpanel/before/trees", $"{_box.Folder.Path}/var/lib/etcd\n{_box.Folder.Path}/var/lib/etcd/own\n");
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /var/lib/etcd");
+        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /var/lib/etcd echo");
 
         Assert.Equal($"{_box.Folder.Path}/var/lib/etcd/member\n", result.Output);
     }
@@ -120,7 +120,7 @@ public sealed class HostRestoreShellTests : IDisposable
     [Fact]
     public async Task NewIn_CniFolderIsALinkToThatOfTheDistribution_NamesOnlyWhatWasAdded()
     {
-        var look = $"{HostRestore.Functions(Samples.Spec())}\nfor t in $trees; do [ \"$t\" != /opt/cni/bin ] || new_in \"$t\"; done";
+        var look = $"{HostRestore.Functions(Samples.Spec())}\nfor t in $trees; do [ \"$t\" != /opt/cni/bin ] || new_in \"$t\" echo; done";
         _box.LinkToAnotherDisk("opt/cni/bin", "own");
         Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
         Directory.CreateDirectory(_box.Folder["ssd/bin/calico"]);
@@ -146,7 +146,7 @@ public sealed class HostRestoreShellTests : IDisposable
         string[] before = ["", "/default", "/default/member", "/default/member/wal", "/default/member/wal/0.wal"];
         _box.Folder.Write("var/lib/clusterpanel/before/trees", string.Concat(before.Select(b => $"{_box.Folder.Path}/var/lib/etcd{b}\n")));
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /var/lib/etcd");
+        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /var/lib/etcd echo");
 
         Assert.Equal($"{_box.Folder.Path}/var/lib/etcd/clusterpanel.db\n{_box.Folder.Path}/var/lib/etcd/member\n", result.Output);
     }
@@ -160,7 +160,7 @@ public sealed class HostRestoreShellTests : IDisposable
             $"tmpfs {_box.Folder.Path}/ssd/kubelet/pods/a tmpfs rw 0 0\ntmpfs {_box.Folder.Path}/ssd/other tmpfs rw 0 0\n"
         );
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nour_mounts");
+        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nmounts_at /var/lib/kubelet/");
 
         Assert.Equal($"{_box.Folder.Path}/ssd/kubelet/pods/a\n", result.Output);
     }

@@ -144,38 +144,6 @@ public sealed class KubeadmStepShellTests : IDisposable
     }
 
     [Theory]
-    [InlineData("v1.20.2", "--cri-socket /run/containerd/containerd.sock --skip-phases=update-cluster-status,remove-etcd-member")]
-    [InlineData("v1.31.0", "--cri-socket unix:///run/containerd/containerd.sock --skip-phases=remove-etcd-member")]
-    public async Task Reset_IncompleteMaster_LeavesNothingThatLooksLikeOne(string version, string arguments)
-    {
-        foreach (
-            var file in (string[])
-                [
-                    "etc/kubernetes/admin.conf",
-                    "etc/kubernetes/kubelet.conf",
-                    "etc/kubernetes/bootstrap-kubelet.conf",
-                    "etc/kubernetes/pki/ca.crt",
-                    "etc/kubernetes/manifests/etcd.yaml",
-                    "var/lib/etcd/member/wal/0",
-                    "var/lib/kubelet/config.yaml",
-                ]
-        )
-        {
-            _box.Folder.Write(file, "");
-        }
-
-        _box.Folder.Write("fails", "");
-        Assert.Equal("partial\n", (await _box.RunPlannedAsync("join-control-plane", "h2", "state")).Output);
-
-        var result = await _box.RunAsync("set -eu\n" + KubeadmText.Reset(Samples.Spec(version)));
-
-        Assert.Equal(0, result.ExitCode);
-        Assert.Contains($"kubeadm reset -f {arguments}", _box.Globalize(_box.Folder.Read("calls")));
-        Assert.Equal("absent\n", (await _box.RunPlannedAsync("join-control-plane", "h2", "state")).Output);
-        Assert.True(Directory.Exists(_box.Folder["var/lib/etcd"]));
-    }
-
-    [Theory]
     [InlineData("kubeadm-init", "h1")]
     [InlineData("join-control-plane", "h2")]
     [InlineData("join-worker", "h4")]

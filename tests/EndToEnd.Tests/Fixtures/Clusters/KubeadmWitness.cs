@@ -20,7 +20,7 @@ internal sealed record KubeadmWitness(int Started, int Succeeded, int Undone, bo
             program=${0##*/}
             case "$program $1 $2" in
               "kubeadm init --"*|"kubeadm join --"*) kind=begin; ending=end ;;
-              "kubeadm reset "*|"systemctl stop kubelet.service") kind=reset; ending=stop ;;
+              "systemctl stop kubelet.service") kind=reset; ending=stop ;;
               *) exec "/usr/bin/$program" "$@" ;;
             esac
             # The kernel lets go of the lock however a run ends, a power cut included.

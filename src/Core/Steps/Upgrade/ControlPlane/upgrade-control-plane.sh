@@ -25,8 +25,9 @@ if [ "$own" ]; then
     END { print any }')
   [ -z "$other" ] || etcd move-leader "$other" || echo "the leadership did not move; etcd elects a new leader when this one stops" >&2
 fi
+. delete-functions.sh
 # Each run of kubeadm keeps a copy of etcd's data, also if it fails. Several could fill the disk, and the panel has saved a snapshot.
-rm -rf /etc/kubernetes/tmp/kubeadm-backup-etcd*[0-9]
+delete /etc/kubernetes/tmp/kubeadm-backup-etcd*[0-9]
 # kubeadm also restarts an etcd that keeps its image, and kubelet can then wait for minutes for the API server that needs this etcd.
 image=$(@KUBEADM@ config images list --kubernetes-version @VERSION@ 2>/dev/null | grep '/etcd:') || image=
 set --

@@ -1,0 +1,37 @@
+# shellcheck shell=bash
+# What all cases use.
+run() { sh "/test/$1"; } # STEP.COMMAND of the sample plan, or a name in ShellTexts
+needs() { "$@" &> /dev/null || { echo "needs: $*" >&2; exit 99; }; }
+put() { for file; do mkdir -p "${file%/*}"; echo mine >> "$file"; done; }
+has() { for file; do grep -q mine "$file" || { echo "lost: $file" >&2; return 1; }; done; }
+gone() { for file; do [ ! -e "$file" ] && [ ! -L "$file" ] || { echo "still there: $file" >&2; return 1; }; done; }
+not() { if "$@"; then echo "succeeded: $*" >&2; return 1; fi; }
+program() { printf '#!/bin/sh\n%s\n' "$2" > "/usr/local/sbin/$1"; chmod +x "/usr/local/sbin/$1"; }
+bind_volume() { put /srv/pv/data; mkdir -p "$1"; mount --bind /srv/pv "$1"; }
+
+admin_conf() { # KEY
+  printf '%s\n' clusters: '- cluster:' '    certificate-authority-data: Q0E=' '  name: kubernetes' users: '- name: kubernetes-admin' \
+    '  user:' "    client-certificate-data: certificate-$1" "    client-key-data: key-$1" > /etc/kubernetes/admin.conf
+}
+files_of_master() {
+  put /etc/kubernetes/{kubelet.conf,pki/ca.{crt,key},manifests/etcd.yaml} /var/lib/etcd/member/snap/db /var/lib/kubelet/pods/1/etc-hosts
+  admin_conf 1
+}
+join() {
+  run claim-host.claim
+  files_of_master
+  put /var/lib/clusterpanel/kubeadm/joined
+}
+take_over() {
+  files_of_master
+  run record-node.record-node
+}
+clean() {
+  run clean-host.left > /dev/null
+  run clean-host.reset
+  run clean-host.undo
+  diff <(echo clean) <(run clean-host.left)
+  run clean-host.differences > /dev/null
+  run clean-host.forget
+  gone /etc/kubernetes/{admin.conf,pki/ca.key} /var/lib/etcd/member /var/lib/kubelet/pods/1
+}

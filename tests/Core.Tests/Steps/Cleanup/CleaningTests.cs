@@ -1,0 +1,52 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Tests.Shell;
+
+namespace ClusterPanel.Core.Tests.Steps;
+
+/// <summary>Runs the functions in the folder <c>Cases</c>, each on a master of its own that the planned commands clean.</summary>
+public sealed partial class CleaningTests
+{
+    private static readonly string Folder = PrivateMachine.Beside("Cases");
+    private static readonly Lazy<List<(string, string)>> Files = new(() => [.. Scripts()]);
+
+    public static TheoryData<string, string> Cases =>
+        [
+            .. from file in Directory.GetFiles(Folder)
+            from name in CaseName().Matches(File.ReadAllText(file))
+            select (Path.GetFileName(file), name.Value),
+        ];
+
+    public static MatrixTheoryData<string, int> Seeds => new(["dash", "bash"], Enumerable.Range(1, 6));
+
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public Task Case_OnAPrivateMachine_Passes(string file, string name) => RunAsync("dash", file, name);
+
+    [Theory]
+    [MemberData(nameof(Seeds))]
+    public Task Clean_RandomTreesWithOddNamesLinksAndMounts_ChangesNothingOutside(string shell, int seed) =>
+        RunAsync(shell, "random-trees.sh", $"clean_random_trees {seed}");
+
+    private static Task RunAsync(string shell, string file, string call) =>
+        PrivateMachine.RunAsync(shell, $". /test/node.sh\n. /test/{file}\n{call}", Files.Value);
+
+    private static IEnumerable<(string, string)> Scripts()
+    {
+        var input = Samples.Input();
+        var rebuild = RebuildNodePlan.Build(input, input.Spec.Members[0], null, null).Stages;
+        var commands =
+            from stage in Samples.Stages().Concat(rebuild)
+            from host in stage.Hosts.Where(h => h.Member.HostName == "h1")
+            from command in host.Commands
+            select ($"{stage.Step}.{command.Key}", command.Kind == CommandKind.Read ? command.Script : Samples.Fence.Guard(command.Script));
+        return commands
+            .Concat(ShellTexts.All.Where(t => !t.Key.Contains('/', StringComparison.Ordinal)).Select(t => (t.Key, t.Value)))
+            .Concat(Directory.GetFiles(Folder).Select(f => (Path.GetFileName(f), File.ReadAllText(f))))
+            .DistinctBy(f => f.Item1);
+    }
+
+    [GeneratedRegex(@"^[A-Z]\w+(?=\(\))", RegexOptions.Multiline)]
+    private static partial Regex CaseName();
+}
