@@ -102,4 +102,6 @@ internal static class AdoptionMessages
     public static Message DockerEnds(int minor) => Texts.Get([minor]);
 
     public static Message Removed(int minor, IEnumerable<string> names) => Texts.Get([minor, names]);
+
+    public static Message PanelDataInTheWay(IEnumerable<string> nodes) => Texts.Get([nodes]);
 }

@@ -22,6 +22,7 @@ internal static class AdoptionObstacles
         yield return (cluster.Where(n => n.IsMaster && n["etcd-data"] is null), AdoptionMessages.EtcdNotStacked);
         yield return (cluster.Where(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
         yield return (cluster.Where(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
+        yield return (cluster.Where(n => n["panel-data"] is not null), AdoptionMessages.PanelDataInTheWay);
         foreach (var lacking in cluster.All("lacks"))
         {
             yield return (cluster.Where(n => n.Values["lacks"].Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));

@@ -24,6 +24,8 @@ say cgroup-driver "$(kubelet_flag cgroup-driver)"
 say cgroup-driver "$(value cgroupDriver /var/lib/kubelet/config.yaml)"
 say domain "$(value clusterDomain /var/lib/kubelet/config.yaml)"
 [ ! -L pki ] || say linked /etc/kubernetes/pki
+. panel-data-function.sh
+! has_panel_data || say panel-data there
 [ ! -s /var/lib/clusterpanel/lease ] || say maker ClusterPanel
 [ ! -e manifests/kube-sealyun-lvscare.yaml ] || say maker 'Sealos 3'
 if [ -e manifests/kube-sealos-lvscare.yaml ] || [ -d /var/lib/sealos ]; then say maker 'Sealos 4/5'; fi

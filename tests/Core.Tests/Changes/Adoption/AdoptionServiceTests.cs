@@ -24,6 +24,15 @@ public sealed class AdoptionServiceTests : IDisposable
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
     [Fact]
+    public async Task Adopt_PanelHasItsDataInTheFolderOfNodes_IsRefused()
+    {
+        _nodes["h1"].Folder.Write("var/lib/clusterpanel/clusterpanel.db", "");
+
+        Assert.Equal("Adoption.PanelDataInTheWay", Assert.Single((await ReadAsync()).Obstacles).Code);
+        await Assert.ThrowsAsync<ConflictException>(() => _service.AdoptAsync("old", [Samples.HostId(1)], Stop));
+    }
+
+    [Fact]
     public async Task Adopt_WithoutApi_FindsTheWorkerInEtcdsFileAndTakesItsNameFromItsCertificate()
     {
         var cluster = await _service.AdoptAsync("old", [Samples.HostId(1)], Stop);
