@@ -290,6 +290,20 @@ public sealed class EditPlanningTests
         await _bench.PlanAsync(AddMaster with { Accepted = [(await ReadAsync()).All.Single(e => e.Actual is null).Id] });
     }
 
+    [Fact]
+    public async Task Rebuild_MasterHasEditsThatCannotBeKept_AsksForThoseOfAllAndNamesItsOwn()
+    {
+        _hosts.Flags["h1"] = _hosts.Flags["h2"] = _hosts.Flags["h3"] = "--v=1";
+        _hosts.Flags["h2"] += " --client-secret=hunter2";
+        var rebuild = new RebuildNode(Samples.ClusterId, Samples.HostId(2), new());
+
+        var risk = Assert.Single((await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(rebuild))).Risks);
+        var plan = await _bench.PlanAsync(rebuild with { Accepted = [risk.Name] });
+
+        Assert.Contains("--client-secret", plan.Warning!.English, StringComparison.Ordinal);
+        await _bench.PlanAsync(rebuild with { HostId = Samples.HostId(4) });
+    }
+
     private static ChangeSettings Set(string component) =>
         new(
             Samples.ClusterId,

@@ -8,11 +8,21 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Edits by hand in joins, repairs and recoveries. These write no configuration of an existing node.</summary>
 internal static class NodeEdits
 {
+    /// <summary>Keeps the edits in a change that rebuilds no node.</summary>
+    public static Task<EditHandling> KeepEditsAsync(
+        this PlannerServices services,
+        ClusterChange change,
+        ClusterSpec spec,
+        IReadOnlyList<ClusterMember> present,
+        CancellationToken cancellationToken
+    ) => services.KeepEditsAsync(change, spec, present, null, cancellationToken);
+
     /// <summary>Keeps the edits, so that new nodes get them.</summary>
     /// <param name="services">The planner's services.</param>
     /// <param name="change">The request.</param>
     /// <param name="spec">The cluster after the change.</param>
     /// <param name="present">The members to read. The spec's others join.</param>
+    /// <param name="rebuilt">One of them that is read, and then joins again. Null if there is none.</param>
     /// <exception cref="ConflictException">A new master would lack an edit that all others have.</exception>
     /// <exception cref="InvalidInputException">It lacks a path that an edit needs.</exception>
     public static async Task<EditHandling> KeepEditsAsync(
@@ -20,6 +30,7 @@ internal static class NodeEdits
         ClusterChange change,
         ClusterSpec spec,
         IReadOnlyList<ClusterMember> present,
+        ClusterMember? rebuilt,
         CancellationToken cancellationToken
     )
     {
@@ -37,7 +48,7 @@ internal static class NodeEdits
         // A join can have stopped before kubelet got its patches.
         var unpatched = cluster.Edits.Where(d => d is { Target: KubeadmPatches.Kubelet, Expected: not null } && EditPatch.MaySet(spec, d));
         var kept = await found.KeepAsync(InEffect(cluster).Except(unpatched), spec.Version, cancellationToken);
-        List<ClusterMember> masters = [.. spec.ControlPlane.Except(present)];
+        List<ClusterMember> masters = [.. spec.ControlPlane.Where(m => m == rebuilt || !present.Contains(m))];
         if (masters.Count > 0)
         {
             var missed = found.Refused.Where(d => KubeadmPatches.StaticPods.Contains(d.Target) && !d.IsImage && cluster.IsEverywhere(d));
@@ -46,7 +57,13 @@ internal static class NodeEdits
             await NewPaths.CheckAsync(new(spec, kept.Spec with { Members = masters }), services.Members, cancellationToken);
         }
 
-        return found.Complete(kept with { Spec = kept.Spec with { Members = spec.Members } }, []);
+        // Its own edits are named without a question, because they can be the damage that the rebuild heals.
+        var ofRebuilt = cluster.Nodes.Where(n => n.Node == rebuilt).SelectMany(n => n.Differences).Select(d => d.Id);
+        var lost = found
+            .Refused.IntersectBy(ofRebuilt, d => d.Id)
+            .Where(d => KubeadmPatches.StaticPods.Contains(d.Target) && !d.IsDeletedManifest);
+        var edits = found.Complete(kept with { Spec = kept.Spec with { Members = spec.Members } }, []);
+        return edits with { Notice = ChangesMessages.Together([edits.Notice, .. lost.Select(d => found.Loss(d).What)]) };
     }
 
     /// <summary>An edit of a ConfigMap that nodes have yet to get stays there. As a setting, it would make them look edited.</summary>

@@ -35,7 +35,7 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, [old], state);
         var isReady = state.Nodes.Any(n => n.Name == old.NodeName && n.Ready == true) && node.Address == old.Address;
-        var edits = await services.KeepEditsAsync(change, spec, spec.Members, cancellationToken);
+        var edits = await services.KeepEditsAsync(change, spec, spec.Members, old, cancellationToken);
         var members = edits.Spec.Members.Select(m => m.HostId == node.HostId ? node : m);
         var input = new PlanInput(cluster.Id, edits.Spec with { Members = [.. members], PackageId = package.Id }, package);
         var labels = Labels(old, await services.Running.ReadLabelsAsync(cluster, old, cancellationToken));
