@@ -52,6 +52,7 @@ public sealed class ClusterChangeService
             health,
             members,
             hosts,
+            store,
             edits,
             backups,
             backupStore,

@@ -16,6 +16,7 @@ internal sealed record PlannerServices(
     HostsHealthService Health,
     MemberReader Members,
     IHostStore Hosts,
+    IDeploymentStore Deployments,
     EditWatch Edits,
     BackupVault Backups,
     IBackupStore BackupStore,

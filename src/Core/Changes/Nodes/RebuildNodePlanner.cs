@@ -38,7 +38,8 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var edits = await services.KeepEditsAsync(change, spec, spec.Members, old, cancellationToken);
         var members = edits.Spec.Members.Select(m => m.HostId == node.HostId ? node : m);
         var input = new PlanInput(cluster.Id, edits.Spec with { Members = [.. members], PackageId = package.Id }, package);
-        var labels = Labels(old, await services.Running.ReadLabelsAsync(cluster, old, cancellationToken));
+        var lost = await services.Deployments.FindLostLabelsAsync(cluster.Id, old.HostId, cancellationToken);
+        var labels = Labels(old, [.. await services.Running.ReadLabelsAsync(cluster, old, cancellationToken), .. lost]);
         return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, edits) with
         {
             Warning = ChangesMessages.Together(

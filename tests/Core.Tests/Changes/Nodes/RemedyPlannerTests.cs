@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Tests.Steps;
@@ -8,6 +9,36 @@ namespace ClusterPanel.Core.Tests.Changes;
 public sealed class RemedyPlannerTests
 {
     private readonly ClusterChangeBench _bench = new();
+
+    [Theory]
+    [InlineData("delete-node", "gpu=true:NoSchedule rack=7")]
+    [InlineData("drain-node", null)]
+    [InlineData("delete-node node-labels", null)]
+    public async Task Rebuild_AfterAnAbandonedOne_HasTheLabelsThatEndedWithTheNode(string done, string? expected)
+    {
+        _bench.Api.Labels["h4"] = ["rack=7", "gpu=true:NoSchedule"];
+        var first = await _bench.StartAsync(Rebuild(4), (await _bench.PreviewAsync(Rebuild(4))).Hash);
+        foreach (var stage in done.Split(' '))
+        {
+            _bench.Store.Put(
+                new()
+                {
+                    DeploymentId = first.Id,
+                    Stage = stage,
+                    HostId = Samples.HostId(4),
+                    Number = 1,
+                    StartedAt = Samples.Now,
+                    Status = StepStatus.Succeeded,
+                }
+            );
+        }
+
+        _bench.Store.Set(first.Id, DeploymentStatus.Canceled);
+        _bench.Api.Labels.Clear();
+
+        Assert.Equal(expected, (await _bench.PlanAsync(Rebuild(4))).Joining().Single().Labels);
+        Assert.Null((await _bench.PlanAsync(Rebuild(5))).Joining().Single().Labels);
+    }
 
     [Fact]
     public async Task Rebuild_MasterWithDamagedEtcd_KeepsDataAndFilesBeforeItCleansTheHost()
