@@ -6,6 +6,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Changes;
 using ClusterPanel.Core.Tests.Kubeadm;
@@ -307,6 +308,23 @@ public sealed class RestoreTests
             PrepareRestoredData.FirstRevision(Samples.Now.AddMinutes(1)) - PrepareRestoredData.FirstRevision(Samples.Now)
         );
         Assert.InRange(PrepareRestoredData.FirstRevision(Samples.Now.AddYears(200)), 0, 1L << 53);
+    }
+
+    [Fact]
+    public async Task OntoOtherHosts_CertificateHasNamesThatTheSettingsLack_TheBuiltMasterGetsThem()
+    {
+        var files = SampleBackup.Files();
+        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("ca", Samples.Now, 1, Samples.Keys));
+        var old = authority.Issue(new("api", null, CertificateUsage.Server, ["h1", "old.example.org"]), Samples.Now, 1, Samples.Keys);
+        files[BackupArchive.NameOnMaster("/etc/kubernetes/pki/apiserver.crt")] = Encoding.UTF8.GetBytes(old.Certificate);
+        var backup = await _bench.Vault.SaveAsync(SampleBackup.Archive(files: files));
+
+        var plan = await _bench.PlanAsync(new RestoreCluster(Samples.ClusterId, backup.Id) { MasterHostIds = [Samples.HostId(6)] });
+
+        // kubeadm makes the certificate from the first, and before 1.31 the panel from the second.
+        Assert.Contains("old.example.org", Script(plan, "build-master", "build"), StringComparison.Ordinal);
+        var arguments = plan.Stages.Single(s => s.Key == "build-master").Arguments!.Value;
+        Assert.Equal("""["old.example.org"]""", arguments.GetProperty("serverNames").GetRawText());
     }
 
     private static string Node(string version = Samples.OldVersion, int age = Week, Guid? panel = null) =>

@@ -1,6 +1,8 @@
+using System.Security.Cryptography;
 using System.Text;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Backups;
 
@@ -35,6 +37,22 @@ internal sealed class MasterInBackup(IReadOnlyDictionary<string, byte[]> files)
             .Concat(SettingFiles.Paths(spec))
             .Where(p => IsPath(p) && !MasterFileRules.IsKubeadms(p) && Text(p) is null)
             .Distinct();
+
+    /// <summary>The API server's names that these settings give none of their masters. Only kubeadm's ConfigMap has them too.</summary>
+    public IReadOnlyList<string> OtherServerNames(ClusterSpec spec)
+    {
+        try
+        {
+            var names = CertificateProfile.Of(Text("/etc/kubernetes/pki/apiserver.crt") ?? "").Names;
+            var usual = spec.ControlPlane.SelectMany(m => MasterCertificates.Leaves(spec, m, [])[0].Profile.Names);
+            return [.. names.Except(usual).Where(MasterCertificates.IsSan)];
+        }
+        catch (CryptographicException)
+        {
+            // A restore needs only the CAs.
+            return [];
+        }
+    }
 
     /// <summary>True if a restore gives a new master this file or folder.</summary>
     public bool Brings(string path) => Folders.Contains(path) || OwnerFiles.Any(f => PodPaths.IsIn(f.Path, path));

@@ -78,7 +78,11 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             nodes,
             cancellationToken
         );
-        nodes = nodes with { Added = [.. input.Spec.Members.Except(present.Members)] };
+        nodes = nodes with
+        {
+            Added = [.. input.Spec.Members.Except(present.Members)],
+            ServerNames = archive.Master.OtherServerNames(input.Spec with { Members = then.Members }),
+        };
         await ThrowIfPathMissingAsync(input.Spec, nodes, builds ? archive.Master : null, cancellationToken);
         var files = archive.Master.OwnerFiles.Select(f => f.Path).Except(SettingFiles.Paths(input.Spec)).ToList();
         return RestorePlan.Build(input, present, backup, then, nodes) with

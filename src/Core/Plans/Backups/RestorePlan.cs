@@ -42,7 +42,7 @@ public static class RestorePlan
         {
             plan.Then().Renew(nodes.Cleaned, bare);
             plan.Run(new WriteFilesOfBackup(), source).On(bare.Masters());
-            plan.Run(new BuildMaster(), source).On(built);
+            plan.Run(new BuildMaster(), source with { ServerNames = nodes.ServerNames }).On(built);
             plan.Run(new PrepareRestoredData(), source).On(built);
         }
 

@@ -23,6 +23,9 @@ public sealed record RestoredNodes
     /// <summary>A master whose etcd has the quorum, for the backup that undoes the restore. Null if there is none.</summary>
     public ClusterMember? WithQuorum { get; init; }
 
+    /// <summary>The names that a built master's certificate gets besides those of the settings.</summary>
+    public IReadOnlyList<string> ServerNames { get; init; } = [];
+
     /// <summary>True if etcd's present data must outlast the cleaning of its hosts, which is due now or may follow.</summary>
     public bool KeepsDataApart => WithQuorum is null || Stopped.Intersect(Cleaned).Any();
 }

@@ -30,7 +30,7 @@ internal sealed class BuildMaster : IStep<RestoreSource>
                 RestoreStepMessages.BuildControlPlane,
                 ShellScript.Text(
                     "build-master",
-                    ("CONFIGURATION", InitConfiguration.Text(input.Spec, target, input.Package.Manifest)),
+                    ("CONFIGURATION", InitConfiguration.Text(WithNames(input.Spec, arguments), target, input.Package.Manifest)),
                     ("WRITE_PATCH", KubeadmPatches.Write(input.Spec, target)),
                     ("PATCH_ARGUMENT", KubeadmPatches.ArgumentOfNewMaster(input.Spec))
                 ),
@@ -40,11 +40,26 @@ internal sealed class BuildMaster : IStep<RestoreSource>
 
     public async Task RunAsync(StepContext context)
     {
-        var pki = SaveBackup.PkiOf(await SnapshotFile.ReadAsync(context, context.Arguments<RestoreSource>().BackupId));
+        var source = context.Arguments<RestoreSource>();
+        var pki = SaveBackup.PkiOf(await SnapshotFile.ReadAsync(context, source.BackupId));
         var (spec, now) = (context.Spec, context.Time.GetUtcNow());
-        var files = MasterFiles.ForJoining(spec, context.Target, pki, [], KubeletFiles.Extent.Kubeconfig, now, context.Keys);
+        var files = MasterFiles.ForJoining(
+            spec,
+            context.Target,
+            pki,
+            source.ServerNames,
+            KubeletFiles.Extent.Kubeconfig,
+            now,
+            context.Keys
+        );
         await context.ChangeAsync(MasterFiles.Write, input: files);
         await context.ForgetBackgroundAsync(Build);
         await context.RunInBackgroundAsync(Build);
     }
+
+    private static ClusterSpec WithNames(ClusterSpec spec, RestoreSource source) =>
+        spec with
+        {
+            ExtraSans = [.. spec.ExtraSans, .. source.ServerNames],
+        };
 }
