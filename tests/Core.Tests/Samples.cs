@@ -167,6 +167,7 @@ internal static class Samples
         };
         var optional = plan.For(new(ClusterId, odd, input.Package));
         optional.Run(new MountDataDirectory()).On(odd.Members[0]);
+        optional.Run(new CheckRoomForEtcd()).On(odd.Members[0]);
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
         return plan.Stages();
     }

@@ -21,7 +21,8 @@ public static class RebuildNodePlan
         var master = new[] { old }.Masters();
         var plan = new PlanBuilder(input);
         var leaving = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = others }, null));
-        leaving.Run(new SnapshotEtcd()).On(master);
+        plan.Run(new CheckRoomForEtcd()).On(master);
+        leaving.Then().Run(new SnapshotEtcd()).On(master);
         leaving.Then().Run(new DrainNode(), drain).On(old).When(drain is not null);
         leaving.Then().UnlistRemovedMasters().When(master.Count > 0);
         leaving.Then().Run(new RemoveEtcdMember()).On(master);

@@ -51,6 +51,7 @@ public static class AllSteps
             new KeepNodeName(),
             new RepairContainerd(),
             new AcceptPodPackets(),
+            new CheckRoomForEtcd(),
             new SetEtcdDataAside(),
             new AwaitRepair(),
             new RestartWithNewCertificates(),

@@ -204,7 +204,7 @@ public sealed class RestoreTests
         Assert.Empty(ComponentPaths.Unseen(plan.Spec, plan.Spec.Version));
         Assert.Equal("h6 h7", On(plan, "files-of-backup"));
         Assert.Contains($"from the backup: {Own}.", plan.Warning!.English, StringComparison.Ordinal);
-        Assert.Contains("=/var/lib/etcd-before-restore-", Script(plan, "stop-for-restore", "stop"), StringComparison.Ordinal);
+        Assert.Contains("=/var/lib/etcd-before-restore\n", Script(plan, "stop-for-restore", "stop"), StringComparison.Ordinal);
     }
 
     [Fact]

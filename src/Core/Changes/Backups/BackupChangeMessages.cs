@@ -47,7 +47,7 @@ internal static class BackupChangeMessages
 
     public static Message UndoneByBackup => Texts.Get();
 
-    public static Message UndoneByHand(Message masters) => Texts.Get([masters, Steps.StopForRestore.OnlyCopy]);
+    public static Message UndoneByHand(Message masters, string path) => Texts.Get([masters, path]);
 
     public static Message NotVerified => Texts.Get();
 
@@ -65,7 +65,7 @@ internal static class BackupChangeMessages
 
     public static Message RestoreOutdated => Texts.Get();
 
-    public static Message DataStays(Message masters) => Texts.Get([masters, Steps.StopForRestore.OnlyCopy]);
+    public static Message DataStays(Message masters, string path) => Texts.Get([masters, path]);
 
     public static Message FilesOfBackup(IEnumerable<string> paths) => Texts.Get([string.Join(", ", paths)]);
 

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -17,8 +18,12 @@ internal static class RestoreWarnings
     ) =>
         ChangesMessages.Together(
             BackupChangeMessages.LaterWritesLost(backup.TakenAt.ToUniversalTime()),
-            nodes.WithQuorum is not null ? BackupChangeMessages.UndoneByBackup : About(nodes.Stopped, BackupChangeMessages.UndoneByHand),
-            nodes is { WithQuorum: not null, KeepsDataApart: true } ? About(nodes.Stopped, BackupChangeMessages.DataStays) : null,
+            nodes.WithQuorum is not null
+                ? BackupChangeMessages.UndoneByBackup
+                : About(nodes.Stopped, masters => BackupChangeMessages.UndoneByHand(masters, KeptEtcdData.BeforeRestore(after))),
+            nodes is { WithQuorum: not null, KeepsDataApart: true }
+                ? About(nodes.Stopped, masters => BackupChangeMessages.DataStays(masters, KeptEtcdData.BeforeRestore(after)))
+                : null,
             backup.VerifiedAt is null ? BackupChangeMessages.NotVerified : null,
             after.Version == before.Version
                 ? null

@@ -31,13 +31,15 @@ public static class RestorePlan
         var plan = new PlanBuilder(input);
         plan.Run(new TakeOverNode()).On(nodes.Foreign);
         plan.Run(new ClaimHost()).On(nodes.Added).Named("claim-new-hosts");
+        var apart = KeptEtcdData.BeforeRestore(spec);
+        plan.Run(new CheckRoomForEtcd(), apart).On(nodes.Stopped).When(nodes.KeepsDataApart);
         if (nodes.WithQuorum is { } master)
         {
             plan.BackUp(new(BackupOrigin.BeforeRestore, present), master);
         }
 
         plan.Then().Run(new PrepareRestoredData(), source).On(kept);
-        plan.Then().Run(new StopForRestore(), nodes.KeepsDataApart ? StopForRestore.OnlyCopy : null).On(nodes.Stopped);
+        plan.Then().Run(new StopForRestore(), nodes.KeepsDataApart ? apart : null).On(nodes.Stopped);
         if (built.Count > 0)
         {
             plan.Then().Renew(nodes.Cleaned, bare);

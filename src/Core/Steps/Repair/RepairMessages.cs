@@ -26,7 +26,7 @@ internal static class RepairMessages
 
     public static Message SetEtcdDataAsideTitle => Texts.Get();
 
-    public static Message MoveEtcdData => Texts.Get();
+    public static Message MoveEtcdDataTo(string path) => Texts.Get([path]);
 
     public static Message AwaitRepairTitle => Texts.Get();
 
@@ -63,4 +63,10 @@ internal static class RepairMessages
     public static Message StillBroken => Texts.Get();
 
     public static Message AddressInvalid => Texts.Get();
+
+    public static Message CheckRoomForEtcdTitle => Texts.Get();
+
+    public static Message MeasureEtcdData(string path) => Texts.Get([path]);
+
+    public static Message NoRoomForEtcd(string path, long neededMiB, long freeMiB) => Texts.Get([path, neededMiB, freeMiB]);
 }

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -13,8 +12,11 @@ internal sealed class SetEtcdDataAside : IStep
 
     public Message Title => RepairMessages.SetEtcdDataAsideTitle;
 
-    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
-        [Move.Plan(RepairMessages.MoveEtcdData, ShellScript.Text("set-etcd-aside"), minutes: 10)];
+    public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
+    {
+        var kept = KeptEtcdData.BeforeRebuild(input.Spec);
+        return [Move.Plan(RepairMessages.MoveEtcdDataTo(kept), KeptEtcdData.Script("set-etcd-aside", input.Spec, kept), minutes: 10)];
+    }
 
     public Task RunAsync(StepContext context) => context.ChangeAsync(Move);
 }

@@ -7,9 +7,6 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Stops a master's control plane, also through reboots, and moves etcd's data to its argument, with the date appended.</summary>
 internal sealed class StopForRestore : IStep<string>
 {
-    /// <summary>For data of which there is no backup. Cleaning a host empties etcd's own folder.</summary>
-    public const string OnlyCopy = "/var/lib/etcd-before-restore";
-
     private static readonly CheckCommand IsStopped = new("stopped", expected: "");
     private static readonly BackgroundCommand Stop = new("stop");
 
@@ -26,7 +23,7 @@ internal sealed class StopForRestore : IStep<string>
             IsStopped.Plan(RestoreStepMessages.CheckStopped, ShellScript.Text("check-stopped")),
             Stop.Plan(
                 RestoreStepMessages.StopControlPlane(arguments),
-                ShellScript.Text("stop-for-restore", ("KEPT", arguments)),
+                KeptEtcdData.Script("stop-for-restore", input.Spec, arguments),
                 minutes: 20
             ),
         ];

@@ -2,6 +2,8 @@
 . stop-container-function.sh
 . within-function.sh
 . move-manifests-function.sh
+@KEEP_ETCD@
+require_room
 data=/var/lib/etcd
 move_manifests /etc/kubernetes/manifests "$aside"
 # Without its etcd, an API server would take a minute to end by itself. etcd locks its database while it runs.
@@ -17,10 +19,4 @@ within 120 stays_stopped || {
   echo "the control plane does not stop: look for a copy of a manifest in /etc/kubernetes/manifests" >&2
   exit 1
 }
-if [ -e "$data/member" ]; then
-  old=@KEPT@-$(date -u +%Y%m%d-%H%M%S)
-  mkdir -m 700 "$old"
-  mv "$data/member" "$old/member"
-  sync
-  echo "etcd's previous data is kept in $old."
-fi
+keep_etcd

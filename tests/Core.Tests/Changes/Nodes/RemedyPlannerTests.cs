@@ -49,6 +49,7 @@ public sealed class RemedyPlannerTests
 
         string[] order =
         [
+            "room-for-etcd",
             "remove-etcd-member",
             "set-etcd-aside",
             "set-owner-files-aside",

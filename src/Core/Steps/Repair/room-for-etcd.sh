@@ -1,0 +1,3 @@
+. environment.sh
+@KEEP_ETCD@
+lacking_room
