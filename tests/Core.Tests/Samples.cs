@@ -157,6 +157,7 @@ internal static class Samples
         Array.ForEach([.. ofAdopted, new StoreEndpoint(), new AwaitKubeProxy(), new CopyImages()], s =>
             plan.Run(s).On(input.Spec.Members[0])
         );
+        plan.Run(new SplitPackage()).On(input.Spec.Members[0]);
         var onContainerd = plan.For(Input());
         IStep[] ofRuntimeChange = [new AddContainerd(), new CopyDockerImages(), new SwitchToContainerd()];
         Array.ForEach(ofRuntimeChange, s => onContainerd.Run(s).On(input.Spec.Members[0]));

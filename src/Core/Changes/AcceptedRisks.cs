@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Changes;
@@ -24,5 +26,15 @@ internal static class AcceptedRisks
         }
 
         return names.Count == 0 ? null : [.. names.Distinct().Order(StringComparer.Ordinal)];
+    }
+
+    /// <exception cref="ConflictException">The user has not accepted all of these risks.</exception>
+    public static void Require(IEnumerable<Risk> risks, ClusterChange change)
+    {
+        if (risks.ExceptBy(change.Accepted, r => r.Name).ToList() is [_, ..] open)
+        {
+            var named = Message.Join(" ", open.Select(r => EditMessages.Named(r.What, r.Name)));
+            throw new ConflictException(RuntimeChangeMessages.RisksOpen(named)) { Risks = open };
+        }
     }
 }

@@ -37,6 +37,15 @@ internal static class CommonStages
     public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts, bool withPrograms = true) =>
         plan.Run(new SendPackage(withPrograms)).On(hosts).AtOnce(5);
 
+    /// <summary>
+    /// Before hosts are cleaned to join again, because the package can fail. <see cref="Prepare"/> later sends only what they still lack.
+    /// </summary>
+    public static void SendPackageAhead(this PlanBuilder plan, IEnumerable<ClusterMember> hosts, IReadOnlyList<ClusterMember> withRoom)
+    {
+        plan.Run(new SplitPackage()).On(hosts.Except(withRoom)).When(plan.Input.Package.HostAddress is null);
+        plan.SendPackageTo(hosts.Intersect(withRoom)).Suffixed("-before-cleaning");
+    }
+
     /// <summary>For nodes on which no later stage needs the package's programs or images.</summary>
     public static void FreeDisks(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new DeleteStagedFiles()).On(nodes).Optional();

@@ -13,6 +13,7 @@ internal sealed class PlanBuilder(PlanInput input)
     // Stages, and the waits between them.
     private List<(StageBuilder? Stage, bool MayPause)> _entries = [];
     private List<Message> _restarts = [];
+    private string _suffix = "";
 
     /// <summary>The cluster from which the stages are computed.</summary>
     public PlanInput Input => input;
@@ -22,6 +23,15 @@ internal sealed class PlanBuilder(PlanInput input)
 
     /// <summary>The same plan, for stages that are computed from another state of the cluster.</summary>
     public PlanBuilder For(PlanInput other) => new(other) { _entries = _entries, _restarts = _restarts };
+
+    /// <summary>The same plan, for stages that it can have again later, when something has been stopped or deleted.</summary>
+    public PlanBuilder Ahead() =>
+        new(input)
+        {
+            _entries = _entries,
+            _restarts = _restarts,
+            _suffix = "-ahead",
+        };
 
     /// <summary>What follows starts when all hosts have completed everything before.</summary>
     /// <param name="mayPause">True if nothing is incomplete here, so that the deployment can wait for its maintenance window.</param>
@@ -68,7 +78,7 @@ internal sealed class PlanBuilder(PlanInput input)
 
     private StageBuilder Add(StageBuilder stage)
     {
-        _entries.Add((stage, false));
+        _entries.Add((stage.Suffixed(_suffix), false));
         return stage;
     }
 }

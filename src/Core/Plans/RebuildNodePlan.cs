@@ -13,14 +13,25 @@ public static class RebuildNodePlan
     /// <param name="old">The node as it is.</param>
     /// <param name="labels">The labels and taints that it gets, or null.</param>
     /// <param name="drain">How it is drained. Null if its kubelet could not end the pods.</param>
+    /// <param name="hasRoom">True if the host can take the package before it is cleaned.</param>
     /// <param name="edits">What happens to edits by hand.</param>
-    public static Plan Build(PlanInput input, ClusterMember old, string? labels, DrainOptions? drain, EditHandling? edits = null)
+    public static Plan Build(
+        PlanInput input,
+        ClusterMember old,
+        string? labels,
+        DrainOptions? drain,
+        bool hasRoom,
+        EditHandling? edits = null
+    )
     {
         var others = input.Spec.Members.Where(m => m.HostId != old.HostId).ToList();
         var node = input.Spec.Members.Single(m => m.HostId == old.HostId) with { Labels = labels };
         var master = new[] { old }.Masters();
         var plan = new PlanBuilder(input);
         var leaving = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = others }, null));
+        plan.SendPackageAhead([old], hasRoom ? [old] : []);
+        // The check needs a runtime that works, and reads ConfigMaps that kept edits would still change.
+        plan.Ahead().CheckBeforeJoin(hasRoom && drain is not null && edits is not { Values.Count: > 0 } ? [old] : []);
         plan.Run(new CheckRoomForEtcd()).On(master);
         leaving.Then().Run(new SnapshotEtcd()).On(master);
         leaving.Then().Run(new DrainNode(), drain).On(old).When(drain is not null);

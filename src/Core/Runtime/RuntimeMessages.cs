@@ -39,6 +39,8 @@ internal static class RuntimeMessages
             "with selinux-enabled" => Texts.Variant("SelinuxEnabled"),
             "with enable_selinux" => Texts.Variant("EnableSelinux"),
             "with another bin_dir" => Texts.Variant("BinDir"),
+            "with invalid settings" => Texts.Variant("InvalidSettings"),
+            "without a unit" => Texts.Variant("WithoutUnit"),
             "without CRI" => Texts.Variant("WithoutCri"),
             "not restarted since its settings changed" => Texts.Variant("NotRestarted"),
             _ => reported,

@@ -16,6 +16,7 @@ public static class AllSteps
             new DisableSwap(),
             new OpenFirewall(),
             new ConfigureApiServerName(),
+            new SplitPackage(),
             new SendPackage(),
             new DeleteStagedFiles(),
             new InstallContainerRuntime(),

@@ -327,6 +327,33 @@ public sealed class RestoreTests
         Assert.Equal("""["old.example.org"]""", arguments.GetProperty("serverNames").GetRawText());
     }
 
+    [Fact]
+    public async Task Restore_NodesJoin_AreCheckedAndGetThePackageBeforeAnythingStops()
+    {
+        var restore = await RestoreOfAsync() with { MasterHostIds = [Samples.HostId(6)] };
+        var hosts = new RejoiningHosts(_bench) { Lines = "containerd without CRI" };
+        _nodes["h4"] = Node(age: 60);
+        Assert.Matches("^h4 could not join.*without CRI", (await RefusalAsync(restore)).Message);
+        hosts.Lines = "";
+
+        var plan = await _bench.PlanAsync(restore);
+
+        var early = plan.Stages.TakeWhile(s => s.Key != "save-backup").Select(s => $"{s.Step} {On(plan, s.Key)}").ToHashSet();
+        Assert.Superset(new HashSet<string> { "send-package h4", "container-runtime h6", "room-for-etcd h1 h2 h3" }, early);
+        Assert.Distinct(plan.Stages.Select(s => s.Key));
+    }
+
+    [Fact]
+    public async Task OntoOtherHosts_RoomForThePackageButNotForTheSnapshot_IsARisk()
+    {
+        var backup = await _bench.Vault.SaveAsync(SampleBackup.Archive(), new byte[1 << 20]);
+        _ = new RejoiningHosts(_bench) { FreeMiB = 952 };
+
+        var refusal = await RefusalAsync(new(Samples.ClusterId, backup.Id) { MasterHostIds = [Samples.HostId(6)] });
+
+        Assert.Contains("needs 954 MiB", Assert.Single(refusal.Risks).What.English, StringComparison.Ordinal);
+    }
+
     private static string Node(string version = Samples.OldVersion, int age = Week, Guid? panel = null) =>
         $"owner {panel ?? Samples.PanelId} {Samples.ClusterId}\nkubelet {version}\nage {age}\n";
 

@@ -29,7 +29,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             throw new InvalidInputException("backup", BackupChangeMessages.OtherCluster(backup.FileName, cluster.Name));
         }
 
-        var archive = await services.Backups.ReadArchiveAsync(backup.Id, null, cancellationToken);
+        var snapshot = 0L;
+        var archive = await services.Backups.ReadArchiveAsync(backup.Id, MeasureAsync, cancellationToken);
         var (present, then) = (cluster.Spec, archive.Manifest.SpecIn(await services.Hosts.ListAsync(cancellationToken)));
         var reading = services.Health.ReadAsync(cluster, null, cancellationToken);
         var before = services.Time.GetUtcNow();
@@ -84,14 +85,25 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             ServerNames = archive.Master.OtherServerNames(input.Spec with { Members = then.Members }),
         };
         await ThrowIfPathMissingAsync(input.Spec, nodes, builds ? archive.Master : null, cancellationToken);
+        var check = new RejoinCheck(services.Members, input) { Snapshot = builds ? snapshot : 0 };
+        var (withRoom, unread) = await check.RunAsync(input.Spec.Members.Intersect(nodes.Cleaned), change, cancellationToken);
+        await check.CheckSpaceAsync(nodes.Added.Take(1), change, cancellationToken);
+        nodes = nodes with { WithRoom = withRoom };
         var files = archive.Master.OwnerFiles.Select(f => f.Path).Except(SettingFiles.Paths(input.Spec)).ToList();
         return RestorePlan.Build(input, present, backup, then, nodes) with
         {
             Warning = ChangesMessages.Together(
                 RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
-                builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MostNamed)) : null
+                builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MostNamed)) : null,
+                unread
             ),
         };
+
+        Task MeasureAsync(Stream content, long length)
+        {
+            snapshot = length;
+            return content.CopyToAsync(Stream.Null, cancellationToken);
+        }
     }
 
     // A host that joins again keeps its files. Earlier backups lack those outside of kubeadm's folders, and none has a socket.

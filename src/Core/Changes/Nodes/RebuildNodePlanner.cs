@@ -2,10 +2,12 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
@@ -38,14 +40,17 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var edits = await services.KeepEditsAsync(change, spec, spec.Members, old, cancellationToken);
         var members = edits.Spec.Members.Select(m => m.HostId == node.HostId ? node : m);
         var input = new PlanInput(cluster.Id, edits.Spec with { Members = [.. members], PackageId = package.Id }, package);
+        var (withRoom, unread) = await new RejoinCheck(services.Members, input).RunAsync([node], change, cancellationToken);
+        await ThrowIfPathMissingAsync(input.Spec, node, cancellationToken);
         var lost = await services.Deployments.FindLostLabelsAsync(cluster.Id, old.HostId, cancellationToken);
         var labels = Labels(old, [.. await services.Running.ReadLabelsAsync(cluster, old, cancellationToken), .. lost]);
-        return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, edits) with
+        return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, withRoom.Count > 0, edits) with
         {
             Warning = ChangesMessages.Together(
                 node.Address == old.Address ? null : RepairMessages.NewAddress(old.NodeName, old.Address, node.Address),
                 isReady ? null : RepairMessages.NotDrained(old.NodeName),
                 await services.Joining.WarningAsync(cluster, input, cancellationToken),
+                unread,
                 edits.Notice
             ),
         };
@@ -58,6 +63,16 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var own = present.Select(NodeLabel.Parse).OfType<NodeLabel>().Where(l => !l.IsOfKubernetes && !l.IsOfMasters);
         var all = own.Concat(chosen).DistinctBy(l => l.Name).Select(l => l.ToString()).Order(StringComparer.Ordinal);
         return string.Join(' ', all) is { Length: > 0 } text ? text : null;
+    }
+
+    private async Task ThrowIfPathMissingAsync(ClusterSpec spec, ClusterMember node, CancellationToken stop)
+    {
+        var needed = new[] { node }.Masters().ToDictionary(m => m, m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).ToList());
+        if (await NewPaths.FindMissingAsync(needed, services.Members, stop) is [_, ..] missing)
+        {
+            var why = PreflightMessages.MountedPathsMissing([.. missing.Select(m => m.Path)]);
+            throw new ConflictException(RejoinMessages.CannotJoin(node.NodeName, why));
+        }
     }
 
     private async Task CheckQuorumAsync(ClusterSpec spec, ClusterMember old, CancellationToken cancellationToken)

@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
@@ -30,12 +29,7 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
         RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
         var nodes = await ReadNodesAsync(spec, cancellationToken);
         var (registries, lost) = DockerRisks.Merge(spec, nodes.SelectMany(n => n.Found.Registries));
-        if (DockerRisks.Of(spec, nodes, lost).ExceptBy(change.Accepted, r => r.Name).ToList() is [_, ..] open)
-        {
-            var named = Message.Join(" ", open.Select(r => EditMessages.Named(r.What, r.Name)));
-            throw new ConflictException(RuntimeChangeMessages.RisksOpen(named)) { Risks = open };
-        }
-
+        AcceptedRisks.Require(DockerRisks.Of(spec, nodes, lost), change);
         spec = spec with { PackageId = package.Id, Registries = registries.Count > 0 ? registries : spec.Registries };
         var wave = WorkerWaves.Plan(spec.Members, state.Nodes, 1, null);
         return ChangeRuntimePlan.Build(new(cluster.Id, spec, package), WorkerWaves.Order(spec.Workers, state.Nodes), wave, drain) with

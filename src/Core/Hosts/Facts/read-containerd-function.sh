@@ -7,6 +7,9 @@ read_containerd() {
   version=${version%% *}
   version=${version#v}
   if [ ! -S /run/containerd/containerd.sock ] || ! systemctl is-active -q containerd; then unfit=stopped; return; fi
+  read_containerd_settings
+}
+read_containerd_settings() {
   file=/etc/containerd/config.toml
   [ -e "$file" ] || file=/dev/null
   judged=$(containerd config dump 2>/dev/null | awk '

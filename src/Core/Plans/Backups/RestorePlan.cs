@@ -31,6 +31,15 @@ public static class RestorePlan
         var plan = new PlanBuilder(input);
         plan.Run(new TakeOverNode()).On(nodes.Foreign);
         plan.Run(new ClaimHost()).On(nodes.Added).Named("claim-new-hosts");
+        var fresh = nodes.Added.ExceptBy(nodes.Cleaned.Select(m => m.HostId), m => m.HostId).ToList();
+        var renewed = bare.Except(fresh).ToList();
+        // Before the backup, so that the time for this does not outdate it. Without such nodes, the plan has no package.
+        if (bare.Count > 0)
+        {
+            plan.Ahead().Prepare(fresh);
+            plan.SendPackageAhead(renewed, nodes.WithRoom);
+        }
+
         var apart = KeptEtcdData.BeforeRestore(spec);
         plan.Run(new CheckRoomForEtcd(), apart).On(nodes.Stopped).When(nodes.KeepsDataApart);
         if (nodes.WithQuorum is { } master)
@@ -42,7 +51,7 @@ public static class RestorePlan
         plan.Then().Run(new StopForRestore(), nodes.KeepsDataApart ? apart : null).On(nodes.Stopped);
         if (built.Count > 0)
         {
-            plan.Then().Renew(nodes.Cleaned, bare);
+            plan.Then().Renew(nodes.Cleaned, renewed);
             plan.Run(new WriteFilesOfBackup(), source).On(bare.Masters());
             plan.Run(new BuildMaster(), source with { ServerNames = nodes.ServerNames }).On(built);
             plan.Run(new PrepareRestoredData(), source).On(built);
@@ -74,7 +83,7 @@ public static class RestorePlan
         {
             plan.Then().Run(new UpdateApiServerNames(), then.ExtraSans).On(first).When(!spec.ExtraSans.SequenceEqual(then.ExtraSans));
             plan.Run(new UpdateEtcdQuotaConfiguration()).On(first).When(spec.EtcdQuotaGiB != then.EtcdQuotaGiB);
-            plan.Then().Renew(nodes.Cleaned, bare);
+            plan.Then().Renew(nodes.Cleaned, renewed);
         }
 
         plan.Then().JoinMasters(joining.Masters());
@@ -93,8 +102,8 @@ public static class RestorePlan
     // A node cannot go back to an older version, and its pod network would keep addresses that the restored data gives to another node.
     private static void Renew(this PlanBuilder plan, IReadOnlyList<ClusterMember> cleaned, List<ClusterMember> bare)
     {
-        // Without such nodes, the plan has no package.
-        if (bare.Count == 0)
+        // Without such nodes, the plan may have no package.
+        if (cleaned.Count == 0)
         {
             return;
         }

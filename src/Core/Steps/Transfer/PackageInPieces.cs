@@ -93,7 +93,7 @@ internal static class PackageInPieces
         return [.. result.Output.Split('\n')];
     }
 
-    private static async Task<IReadOnlyList<PackagePiece>> SplitAsync(StepContext context, PieceCompression compression)
+    public static async Task<IReadOnlyList<PackagePiece>> SplitAsync(StepContext context, PieceCompression compression)
     {
         try
         {

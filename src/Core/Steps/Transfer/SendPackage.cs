@@ -11,7 +11,8 @@ internal sealed class SendPackage(bool withPrograms = true) : IStep<string>
 
     public Message Title => HostStepMessages.SendPackageTitle;
 
-    public StepPhase? PhaseIn(DeploymentKind kind) => kind == DeploymentKind.Restore ? StepPhase.Prepare : StepPhase.Install;
+    public StepPhase? PhaseIn(DeploymentKind kind) =>
+        kind is DeploymentKind.Restore or DeploymentKind.RebuildNode ? StepPhase.Prepare : StepPhase.Install;
 
     public StepImpact Impact => StepImpact.Prepares;
 

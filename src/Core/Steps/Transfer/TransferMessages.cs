@@ -24,4 +24,8 @@ internal static class TransferMessages
     public static Message CheckStagedFiles => Texts.Get();
 
     public static Message DeleteStagedFiles => Texts.Get();
+
+    public static Message SplitPackageTitle => Texts.Get();
+
+    public static Message FindZstd => Texts.Get();
 }

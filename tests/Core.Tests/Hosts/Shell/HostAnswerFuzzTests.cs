@@ -61,6 +61,12 @@ public sealed class HostAnswerFuzzTests
         });
 
     [Fact]
+    public void RejoiningHost_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["ours containerd\ncontainerd without CRI\ndata unused\n"], answer =>
+            HostAnswer.Read("h1", "it", answer, Core.Changes.RejoiningHost.Parse)
+        );
+
+    [Fact]
     public void NodeSince_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["owner a b\nkubelet v1.34.3\nage 86400\n"], answer =>
             HostAnswer.Read("h1", "it", answer, Core.Changes.NodeSince.Parse)

@@ -1,0 +1,2 @@
+. environment.sh
+if command -v zstd > /dev/null; then echo zstd; fi
