@@ -6,6 +6,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Changes;
@@ -354,6 +355,27 @@ public sealed class RestoreTests
         Assert.Contains("needs 954 MiB", Assert.Single(refusal.Risks).What.English, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task AfterTheChangeToContainerd_UpgradeStoppedMidway_NodesJoinWithTheContainerdThatTheyHave()
+    {
+        var plan = await _bench.PlanAsync(await AfterRuntimeChangeAsync(""));
+
+        Assert.Equal((RuntimeKind.Containerd, "h1"), (plan.Spec.Runtime, plan.Joining().Single().HostName));
+    }
+
+    [Theory]
+    [InlineData("", true, "h4 h5 h6")]
+    [InlineData("ours containerd\ncontainerd without CRI", false, "h1 h2 h3 h4 h5")]
+    public async Task AfterTheChangeToContainerd_AHostLacksIt_OffersToReturnToDocker(string lines, bool ontoOthers, string joining)
+    {
+        var restore = await AfterRuntimeChangeAsync(lines) with { MasterHostIds = ontoOthers ? [Samples.HostId(6)] : [] };
+
+        var risk = Assert.Single((await RefusalAsync(restore)).Risks);
+        var plan = await _bench.PlanAsync(restore with { Accepted = [risk.Name] });
+
+        Assert.Equal((RuntimeKind.Docker, joining), (plan.Spec.Runtime, string.Join(' ', plan.Joining().Select(m => m.HostName).Order())));
+    }
+
     private static string Node(string version = Samples.OldVersion, int age = Week, Guid? panel = null) =>
         $"owner {panel ?? Samples.PanelId} {Samples.ClusterId}\nkubelet {version}\nage {age}\n";
 
@@ -378,6 +400,15 @@ public sealed class RestoreTests
         var archive = SampleBackup.Archive(files: files);
         var backup = await _bench.Vault.SaveAsync(archive with { Manifest = archive.Manifest with { EncryptionFile = Own } });
         return new(Samples.ClusterId, backup.Id);
+    }
+
+    private Task<RestoreCluster> AfterRuntimeChangeAsync(string lines)
+    {
+        var files = Samples.Package(Samples.DockerVersion).Manifest.Files;
+        _bench.Packages.Packages[0] = Samples.OtherPackage(Samples.OldVersion, m => m with { Files = files });
+        _nodes["h1"] = Node("v1.21.0");
+        _ = new RejoiningHosts(_bench) { Lines = lines };
+        return RestoreOfAsync();
     }
 
     private void SwitchOff(params string[] names) =>

@@ -74,4 +74,6 @@ internal static class BackupChangeMessages
     public static Message OlderKeyMissing(string master, string key) => Texts.Get([master, key]);
 
     public static Message AcceptMissingKey(string name) => Texts.Get([name]);
+
+    public static Message RuntimeOfPackage(string present, string packaged) => Texts.Get([present, packaged]);
 }

@@ -15,11 +15,17 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     /// <summary>The risk that users accept to take nodes over from another panel.</summary>
     public const string TakeOver = "take-over";
 
+    /// <summary>The risk that users accept to let all nodes join again with the package's runtime.</summary>
+    public const string PackagedRuntime = "runtime-of-package";
+
     private const int MostNamed = 50;
 
     public override Message? Confirms => BackupChangeMessages.Restoring;
 
-    protected override async Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken)
+    protected override Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken) =>
+        PlanAsync(cluster, change, keepsNodes: true, cancellationToken);
+
+    private async Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, bool keepsNodes, CancellationToken cancellationToken)
     {
         cluster.ThrowUnlessReady();
         var backup = await services.Backups.FindAsync(change.BackupId, cancellationToken)
@@ -36,7 +42,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var before = services.Time.GetUtcNow();
         var found = await ReadNodesAsync(present, cancellationToken);
         var health = await reading;
-        var nodes = Sort(cluster, change, found, n => IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
+        var nodes = Sort(cluster, change, found, n => keepsNodes && IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
         {
             WithQuorum = health is { HasQuorum: true, ForeignEtcd: null }
                 ? BackUpClusterPlanner.WithQuorum(present, [.. health.Etcd.Select(e => e.Member)])
@@ -60,7 +66,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         // Workers that do not respond can neither be cleaned nor join again.
         var lost = present
             .Members.Where(m =>
-                !found.ContainsKey(m) && (m.Role == NodeRole.ControlPlane || !IsIn(then, m) || then.Version != present.Version)
+                !found.ContainsKey(m)
+                && (m.Role == NodeRole.ControlPlane || !IsIn(then, m) || then.Version != present.Version || !keepsNodes)
             )
             .ToList();
         var leaving = change.MasterHostIds.Count > 0 ? present.ControlPlane.Union(lost).ToList() : lost;
@@ -73,12 +80,14 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         }
 
         var remaining = LeavingMembers.Without(present, leaving, [.. lost.Select(m => m.HostId)]);
-        var input = await InputAsync(
-            change,
-            await SettingsAsync(change, remaining, archive, then, nodes, cancellationToken),
-            nodes,
-            cancellationToken
-        );
+        var spec = await SettingsAsync(change, remaining, archive, then, nodes, cancellationToken);
+        var input = await InputAsync(change, spec, nodes, cancellationToken);
+        if (input.Spec.Runtime != spec.Runtime && nodes.Kept.Count > 0)
+        {
+            AcceptedRisks.Require([new(PackagedRuntime, RestoreWarnings.OfRuntime(spec, input.Spec))], change);
+            return await PlanAsync(cluster, change, keepsNodes: false, cancellationToken);
+        }
+
         nodes = nodes with
         {
             Added = [.. input.Spec.Members.Except(present.Members)],
@@ -95,6 +104,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             Warning = ChangesMessages.Together(
                 RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
                 builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MostNamed)) : null,
+                input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.OfRuntime(spec, input.Spec),
                 unread
             ),
         };
@@ -227,7 +237,15 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     {
         // After a change of the runtime, the package of the backup's version can have the other one.
         var package = await services.Joining.PackageAsync(spec, cancellationToken);
-        spec = nodes.Kept.Count == 0 && package is not null ? spec with { Runtime = package.Manifest.Runtime } : spec;
+        if (
+            package?.Manifest.Runtime is { } packaged
+            && packaged != spec.Runtime
+            && (change.MasterHostIds.Count > 0 || !await KeepRuntimeAsync(spec, nodes.Cleaned, cancellationToken))
+        )
+        {
+            spec = spec with { Runtime = packaged };
+        }
+
         if (change.MasterHostIds.Count > 0)
         {
             return await services.Joining.ExtendAsync(
@@ -256,10 +274,14 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
         }
 
-        var runtime = package.Manifest.Runtime;
-        return
-            (package.Obstacle ?? (runtime == spec.Runtime ? null : ChangesMessages.RuntimeDiffers(runtime, spec.Runtime))) is { } obstacle
+        return package.Obstacle is { } obstacle
             ? throw new InvalidInputException("package", obstacle)
             : new(change.ClusterId, spec with { PackageId = package.Id }, package);
+    }
+
+    private async Task<bool> KeepRuntimeAsync(ClusterSpec spec, IReadOnlyList<ClusterMember> nodes, CancellationToken stop)
+    {
+        var read = await services.Members.ReadAllAsync(nodes, (node, session) => RejoiningHost.ReadAsync(spec, node, session, stop), stop);
+        return read.All(r => r.Answer?.KeepsRuntime(spec) ?? throw new ConflictException(r.Error!.Reason));
     }
 }

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
@@ -34,6 +35,9 @@ internal static class RestoreWarnings
             About(after.Members.Except([.. nodes.Kept, .. nodes.Cleaned, .. nodes.Added]), BackupChangeMessages.WorkersUnreached),
             unconfirmed
         );
+
+    public static Message OfRuntime(ClusterSpec before, ClusterSpec after) =>
+        BackupChangeMessages.RuntimeOfPackage(ContainerRuntimes.Of(before).Name, ContainerRuntimes.Of(after).Name);
 
     private static Message? About(IEnumerable<ClusterMember> nodes, Func<Message, Message> sentence) =>
         nodes.ToList() is [_, ..] some ? sentence(PlanMessages.Names(some)) : null;

@@ -49,6 +49,7 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
         var architecture = own?.Manifest.Architecture ?? spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
         return matching.Find(p => p.Obstacle is null && p.Manifest.Architecture == architecture && p.Manifest.Runtime == spec.Runtime)
             ?? own
+            ?? matching.Find(p => p.Obstacle is null && p.Manifest.Architecture == architecture)
             ?? matching.FirstOrDefault();
     }
 

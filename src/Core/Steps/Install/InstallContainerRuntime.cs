@@ -65,6 +65,13 @@ internal sealed class InstallContainerRuntime : IStep
             return;
         }
 
+        // After a change of the runtime, a restore relies on the one that the host has.
+        if (state.Is == RuntimeState.NeedsInstallation && context.Input.Package.Manifest.Runtime != context.Spec.Runtime)
+        {
+            var why = HostStepMessages.RuntimeDoesNotFit(runtime, context.Spec, state.Text);
+            throw context.Failure(HostStepMessages.RuntimeUnusable(runtime), why, FailureKind.Configuration);
+        }
+
         await context.ChangeAsync(state.Is == RuntimeState.NeedsRestart ? Restart : Install);
         await context.UntilAsync(new Wait(runtime.Name, TimeSpan.FromSeconds(60), HostStepMessages.RuntimeStartsSlowly), async () =>
             await context.ReadAsync(State) is (not RuntimeState.Right, var why) ? why : null
