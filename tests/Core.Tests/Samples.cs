@@ -158,6 +158,7 @@ internal static class Samples
             plan.Run(s).On(input.Spec.Members[0])
         );
         plan.Run(new SplitPackage()).On(input.Spec.Members[0]);
+        plan.Run(new CopyImagesOfNodes()).On(input.Spec.Members[0]);
         var onContainerd = plan.For(Input());
         IStep[] ofRuntimeChange = [new AddContainerd(), new CopyDockerImages(), new SwitchToContainerd()];
         Array.ForEach(ofRuntimeChange, s => onContainerd.Run(s).On(input.Spec.Members[0]));

@@ -110,6 +110,7 @@ public static class AllSteps
             new StoreEndpoint(),
             new AwaitKubeProxy(),
             new CopyImages(),
+            new CopyImagesOfNodes(),
             new AddContainerd(),
             new CopyDockerImages(),
             new SwitchToContainerd(),

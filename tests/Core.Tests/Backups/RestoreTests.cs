@@ -376,6 +376,34 @@ public sealed class RestoreTests
         Assert.Equal((RuntimeKind.Docker, joining), (plan.Spec.Runtime, string.Join(' ', plan.Joining().Select(m => m.HostName).Order())));
     }
 
+    [Fact]
+    public async Task OntoOtherHosts_TakenOver_CopiesImagesOrSaysThatNoNodeHasThem()
+    {
+        _bench.Cluster.Spec = Samples.Spec() with { CniManifest = ClusterSpec.OwnNetwork, TakenOver = new("kubeadm", "old:6443", null) };
+        var restore = await RestoreOfAsync(_bench.Cluster.Spec) with { MasterHostIds = [Samples.HostId(6)] };
+
+        var plan = await _bench.PlanAsync(restore);
+
+        string[] order = ["images-of-nodes-ahead", "stop-for-restore", "images-of-nodes", "verify-masters"];
+        Assert.Equal(order, plan.Stages.Select(s => s.Key).Where(order.Contains));
+        Assert.DoesNotContain(plan.Stages.Single(s => s.Key == "verify-masters").Hosts[0].Commands, c => c.Key == "own-network");
+        SwitchOff("h1", "h2", "h3", "h4", "h5");
+        Assert.Contains("images of your pod network", (await _bench.PlanAsync(restore)).Warning!.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void CopyImages_OnlyAWorkerHasThem_SkipsTheOtherNodes()
+    {
+        const string Image = "example.org/network:1";
+        var bench = new StepBench("images-of-nodes", "h1").On("h1", "needed", $"image {Image}").On("h1", "list", "", "", "", "", "", Image);
+        bench.On("h2", "list", FakeSessions.Result(1, "", "no runtime")).On("h3", "list", "");
+        bench.On("h4", "list", Image).On("h4", "size", "3").On("h4", "part", "tar");
+
+        bench.Run();
+
+        Assert.Equal(["h4 export", "h1 write-part", "h4 remove", "h1 forget import", "h1 import"], bench.Changes);
+    }
+
     private static string Node(string version = Samples.OldVersion, int age = Week, Guid? panel = null) =>
         $"owner {panel ?? Samples.PanelId} {Samples.ClusterId}\nkubelet {version}\nage {age}\n";
 

@@ -76,4 +76,6 @@ internal static class BackupChangeMessages
     public static Message AcceptMissingKey(string name) => Texts.Get([name]);
 
     public static Message RuntimeOfPackage(string present, string packaged) => Texts.Get([present, packaged]);
+
+    public static Message NoImagesLeft(Message masters) => Texts.Get([masters]);
 }

@@ -33,6 +33,9 @@ internal static class RestoreWarnings
             About(nodes.Cleaned.Except(after.Members), BackupChangeMessages.MastersLeave),
             About(lost, BackupChangeMessages.HostsLeaveUncleaned),
             About(after.Members.Except([.. nodes.Kept, .. nodes.Cleaned, .. nodes.Added]), BackupChangeMessages.WorkersUnreached),
+            after.HasOwnNetwork && nodes is { WithQuorum: null, Kept: [] } && !nodes.Cleaned.Intersect(after.Members).Any()
+                ? About(nodes.Added, BackupChangeMessages.NoImagesLeft)
+                : null,
             unconfirmed
         );
 

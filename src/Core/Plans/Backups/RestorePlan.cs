@@ -12,6 +12,9 @@ namespace ClusterPanel.Core.Plans;
 /// </summary>
 public static class RestorePlan
 {
+    // Every node runs the pod network, so more would have no other images.
+    private const int MostSources = 5;
+
     /// <summary>Computes the plan.</summary>
     /// <param name="input">The cluster after the restore. Kept masters come first.</param>
     /// <param name="present">The cluster before it.</param>
@@ -44,6 +47,8 @@ public static class RestorePlan
         plan.Run(new CheckRoomForEtcd(), apart).On(nodes.Stopped).When(nodes.KeepsDataApart);
         if (nodes.WithQuorum is { } master)
         {
+            // While the old masters still have them.
+            plan.Then().Ahead().CopyImages([master], fresh);
             plan.BackUp(new(BackupOrigin.BeforeRestore, present), master);
         }
 
@@ -86,6 +91,7 @@ public static class RestorePlan
             plan.Then().Renew(nodes.Cleaned, renewed);
         }
 
+        plan.Then().CopyImages([first, .. nodes.Kept.Union(renewed).Except([first]).Take(MostSources)], bare);
         plan.Then().JoinMasters(joining.Masters());
         plan.Then().Run(new RegisterNode()).On(built);
 
@@ -98,6 +104,10 @@ public static class RestorePlan
         plan.FreeDisks(bare);
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
+
+    // One by one, because a source has one file for its export. Without them, a node can still pull them from their registry.
+    private static void CopyImages(this PlanBuilder plan, IReadOnlyList<ClusterMember> sources, List<ClusterMember> hosts) =>
+        plan.Run(new CopyImagesOfNodes(), sources).On(hosts).OneByOne().Optional();
 
     // A node cannot go back to an older version, and its pod network would keep addresses that the restored data gives to another node.
     private static void Renew(this PlanBuilder plan, IReadOnlyList<ClusterMember> cleaned, List<ClusterMember> bare)

@@ -60,4 +60,10 @@ internal static class RestoreStepMessages
     public static Message BindKubeconfigs => Texts.Get();
 
     public static Message ValidKubeconfigs => Texts.Get();
+
+    public static Message CopyImagesOfNodesTitle => Texts.Get();
+
+    public static Message HasAllImages => Texts.Get();
+
+    public static Message ImagesNotCopied(IEnumerable<string> images) => Texts.Get([images]);
 }

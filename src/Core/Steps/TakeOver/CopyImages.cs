@@ -74,22 +74,38 @@ internal sealed partial class CopyImages : IStep
     public async Task RunAsync(StepContext context)
     {
         var master = await context.HealthyControlPlaneAsync();
-        var output = (await context.FetchAsync(ReadNeeded, master)).Output;
-        var needed = HostAnswer.Read(master.HostName, TakeOverMessages.Images, output, RunningPodNetwork.Parse).Images;
-        if (Lacking(needed, await ListAsync(context, master), await ListAsync(context, context.Target)) is not [_, ..] lacking)
+        if (!await CopyAsync(context, await ReadNeededAsync(context, master), master))
         {
             await context.SayAsync(HostStepMessages.AlreadyUpToDate);
-            return;
+        }
+    }
+
+    public static async Task<IReadOnlyList<string>> ReadNeededAsync(StepContext context, ClusterMember master)
+    {
+        var output = (await context.FetchAsync(ReadNeeded, master)).Output;
+        return HostAnswer.Read(master.HostName, TakeOverMessages.Images, output, RunningPodNetwork.Parse).Images;
+    }
+
+    /// <summary>Those of the images that the target does not have.</summary>
+    public static async Task<IReadOnlyList<string>> FindMissingAsync(StepContext context, IReadOnlyList<string> needed) =>
+        [.. needed.ExceptBy((await ListAsync(context, context.Target)).Select(ImageName.Full), AsListed)];
+
+    /// <summary>False if the source has none that the target lacks.</summary>
+    public static async Task<bool> CopyAsync(StepContext context, IReadOnlyList<string> needed, ClusterMember source)
+    {
+        if (Lacking(needed, await ListAsync(context, source), await ListAsync(context, context.Target)) is not [_, ..] lacking)
+        {
+            return false;
         }
 
-        await context.ChangeAsync(Export, master, Encoding.ASCII.GetBytes(string.Join('\n', lacking)));
-        var size = await context.ReadAsync(Size, master);
-        await using (var archive = context.Transfer.Receive(ReadPart, size, master))
+        await context.ChangeAsync(Export, source, Encoding.ASCII.GetBytes(string.Join('\n', lacking)));
+        var size = await context.ReadAsync(Size, source);
+        await using (var archive = context.Transfer.Receive(ReadPart, size, source))
         {
             await context.Transfer.SendAsync(WritePart, archive, size);
         }
 
-        await context.ChangeAsync(Remove, master);
+        await context.ChangeAsync(Remove, source);
         await context.ForgetBackgroundAsync(Import);
         await context.RunInBackgroundAsync(Import);
         if (Lacking(needed, lacking, await ListAsync(context, context.Target)) is [_, ..] missing)
@@ -97,14 +113,14 @@ internal sealed partial class CopyImages : IStep
             throw new CommandFailedException(context.Target.HostName, HostStepMessages.ChangeHadNoEffect, 1, missing);
         }
 
-        await context.SayAsync(TakeOverMessages.ImagesCopied(master.HostName, lacking));
+        await context.SayAsync(TakeOverMessages.ImagesCopied(source.HostName, lacking));
+        return true;
     }
 
     /// <summary>Those of a master's images that a host needs and lacks. kubeadm also wants the cluster's own pause image.</summary>
     internal static List<string> Lacking(IEnumerable<string> needed, IEnumerable<string> onMaster, IEnumerable<string> onHost)
     {
-        // A runtime does not list the tag of an image that it has pulled by its digest.
-        var wanted = needed.Select(name => ImageName.Full(TagBeforeDigest().Replace(name, "@"))).ToHashSet();
+        var wanted = needed.Select(AsListed).ToHashSet();
         return
         [
             .. onMaster
@@ -112,6 +128,9 @@ internal sealed partial class CopyImages : IStep
                 .ExceptBy(onHost.Select(ImageName.Full), ImageName.Full),
         ];
     }
+
+    // A runtime does not list the tag of an image that it has pulled by its digest.
+    private static string AsListed(string name) => ImageName.Full(TagBeforeDigest().Replace(name, "@"));
 
     private static async Task<IReadOnlyList<string>> ListAsync(StepContext context, ClusterMember host) =>
         HostAnswer.Read(host.HostName, TakeOverMessages.Images, (await context.FetchAsync(List, host)).Output, output =>

@@ -45,7 +45,7 @@ internal sealed class VerifyNode : IStep
         [
             ApiReady.Plan(input.Spec).OnAnyMaster(),
             ReadNode.Plan(NodeStepMessages.ReadNodeState, KubeadmText.NodeScript("node-readiness", target)).OnAnyMaster(),
-            .. input.Spec.HasOwnNetwork ? [PlanOwnNetwork(target)] : Array.Empty<PlannedCommand>(),
+            .. MayLackNetwork(input.Spec) ? [PlanOwnNetwork(target)] : Array.Empty<PlannedCommand>(),
             .. target.Role == NodeRole.Worker
                 ? Own(input.Spec, InstallLoadBalancer.PlanVipCheck(input.Spec))
                 :
@@ -98,7 +98,7 @@ internal sealed class VerifyNode : IStep
                     }
 
                     firstRenewal ??= words[1];
-                    hasNetwork = words[0] == "True" || !context.Spec.HasOwnNetwork || !await context.HoldsAsync(NetworkIsMissing, master);
+                    hasNetwork = words[0] == "True" || !MayLackNetwork(context.Spec) || !await context.HoldsAsync(NetworkIsMissing, master);
                     return words[0] != "True" && hasNetwork ? NodeStepMessages.NodeNotReady(words[0])
                         : withNewLease && words[1] == firstRenewal ? NodeStepMessages.LeaseNotRenewed(firstRenewal)
                         : null;
@@ -138,6 +138,9 @@ internal sealed class VerifyNode : IStep
 
         await ReadyAsync(withNewLease: true);
     }
+
+    // A take-over needs nodes that are Ready, so that cluster's network is installed.
+    private static bool MayLackNetwork(ClusterSpec spec) => spec is { HasOwnNetwork: true, TakenOver: null };
 
     // An adopted cluster has its own way to the API, and its hosts have no record of their original state.
     private static PlannedCommand[] Own(ClusterSpec spec, params PlannedCommand[] commands) => spec.Adopted is null ? commands : [];
