@@ -20,7 +20,7 @@ public sealed class AdoptionTests
     [Fact]
     public async Task OneMaster_WithExpiredCertificates_IsRevivedTakenOverGrownAndUpgraded()
     {
-        await using var scenario = await Scenario.BeginAsync(4, faults: []);
+        await using var scenario = await Scenario.BeginAsync(5, faults: []);
         using var api = await scenario.ApiAsync();
         var (lab, package) = (scenario.Lab, await RealPackage.OfAsync("1.33"));
         var cluster = await ForeignCluster.CreateAsync(scenario, api, "plain", package, nodes: 2);
@@ -31,6 +31,9 @@ public sealed class AdoptionTests
 
         var id = cluster.User.Id;
         await lab.RunAsync("h1", "echo mine > /etc/kubernetes/notes.txt");
+        await lab.RunAsync("h2", "install -D /dev/null /var/lib/clusterpanel/clusterpanel.db");
+        Assert.Contains("move-data", (await cluster.User.RunAsync("take-over", "--yes")).Output, StringComparison.Ordinal);
+        await lab.RunAsync("h2", "rm /var/lib/clusterpanel/clusterpanel.db");
         await cluster.TakeOverAsync(() => TakeOverWithFaultsAsync(scenario, id));
         await lab.RunAsync("h2", "dpkg --get-selections kubelet | grep hold");
 
@@ -49,6 +52,15 @@ public sealed class AdoptionTests
         await lab.RunAsync("h1", $"{NoKubernetes} && grep mine /etc/kubernetes/notes.txt");
         await cluster.HasSurvivedAsync("h3");
         await cluster.User.IsHealthyAsync();
+
+        var backup = await scenario.EndsAsync(
+            await scenario.StartAsync(new BackUpCluster(id)),
+            DeploymentStatus.Succeeded,
+            ForeignCluster.Limit
+        );
+        var empty = await scenario.AddHostAsync("h5", login);
+        await scenario.DoAsync(new RestoreCluster(id, backup.Id) { MasterHostIds = [empty.Id] }, ForeignCluster.Limit);
+        await lab.RunAsync("h5", $"{Life.Kubectl} --tls-server-name old.example.org get nodes && crictl images | grep own-network");
     }
 
     [Fact]
@@ -75,6 +87,9 @@ public sealed class AdoptionTests
         // The backup is from before the take-over.
         await cluster.IsRestoredAsync();
         await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.33"));
+        await scenario.Lab.RunAsync("h4", "touch /etc/containerd/config.toml");
+        Assert.Contains("not restarted", (await cluster.User.RunAsync("rebuild", "h4", "--yes")).Output, StringComparison.Ordinal);
+        await scenario.Lab.RunAsync("h4", "test -e /etc/kubernetes/kubelet.conf && systemctl restart containerd");
         await cluster.SucceedsAsync("rebuild", "h4", "--yes");
         await cluster.HasSurvivedAsync();
         var removal = await cluster.SucceedsAsync("clean", "--master", scenario.Lab.Hosts[2].Address, "--dry-run");

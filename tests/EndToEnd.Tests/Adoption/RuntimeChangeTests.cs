@@ -81,6 +81,14 @@ public sealed class RuntimeChangeTests
         await OwnersEdits.AreNoneAsync(scenario, id);
 
         await lab.RunAsync("h1", $"{Life.Kubectl} delete pods --field-selector spec.nodeName=h1 -l '!app' --wait=false");
+        // As after an upgrade that stops midway: the master is built again, from a package with Docker, and the worker stays.
+        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
+        var backup = await scenario.EndsAsync(await scenario.StartAsync(new BackUpCluster(id)), DeploymentStatus.Succeeded, Limit);
+        await lab.RunAsync("h1", "touch /var/lib/clusterpanel/kubeadm/joined");
+        await scenario.DoAsync(new RestoreCluster(id, backup.Id), Limit);
+        Assert.Matches(@"^containerd:\S+ containerd:\S+ $", await lab.RunAsync("h1", Runtimes));
+        await user.IsHealthyAsync();
+
         await scenario.DoAsync(new UpgradeCluster(id, [next.Id]), Limit);
         await lab.RunAsync("h1", $"{Life.Kubectl} get secret kept && {Life.Kubectl} rollout status deployment/shop --timeout 2m");
         await lab.RunAsync("h1", "systemctl restart docker && docker run --rm --network none --entrypoint sleep built-here:1 0");
