@@ -373,6 +373,9 @@ public sealed class RestoreTests
         var risk = Assert.Single((await RefusalAsync(restore)).Risks);
         var plan = await _bench.PlanAsync(restore with { Accepted = [risk.Name] });
 
+        Assert.Contains(plan.Stages.Single(s => s.Key == "verify-backup").Hosts[0].Commands, c =>
+            c.Script.Contains("ctr ", StringComparison.Ordinal)
+        );
         Assert.Equal((RuntimeKind.Docker, joining), (plan.Spec.Runtime, string.Join(' ', plan.Joining().Select(m => m.HostName).Order())));
     }
 

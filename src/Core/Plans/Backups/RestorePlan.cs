@@ -49,7 +49,8 @@ public static class RestorePlan
         {
             // While the old masters still have them.
             plan.Then().Ahead().CopyImages([master], fresh);
-            plan.BackUp(new(BackupOrigin.BeforeRestore, present), master);
+            var running = new PlanInput(input.ClusterId, spec with { Runtime = present.Runtime }, null);
+            plan.For(running).BackUp(new(BackupOrigin.BeforeRestore, present), master);
         }
 
         plan.Then().Run(new PrepareRestoredData(), source).On(kept);
