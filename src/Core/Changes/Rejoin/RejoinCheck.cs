@@ -74,7 +74,16 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
             && runtime.WhyUnfit(installed, spec.Version, spec.CgroupDriver) is { } unfit
         )
         {
-            judged.Obstacles.Add(PreflightMessages.RuntimeUnfit(runtime, unfit, runtime.Advice(spec.Version, spec.CgroupDriver)));
+            var why = PreflightMessages.RuntimeUnfit(runtime, unfit, runtime.Advice(spec.Version, spec.CgroupDriver));
+            // A host that has lost the panel's folder cannot tell whose runtime it has.
+            if (host.Facts.Owner is null)
+            {
+                Add("runtime", why);
+            }
+            else
+            {
+                judged.Obstacles.Add(why);
+            }
         }
 
         if (host.LacksDataDisk)

@@ -59,6 +59,7 @@ public sealed class RejoinCheckTests
 
     [Theory]
     [InlineData("missing-module overlay", "", "kernel-modules:h4", "send-package")]
+    [InlineData("owner ", "containerd without CRI", "runtime:h4", "split-package")]
     [InlineData("immutable /etc/hosts", "", "files:h4", "send-package")]
     [InlineData("", "data unused\ndata unmounted", "data-disk:h4", "split-package")]
     public async Task Rebuild_HostHasChangedSinceItsJoin_NeedsAcceptance(string facts, string lines, string risk, string first)
