@@ -36,7 +36,7 @@ public sealed partial class OldProgramsTests
         cut bcdfs
         date dru
         df Phik
-        du cks
+        du cksx
         env iu
         head cnq
         ln fns

@@ -36,6 +36,8 @@ internal static class ShellTexts
             ["detached-list"] = BackgroundUnit.ListStarted(BackgroundUnit.Prefix(Samples.DeploymentId, "kubeadm-init", "h1", 1)),
             ["facts"] = HostFactsScript.Command.Script,
             ["health-etcd"] = EtcdHealthScript.Text,
+            ["health-rejoining-host"] = Core.Changes.RejoiningHost.Script(Samples.Spec() with { DataDirectory = "/data" }),
+            ["health-freed-space"] = Core.Changes.RejoinSpace.FreedScript("/var/lib/etcd", Samples.Package()),
             ["health-encryption"] = Core.Kubeadm.EncryptionManifest.Script,
             ["health-node-since"] = Core.Changes.NodeSince.Script(Samples.Spec()),
             ["health-owner-files"] = Core.Changes.OwnerFiles.Script(rejoins: false),

@@ -202,6 +202,14 @@ internal sealed class StepBench
             var unit = BackgroundUnit.For(Samples.DeploymentId, _stage.Key, _work.Member.HostName, 1, planned.Key);
             if (planned.Kind == CommandKind.Read && command.Script == planned.Script)
             {
+                var answer = Note(host, planned.Key);
+                command.Output?.Write(answer.RawOutput.Span);
+                return answer;
+            }
+
+            // A part of a transfer.
+            if (planned.Kind == CommandKind.Change && !command.Input.IsEmpty && command.Script == Samples.Fence.Check(planned.Script))
+            {
                 return Note(host, planned.Key);
             }
 

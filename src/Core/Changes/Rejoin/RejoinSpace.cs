@@ -14,6 +14,42 @@ internal static class RejoinSpace
     // kubelet's default (evictionHard).
     private const int LeastPercent = 15;
 
+    public static string FreedScript(string folder, OfflinePackage package) =>
+        ShellScript.Text("freed-space", ("FOLDER", folder), ("PACKAGE", HostDirectories.Folder(package)));
+
+    /// <summary>True if the package fits beside the node's pods, and kubelet evicts none because of it.</summary>
+    public static bool FitsNow(PlanInput input, RejoiningHost host) =>
+        Disks(input, host, 0)[0] is var disk && disk.Free - disk.Needed >= disk.Size * LeastPercent / 100;
+
+    /// <summary>Why the space is not enough even after the cleaning, or null.</summary>
+    public static async Task<Message?> WhyTooLittleAsync(
+        PlanInput input,
+        RejoiningHost host,
+        long snapshot,
+        IHostSession session,
+        CancellationToken stop
+    )
+    {
+        foreach (var (path, needed, free, _) in Disks(input, host, snapshot).Where(d => d.Free < d.Needed))
+        {
+            try
+            {
+                var output = (await session.RunAsync(RejoiningHost.Command(FreedScript(path, input.Package)), stop)).Output;
+                var freed = HostAnswer.Read(session.Host.Name, path, output, o => HostAnswer.NumberOrZero("KiB", o.Trim(), 1L << 50));
+                if (free + freed / 1024 < needed)
+                {
+                    return RejoinMessages.DiskTooSmall(path, needed);
+                }
+            }
+            catch (HostTimeoutException)
+            {
+                // Pods with too many files to count are what fills the disk.
+            }
+        }
+
+        return null;
+    }
+
     /// <summary>The disks that get the package, its images, and a snapshot of so many bytes. All numbers are MiB.</summary>
     private static List<(string Path, long Needed, long Free, long Size)> Disks(PlanInput input, RejoiningHost host, long snapshot)
     {
@@ -34,39 +70,5 @@ internal static class RejoinSpace
                 .GroupBy(w => host.Disk is { } data ? (Free: data.FreeMiB, Size: data.SizeMiB) : NodeRules.DiskOf(host.Facts, w.Path))
                 .Select(g => (input.Spec.DataDirectory ?? g.First().Path, g.Sum(w => w.Bytes) / MiB, g.Key.Free, g.Key.Size)),
         ];
-    }
-
-    /// <summary>True if the package fits beside the node's pods, and kubelet evicts none because of it.</summary>
-    public static bool FitsNow(PlanInput input, RejoiningHost host) =>
-        Disks(input, host, 0)[0] is var disk && disk.Free - disk.Needed >= disk.Size * LeastPercent / 100;
-
-    /// <summary>Why the space is not enough even after the cleaning, or null.</summary>
-    public static async Task<Message?> WhyTooLittleAsync(
-        PlanInput input,
-        RejoiningHost host,
-        long snapshot,
-        IHostSession session,
-        CancellationToken stop
-    )
-    {
-        foreach (var (path, needed, free, _) in Disks(input, host, snapshot).Where(d => d.Free < d.Needed))
-        {
-            var script = ShellScript.Text("freed-space", ("FOLDER", path), ("PACKAGE", HostDirectories.Folder(input.Package)));
-            try
-            {
-                var output = (await session.RunAsync(RejoiningHost.Command(script), stop)).Output;
-                var freed = HostAnswer.Read(session.Host.Name, path, output, o => HostAnswer.NumberOrZero("KiB", o.Trim(), 1L << 50));
-                if (free + freed / 1024 < needed)
-                {
-                    return RejoinMessages.DiskTooSmall(path, needed);
-                }
-            }
-            catch (HostTimeoutException)
-            {
-                // Pods with too many files to count are what fills the disk.
-            }
-        }
-
-        return null;
     }
 }

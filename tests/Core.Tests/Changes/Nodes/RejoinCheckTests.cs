@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Changes;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Tests.Shell;
 using ClusterPanel.Core.Tests.Steps;
 
@@ -19,6 +18,9 @@ public sealed class RejoinCheckTests
     {
         _hosts.Lines = "containerd with another bin_dir";
         Assert.Matches("^h4 could not join.*another bin_dir", (await RefusalAsync()).Message);
+
+        _hosts.Owner = "";
+        Assert.Equal("runtime:h4", Assert.Single((await RefusalAsync()).Risks).Name);
 
         _hosts.Lines += "\nours containerd";
         await _bench.PlanAsync(Rebuild);
@@ -59,7 +61,6 @@ public sealed class RejoinCheckTests
 
     [Theory]
     [InlineData("missing-module overlay", "", "kernel-modules:h4", "send-package")]
-    [InlineData("owner ", "containerd without CRI", "runtime:h4", "split-package")]
     [InlineData("immutable /etc/hosts", "", "files:h4", "send-package")]
     [InlineData("", "data unused\ndata unmounted", "data-disk:h4", "split-package")]
     public async Task Rebuild_HostHasChangedSinceItsJoin_NeedsAcceptance(string facts, string lines, string risk, string first)
@@ -107,7 +108,7 @@ public sealed class RejoinCheckTests
         );
         host.Folder.Program("du", "echo 1000 $2");
 
-        var result = await host.RunAsync(ShellScript.Text("freed-space", ("FOLDER", "/var/lib/etcd"), ("PACKAGE", "/var/lib/none")));
+        var result = await host.RunAsync(RejoinSpace.FreedScript("/var/lib/etcd", Samples.Package()));
 
         Assert.Equal("2000\n", result.Output);
     }

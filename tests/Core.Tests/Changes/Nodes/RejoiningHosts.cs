@@ -26,12 +26,14 @@ internal sealed class RejoiningHosts
 
     public string MoreFacts { get; set; } = "";
 
+    public string Owner { get; set; } = "owner a b c";
+
     public long FreeMiB { get; set; } = 50_000;
 
     public long PodsMiB { get; set; }
 
     private string Facts() =>
-        $"{MoreFacts}\nmachine x86_64\nkernel 6.1.0\ncpus 4\nmemory 8000000\nsystemd 252\nnftables yes\nipvs yes\nowner a b c\n"
+        $"{MoreFacts}\nmachine x86_64\nkernel 6.1.0\ncpus 4\nmemory 8000000\nsystemd 252\nnftables yes\nipvs yes\n{Owner}\n"
         + $"runtime containerd 1.6.20 {Driver}\nruntime dockerd 19.03.15 running\n"
         + string.Concat(HostFactsScript.SearchedCommands.Select(c => $"command {c}\n"))
         + string.Concat(HostFactsScript.MeasuredPaths.Select(p => $"free {p} {FreeMiB * 1024}\n"))
