@@ -114,6 +114,8 @@ public sealed class CreateClusterPlanTests
                 "drain-node",
                 "renew-certificates",
                 "api-server-names",
+                "images-of-nodes",
+                "room-for-etcd",
                 "node-labels",
                 "add-on",
                 "configure-control-plane",

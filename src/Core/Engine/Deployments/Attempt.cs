@@ -27,7 +27,7 @@ public sealed class Attempt
     /// <summary>When the attempt ended, or null.</summary>
     public DateTimeOffset? EndedAt { get; set; }
 
-    /// <summary>What the attempt currently does or waits for, as a sentence. Null after its end.</summary>
+    /// <summary>What the attempt currently does or waits for, as a sentence. After its end, a remark for the result, or null.</summary>
     public Message? Activity { get; set; }
 
     /// <summary>The last attempt of every stage on every host.</summary>

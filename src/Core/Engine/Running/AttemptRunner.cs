@@ -123,7 +123,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         await run.Log.FlushAsync(stop);
         _attempt.Status = status;
         _attempt.EndedAt = run.Time.GetUtcNow();
-        _attempt.Activity = null;
+        _attempt.Activity = status == StepStatus.Succeeded && _scope.Remark is { } remark ? run.Log.Redactor.Clean(remark) : null;
         await run.Leases.UpdateAttemptAsync(run.Lease, _attempt, stop);
         return _attempt;
     }

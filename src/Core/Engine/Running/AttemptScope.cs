@@ -21,6 +21,8 @@ internal sealed class AttemptScope(DeploymentRun run, Stage stage, StageHost sta
     /// <summary>Sets the attempt's activity.</summary>
     public void Report(Message? activity) => run.Report(attempt, activity);
 
+    public Message? Remark { get; set; }
+
     /// <summary>The unit in which this attempt runs a command on the target.</summary>
     public BackgroundUnit UnitOf(string key) => BackgroundUnit.For(run.Lease.DeploymentId, stage.Key, Target.HostName, attempt.Number, key);
 

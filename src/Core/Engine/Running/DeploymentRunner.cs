@@ -297,7 +297,10 @@ public sealed class DeploymentRunner(
             );
         }
 
-        var reason = remarks.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join(" ", remarks));
+        var last = plan.Stages.SelectMany(s => s.Hosts.Select(h => run.LastAttempt(s.Key, h.Member.HostId)));
+        List<Message> lines = remarks.Count == 0 ? [] : [Message.Join(" ", remarks)];
+        lines.AddRange(last.Where(a => a?.Status == StepStatus.Succeeded).Select(a => a!.Activity).OfType<Message>());
+        var reason = lines.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join("\n", lines));
         await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, stop);
         await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, stop);
     }

@@ -108,6 +108,9 @@ public sealed class StepContext
     /// <summary>Writes a message of the panel to the log.</summary>
     public ValueTask SayAsync(Message text) => _scope.SayAsync(text, Stopped);
 
+    /// <summary>Sets what the deployment's result says about this attempt if it succeeds.</summary>
+    public void Remark(Message? text) => _scope.Remark = text;
+
     /// <summary>A failure on the target that the step has found itself: what is wrong, and why.</summary>
     public CommandFailedException Failure(Message what, Message why, FailureKind kind = FailureKind.Permanent) =>
         new(Target.HostName, what, 1, why, kind);

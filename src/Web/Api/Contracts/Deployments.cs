@@ -59,7 +59,7 @@ internal sealed record CellAnswer(
                         h.Member.HostName,
                         attempt?.Status.ToContract(),
                         attempt?.Number ?? 0,
-                        attempt?.Activity?.English,
+                        attempt is { EndedAt: null } ? attempt.Activity?.English : null,
                         attempt?.Failure?.Message.English,
                         attempt?.Failure?.ToContract()
                     );

@@ -196,6 +196,22 @@ public sealed class DeploymentRunnerFailureTests
     }
 
     [Fact]
+    public void RunAsync_RemarksFromBeforeAndAfterARestart_AreInTheResult()
+    {
+        _bench.Stage("first", 50, 2, (context, _) =>
+        {
+            context.Remark("h2 keeps b.");
+            return Task.CompletedTask;
+        });
+        _bench.Seed("first", 1, StepStatus.Succeeded);
+        _bench.Store.AttemptOf("first", 1).Activity = "h1 keeps a.";
+
+        _bench.Run();
+
+        Assert.Equal("h1 keeps a.\nh2 keeps b.", _bench.Store.Reason);
+    }
+
+    [Fact]
     public void RunAsync_UnitRunsLongerThanPlanned_Fails()
     {
         _bench.Sessions.Respond = (_, command, _) =>
