@@ -76,12 +76,7 @@ public sealed class ClusterChangeService
         var (drain, risks) = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
             ? await DrainPreview.CheckAsync(_services.Members, cluster.Spec, nodes, cancellationToken)
             : (null, []);
-        var files = await OwnerFiles.WarningAsync(preview.Plan, _services.Members, cancellationToken);
-        return preview with
-        {
-            Warnings = [.. preview.Warnings, .. new[] { drain, files }.SelectMany(w => w?.Lines() ?? [])],
-            Risks = risks,
-        };
+        return preview with { Warnings = [.. preview.Warnings, .. drain?.Lines() ?? []], Risks = risks };
     }
 
     /// <summary>Stores a deployment. A panel process starts to run it within two seconds.</summary>

@@ -15,4 +15,6 @@ internal static class CompatibilityMessages
     public static Message FindVolumes => Texts.Get();
 
     public static Message CleaningUnsafe(string path) => Texts.Get([path]);
+
+    public static Message CarryOwnerFiles => Texts.Get();
 }

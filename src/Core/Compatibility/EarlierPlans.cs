@@ -21,6 +21,8 @@ public static class EarlierPlans
                 new JoinAndUseOwnApiServer(),
                 new CheckEncryptionForUpgrade(),
                 new GuardedCleanHost(),
+                new CarryOwnerFiles("set-owner-files-aside"),
+                new CarryOwnerFiles("put-owner-files-back"),
             ],
             Convert
         );
@@ -55,17 +57,26 @@ public static class EarlierPlans
         plan with
         {
             Format = Plan.CurrentFormat,
-            Stages = [.. plan.Stages.Select(s => plan.Format > 0 ? s : Convert(plan, s)).Select(s => plan.Format > 2 ? s : Guard(s))],
+            Stages =
+            [
+                .. plan
+                    .Stages.Select(s => plan.Format > 0 ? s : Convert(plan, s))
+                    .Select(s => s.Step == "clean-host" ? ConvertCleaning(plan, s) : s),
+            ],
         };
 
-    private static Stage Guard(Stage stage) =>
-        stage.Step != "clean-host"
-            ? stage
-            : stage with
-            {
-                Step = GuardedCleanHost.StepKey,
-                Hosts = [.. stage.Hosts.Select(h => h with { Commands = [.. h.Commands, GuardedCleanHost.Check] })],
-            };
+    private static Stage ConvertCleaning(Plan plan, Stage stage)
+    {
+        PlannedCommand[] guard = plan.Format < 3 ? [GuardedCleanHost.Check] : [];
+        return stage with
+        {
+            Step = guard is [] ? stage.Step : GuardedCleanHost.StepKey,
+            Hosts =
+            [
+                .. stage.Hosts.Select(h => h with { Commands = [.. EarlierCommands.Complete(plan, stage.Step, h.Commands), .. guard] }),
+            ],
+        };
+    }
 
     private static Stage Convert(Plan plan, Stage stage)
     {

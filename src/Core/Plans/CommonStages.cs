@@ -17,12 +17,38 @@ internal static class CommonStages
     /// <summary>Gives claimed hosts all that they need before they join. Returns the stage that sends the package.</summary>
     public static StageBuilder Prepare(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
     {
+        var send = plan.ConfigureAndSend(hosts);
+        plan.Install(hosts);
+        return send;
+    }
+
+    /// <summary>The same after <see cref="ResetNode"/>. <see cref="FinishRejoin"/> must follow their verification.</summary>
+    public static void PrepareAgain(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
+    {
+        plan.ConfigureAndSend(hosts);
+        // After a change of the runtime, the package of a backup's version can have the other one.
+        if (plan.Input.Package.Manifest.Runtime == plan.Input.Spec.Runtime)
+        {
+            plan.Run(new HealRuntime()).On(hosts);
+            plan.SendPackageTo(hosts).Named("send-images").Titled(CleanupMessages.SendImagesTitle);
+        }
+
+        plan.Install(hosts);
+        plan.Run(new KeepKubeletFlags()).On(hosts);
+    }
+
+    private static StageBuilder ConfigureAndSend(this PlanBuilder plan, IReadOnlyList<ClusterMember> hosts)
+    {
         plan.Run(new MountDataDirectory()).On(hosts).When(plan.Input.Spec.DataDirectory is not null);
         plan.Run(new ConfigureKernel()).On(hosts);
         plan.Run(new DisableSwap()).On(hosts);
         plan.Run(new OpenFirewall()).On(hosts);
         plan.Run(new ConfigureApiServerName()).On(hosts);
-        var send = plan.SendPackageTo(hosts);
+        return plan.SendPackageTo(hosts);
+    }
+
+    private static void Install(this PlanBuilder plan, IReadOnlyList<ClusterMember> hosts)
+    {
         // Before the runtime starts, which spares a restart.
         plan.WriteProxy(hosts);
         plan.Run(new InstallContainerRuntime()).On(hosts);
@@ -30,7 +56,6 @@ internal static class CommonStages
         plan.Run(new ImportImages()).On(hosts);
         plan.WriteRegistries(hosts);
         plan.WriteFiles(hosts);
-        return send;
     }
 
     /// <summary>To few hosts at once, because they share the panel's network.</summary>

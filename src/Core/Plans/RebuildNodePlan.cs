@@ -20,7 +20,7 @@ public static class RebuildNodePlan
         ClusterMember old,
         string? labels,
         DrainOptions? drain,
-        bool hasRoom,
+        bool hasRoom = false,
         EditHandling? edits = null
     )
     {
@@ -38,17 +38,16 @@ public static class RebuildNodePlan
         leaving.Then().UnlistRemovedMasters().When(master.Count > 0);
         leaving.Then().Run(new RemoveEtcdMember()).On(master);
         plan.Run(new SetEtcdDataAside()).On(master);
-        plan.Run(new SetOwnerFilesAside()).On(old);
         // In this order, so that no pod starts elsewhere while it still runs here.
-        leaving.Run(new CleanHost()).On(old);
+        leaving.Run(new ResetNode()).On(old);
         leaving.Run(new DeleteNode()).On(old);
 
         plan.Then().Run(new ClaimHost()).On(node);
-        plan.Prepare(node);
-        plan.Run(new PutOwnerFilesBack()).On(node);
+        plan.PrepareAgain(node);
         plan.StoreEdits(edits, node);
         plan.Then().CopyImagesTo(node).CheckBeforeJoin(node);
         plan.Then().Join([node], others);
+        plan.Run(new FinishRejoin()).On(node);
         plan.FreeDisks([node]);
         return plan.Build(RepairMessages.Rebuild(old.NodeName, input.Spec.Name));
     }

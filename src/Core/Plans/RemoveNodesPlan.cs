@@ -30,7 +30,7 @@ public static class RemoveNodesPlan
         plan.Then().UnlistRemovedMasters().When(masters.Count > 0);
         plan.Then().Run(new RemoveEtcdMember()).On(masters).OneByOne();
         plan.Run(new DeleteNode()).On(leaving);
-        plan.Run(new CleanHost()).On(responding);
+        plan.Run(new CleanHost(leaving)).On(responding);
         // A kubelet that started before its host was clean can have registered the Node again.
         plan.Run(new DeleteNode()).On(responding).Named("nodes-stay-away").Titled(PlanMessages.VerifyNodesStayDeleted);
     }

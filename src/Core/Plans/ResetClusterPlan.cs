@@ -32,7 +32,7 @@ public static class ResetClusterPlan
     private static Plan Build(Message title, Cluster cluster, ClusterSpec spec, IReadOnlyList<ClusterMember> hosts)
     {
         var plan = new PlanBuilder(new PlanInput(cluster.Id, spec, null));
-        plan.Run(new CleanHost()).On(hosts);
+        plan.Run(new CleanHost(hosts)).On(hosts);
         // If the cluster still exists, the kubelet of a host that started again may have registered its Node. Does not delete a Node whose
         // name now belongs to another host.
         plan.Run(new DeleteNode()).On(hosts.Where(h => spec.Members.All(m => m.NodeName != h.NodeName))).When(spec.ControlPlane.Any());

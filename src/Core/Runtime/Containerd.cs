@@ -23,13 +23,24 @@ internal sealed class Containerd : IContainerRuntime
 
     public IReadOnlyList<string> Trees { get; } = ["/etc/containerd", "/var/lib/containerd", "/run/containerd", "/opt/containerd"];
 
+    public IEnumerable<string> Content => [$"{Data}/io.containerd.*", $"{Data}/tmpmounts"];
+
+    public string InstalledFiles => "^/usr/local/(bin/[^k]|sbin|lib)|^/etc/(containerd|ld.so.conf.d)/|/containerd.service$";
+
+    public string UsersFunction => ShellScript.Text("containerd-users-function");
+
+    public string HealingFunctions => ShellScript.Text("containerd-healing-functions");
+
     public IRegistryConfiguration Registries => new ContainerdRegistries(this.Mark());
 
     public string ListImages => "ctr -n k8s.io images ls -q";
 
-    // All new images in that namespace, because only Kubernetes uses it.
     public string ClusterImages =>
-        ShellScript.Text("containerd-cluster-images", ("LIST_IMAGES", ListImages), ("IMAGES_BEFORE", HostDirectories.ImagesBefore));
+        ShellScript.Text(
+            "containerd-cluster-images",
+            ("IMPORTED", HostDirectories.ImportedImages),
+            ("IMAGES_BEFORE", HostDirectories.ImagesBefore)
+        );
 
     // Unlike ctr, crictl uses the mirrors in containerd's configuration.
     public string PullImage => "crictl pull";
@@ -133,6 +144,8 @@ internal sealed class Containerd : IContainerRuntime
     public string Import(PackageManifest package, NodeRole role) =>
         ShellScript.Text(
             "import-images",
+            ("NAMES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i))))),
+            ("IMPORTED", HostDirectories.ImportedImages),
             ("ARCHITECTURE", package.Architecture),
             ("IMPORT", role == NodeRole.Worker ? "import --no-unpack" : "import"),
             ("PAUSE", ShellText.Quote(ImageName.Full(PackageImages.Pause(package))))

@@ -21,8 +21,20 @@ internal interface IContainerRuntime
     /// <summary>The directory of images and containers.</summary>
     string Data { get; }
 
-    /// <summary>Files and directories that the runtime creates. The panel deletes them if it has installed the runtime.</summary>
+    /// <summary>Files and directories that the runtime creates.</summary>
     IReadOnlyList<string> Trees { get; }
+
+    /// <summary>Shell patterns for what it stores in them. Cleaning deletes this with a runtime that the panel has installed.</summary>
+    IEnumerable<string> Content { get; }
+
+    /// <summary>An extended regular expression for the paths that <see cref="Install"/> writes and the runtime needs.</summary>
+    string InstalledFiles { get; }
+
+    /// <summary>The shell function <c>UNIT_users</c>, which prints what others than Kubernetes have in it, or fails if it cannot tell.</summary>
+    string UsersFunction { get; }
+
+    /// <summary>What <c>heal-runtime.sh</c> needs to try the runtime, and to remove images.</summary>
+    string HealingFunctions { get; }
 
     /// <summary>Its mirrors, CAs and logins.</summary>
     IRegistryConfiguration Registries { get; }

@@ -24,6 +24,7 @@ import_archive() {
   ctr_import copy.tar
 }
 trap 'rm -f copy.tar' EXIT
+printf '%s\n' @NAMES@ >> @IMPORTED@
 each_archive import_archive
 # The configuration of an existing containerd can name a pause image that the host cannot download.
 pause=$(sandbox)

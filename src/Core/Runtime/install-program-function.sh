@@ -2,6 +2,7 @@
 install_program() {
   [ -e "$1" ] || return 0
   program=${1##*/}
+  will_write "$2$program"
   keep "$2$program"
   mkdir -p "$2"
   # By renaming, because the file of a running program cannot be written to.

@@ -1,5 +1,6 @@
 . sandbox-image-function.sh
 . pause-image-function.sh
+. as-left-functions.sh
 . new-settings-function.sh
 . restart-runtime-function.sh
 pin() { ctr -n k8s.io images label "$1" io.cri-containerd.pinned=pinned >/dev/null; }
@@ -9,7 +10,8 @@ if { [ -e @MARK@ ] || [ -d /etc/containerd/before-clusterpanel ]; } && [ -e "$fi
   # With owner and mode, because the file can contain the passwords of registries.
   cp -p "$file" "$file.new"
   with_pause_image < "$file" > "$file.new"
-  if cmp -s "$file.new" "$file"; then rm -f "$file.new"; else mv -f "$file.new" "$file"; fi
+  if cmp -s "$file.new" "$file"; then rm -f "$file.new"; else will_edit "$file"; mv -f "$file.new" "$file"; fi
+  note_sums
   # The last attempt may have ended between the change and the restart.
   if has_new_settings; then restart_runtime containerd; fi
 fi

@@ -95,25 +95,5 @@ public sealed class MasterInBackupTests
         Assert.Equal(Enumerable.Repeat("own", copies), Directory.GetFiles(box.Folder["etc/own"], "file.before-*").Select(File.ReadAllText));
     }
 
-    [Fact]
-    public async Task OwnerFiles_OfAHostThatJoinsAgain_ComeBackExceptCopiesOfManifests()
-    {
-        using var box = new Sandbox();
-        string[] carried = ["etc/kubernetes/pki/a key", "etc/kubernetes/manifests/kube-vip.yaml", "var/lib/kubelet/config.json"];
-        Array.ForEach([.. carried, "etc/kubernetes/kubelet.conf"], file => box.Folder.Write(file, "own"));
-        box.Folder.Write("etc/kubernetes/manifests/copy.yaml", "  name: etcd\n");
-        Directory.CreateDirectory(box.Folder["var/lib"]);
-
-        Assert.Equal(0, (await box.RunPlannedAsync("set-owner-files-aside", "h1", "copy")).ExitCode);
-        Directory.Delete(box.Folder["etc/kubernetes"], recursive: true);
-        Directory.Delete(box.Folder["var/lib/kubelet"], recursive: true);
-        Assert.Equal(0, (await box.RunPlannedAsync("set-owner-files-aside", "h1", "copy")).ExitCode);
-        Assert.Equal(0, (await box.RunPlannedAsync("put-owner-files-back", "h1", "copy")).ExitCode);
-
-        Assert.All(carried, file => Assert.Equal("own", box.Folder.Read(file)));
-        Assert.Equal(2, Directory.GetFiles(box.Folder["etc/kubernetes"], "*", SearchOption.AllDirectories).Length);
-        Assert.False(Directory.Exists(box.Folder["var/lib/clusterpanel-owner-files"]));
-    }
-
     private void Add(string path, string text) => _files[BackupArchive.NameOnMaster(path)] = Encoding.UTF8.GetBytes(text);
 }

@@ -63,7 +63,7 @@ public sealed class RestoreTests
 
         var plan = await _bench.PlanAsync(restore);
 
-        Assert.Equal(("h2 h3", "h1 h5"), (On(plan, "start-restored"), On(plan, "clean-host")));
+        Assert.Equal(("h2 h3", "h1 h5"), (On(plan, "start-restored"), On(plan, "reset-node")));
         Assert.Equal("h2 h3 h4", On(plan, "renew-pod-addresses"));
         Assert.Contains("'@1767236585'", Script(plan, "renew-pod-addresses", "renew"), StringComparison.Ordinal);
         Assert.Equal(("h1", "h5"), (On(plan, "join-control-plane"), On(plan, "join-worker")));
@@ -112,7 +112,7 @@ public sealed class RestoreTests
 
         Assert.Equal(("h6", "h7 h8", "h4 h5"), (On(plan, "build-master"), On(plan, "join-control-plane"), On(plan, "restart-kubelet")));
         Assert.Equal(["h1", "h2", "h3"], plan.Spec.NotCleaned.Select(m => m.HostName));
-        Assert.DoesNotContain(plan.Stages, s => s.Step is "save-backup" or "clean-host" or "stop-for-restore");
+        Assert.DoesNotContain(plan.Stages, s => s.Step is "save-backup" or "clean-host" or "reset-node" or "stop-for-restore");
         Assert.Distinct(plan.Stages.Select(s => s.Key));
     }
 
@@ -126,7 +126,7 @@ public sealed class RestoreTests
         var plan = await _bench.PlanAsync(restore);
 
         Assert.Equal((Samples.OldVersion, Samples.PackageId), (plan.Spec.Version.ToString(), plan.Spec.PackageId));
-        Assert.Equal(("h1 h2 h3 h4 h5", "h4 h5"), (On(plan, "clean-host"), On(plan, "join-worker")));
+        Assert.Equal(("h1 h2 h3 h4 h5", "h4 h5"), (On(plan, "reset-node"), On(plan, "join-worker")));
         Assert.Contains("goes from Kubernetes v1.31.0 to v1.20.2", plan.Warning!.English, StringComparison.Ordinal);
     }
 
@@ -233,7 +233,7 @@ public sealed class RestoreTests
 
         var plan = await _bench.PlanAsync(new RestoreCluster(Samples.ClusterId, backup.Id));
 
-        var own = plan.Stages.Where(s => s.Step is "set-owner-files-aside" or "clean-host" or "put-owner-files-back");
+        var own = plan.Stages.Where(s => s.Step is "reset-node" or "heal-runtime" or "finish-rejoin");
         Assert.Equal(isCleaned ? ["h4", "h4", "h4"] : [], own.Select(s => On(plan, s.Key)));
     }
 

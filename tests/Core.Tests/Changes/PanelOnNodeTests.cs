@@ -50,19 +50,6 @@ public sealed class PanelOnNodeTests : IDisposable
         cluster.Is(HealthLevel.Healthy);
     }
 
-    [Fact]
-    public async Task Cleaning_PanelWasInstalledAfterTheJoin_DeletesOnlyTheFilesOfTheNode()
-    {
-        foreach (var name in (string[])["settings.json", "oidc-secret", "hosts", "apilb.conf.new"])
-        {
-            _box.Folder.Write($"etc/clusterpanel/{name}", "");
-        }
-
-        var deleted = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /etc/clusterpanel echo");
-
-        Assert.Equal("/etc/clusterpanel/hosts\n/etc/clusterpanel/apilb.conf.new\n", _box.Globalize(deleted.Output));
-    }
-
     [Theory]
     [InlineData("etc/clusterpanel/settings.json", "\"DataDirectory\": \"/var/lib/clusterpanel\"", true)]
     [InlineData("etc/clusterpanel/settings.json", "\"MasterKeyFile\": \"/var/lib/clusterpanel/master.key\"", true)]

@@ -11,7 +11,7 @@ public sealed partial class RecursiveDeletionTests
           delete-functions.sh: rm -rf --one-file-system -- "$deleted"
         The same script has made the folder with mktemp.
           api-request.sh: rm -rf "$d"
-          cleaning-functions.sh: rm -rf "$work"
+          network-functions.sh: rm -rf "$work"
           render-settings.sh: rm -rf "$work"
         The folder is the panel's, has a fixed name, and only exists while a step runs.
           VerifyBackup.cs: rm -rf {Work}"
@@ -38,10 +38,11 @@ public sealed partial class RecursiveDeletionTests
           KubeadmPatches.cs: rm -rf {folder}
           begin-record.sh: rm -rf "$b"
           mount-data-directory.sh: rm -rf ./before
-          put-owner-files-back.sh: rm -rf "$aside"
           restore-containerd-settings.sh: rm -rf "$before"
           restore-nameserver.sh: rm -r "$kept"
           restore-record.sh: rm -rf "$new"; rm -rf /var/lib/clusterpanel/before
+        It deletes only sockets and empty folders, at a path without mounts.
+          remove-empty-folders.sh: -delete
         The lines are kubeadm's fixed names of single files.
           undo-kubeadm.sh: xargs rm -f
           write-master-files.sh: xargs rm -f

@@ -18,6 +18,16 @@ internal static class ShellTexts
 {
     public static readonly BackgroundUnit Unit = BackgroundUnit.For(Samples.DeploymentId, "kubeadm-init", "h1.example", 1, "init");
 
+    /// <summary>All functions of the script that undoes the panel's changes.</summary>
+    public static string CleaningFunctions =>
+        string.Join(
+            '\n',
+            HostRestore.Functions,
+            ClusterNetwork.Functions(Samples.Spec(), []),
+            ShellScript.Text("recorded-files-functions"),
+            ShellScript.Text("settings-functions")
+        );
+
     public static Dictionary<string, string> All { get; } = Collect();
 
     private static Dictionary<string, string> Collect()
@@ -40,7 +50,6 @@ internal static class ShellTexts
             ["health-freed-space"] = Core.Changes.RejoinSpace.FreedScript("/var/lib/etcd", Samples.Package()),
             ["health-encryption"] = Core.Kubeadm.EncryptionManifest.Script,
             ["health-node-since"] = Core.Changes.NodeSince.Script(Samples.Spec()),
-            ["health-owner-files"] = Core.Changes.OwnerFiles.Script(rejoins: false),
             ["health-lost-masters"] = EtcdText.Responding(["10.0.0.12", "10.0.0.13"]),
             ["health-master"] = HostsHealthScript.Node(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
             ["probe-master"] = ProbeScript.Own(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
@@ -63,6 +72,8 @@ internal static class ShellTexts
             ["leftovers-kubernetes"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Leftovers = ["/var/lib/etcd/member"] }),
             ["leftovers-of-a-panel"] = Final(new LeftoversCheck(), Samples.Facts(1) with { Owner = "panel cluster" }),
             ["leftovers-unsafe"] = Core.Compatibility.GuardedCleanHost.Check.Script,
+            ["leftovers-purge"] = ShellScript.Text("purge-kept"),
+            ["node-kubelet-flags"] = ShellScript.Text("merge-kubelet-flags"),
             ["hosts-keeper"] = HostsFile.Keeper,
             ["load-balancer"] = ApiLoadBalancer.Script,
             ["load-balancer-rules"] = ShellScript.Text("apilb-rules"),

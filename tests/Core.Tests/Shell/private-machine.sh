@@ -17,8 +17,9 @@ mount --bind -o ro "$1" test
 for name in null urandom fuse; do [ ! -e /dev/$name ] || cp -a /dev/$name dev/; done
 ln -s /proc/self/fd dev/fd
 mount -t proc proc proc
-# No namespace covers these.
-for name in fs kernel vm; do mount --bind -o ro proc/sys/$name proc/sys/$name; done
+# No namespace covers these, except for the hostname.
+mount --bind proc/sys/kernel/hostname proc/sys/kernel/hostname
+for name in fs kernel vm; do mount --rbind proc/sys/$name proc/sys/$name; mount -o remount,bind,ro proc/sys/$name; done
 cp /etc/passwd /etc/group etc/
 touch etc/{fstab,hosts,machine-id}
 ln -sf "$2" usr/bin/sh

@@ -23,6 +23,7 @@ internal static class PlannedTexts
         "node-services",
         "verify-backup",
         "clean-host",
+        "heal-runtime",
     ];
 
     /// <summary>

@@ -57,7 +57,6 @@ public sealed class OwnerFilesTests
         await lab.RunAsync("h3", "touch /root/refuse");
         var life = new Life(scenario, hosts.ToDictionary(h => h.Name), [], creation.ClusterId, Limit, shared: true);
         var change = new ReplaceMaster(life.Id, hosts[0].Id, hosts[2].Id, false, new DrainOptions());
-        var warning = string.Join(' ', (await panel.Changes.PreviewAsync(change, None)).Warnings.Select(w => w.English));
         var replacement = await life.StartAsync(change);
         await scenario.EndsAsync(replacement, DeploymentStatus.Failed, Limit);
 
@@ -71,8 +70,9 @@ public sealed class OwnerFilesTests
         var etcd = await panel.Health.ReadEtcdAsync((await life.ClusterAsync()).Spec, None);
         Assert.Equal([("h3", true)], etcd.Select(m => (m.Name, m.Healthy)));
         Assert.Equal("node/h2\nnode/h3\n", await lab.RunAsync("h3", $"{Life.Kubectl} get nodes -o name"));
-        Assert.Contains(": /etc/kubernetes/pki/later.key. ", warning, StringComparison.Ordinal);
-        Assert.Contains($": {string.Join(", ", Files.Split(' '))}.", warning, StringComparison.Ordinal);
+        await lab.RunAsync("h1", "test -e /etc/kubernetes/pki/later.key");
+        var result = (await panel.Journal.FindAsync(replacement.Id, None))!.Reason?.English;
+        Assert.Contains(": /etc/kubernetes/pki/later.key (0 KiB). ", result, StringComparison.Ordinal);
 
         async Task ResumeAsync(Deployment failed, params string[] keepFiles)
         {

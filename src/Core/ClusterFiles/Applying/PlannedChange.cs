@@ -15,14 +15,9 @@ internal sealed record PlannedChange(FileChange Of, PlanPreview? Preview, Prefli
     /// <summary>True if the plan changes settings that the file does not: edits by hand, which it keeps.</summary>
     public bool ExceedsSettings => Preview is not null && Preview.Plan.Difference != Of.SettingsDifference;
 
-    /// <summary>The warnings that its user must have seen: preflight's, files that it deletes, and addresses that hosts claim.</summary>
+    /// <summary>The warnings that its user must have seen: preflight's, and addresses that hosts claim.</summary>
     public IEnumerable<HostWarning> Warnings =>
-        (
-            Preview
-                ?.Warnings.Where(w => w.Code?.StartsWith("OwnerFiles.", StringComparison.Ordinal) == true)
-                .Concat(Preview.ClaimedAddresses)
-            ?? []
-        )
+        (Preview?.ClaimedAddresses ?? [])
             .Select(w => new HostWarning(Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(w.English)), 0, 8), w.English))
             .Concat(Preflight?.HostWarnings ?? []);
 
@@ -36,6 +31,5 @@ internal sealed record PlannedChange(FileChange Of, PlanPreview? Preview, Prefli
     public List<Risk> NewWarnings(ApplyRequest request) =>
         [.. Warnings.ExceptBy(request.AcceptedWarnings, w => w.Code).Select(w => new Risk(w.Code, Shown(w.Sentence)))];
 
-    private Message Shown(string sentence) =>
-        (Preview?.Warnings.Concat(Preview.ClaimedAddresses) ?? []).FirstOrDefault(w => w.English == sentence) ?? sentence;
+    private Message Shown(string sentence) => (Preview?.ClaimedAddresses ?? []).FirstOrDefault(w => w.English == sentence) ?? sentence;
 }

@@ -19,7 +19,7 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// The format of new plans. Raise it when a step needs a command or argument that stored plans lack, and convert those in the folder
     /// <c>Compatibility</c>.
     /// </summary>
-    public const int CurrentFormat = 3;
+    public const int CurrentFormat = 4;
 
     [JsonConstructor]
     private Plan(Message title, IReadOnlyList<Stage> stages, ClusterSpec spec, int format)

@@ -102,6 +102,7 @@ public static class RestorePlan
         plan.Then().Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
         plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
+        plan.Run(new FinishRejoin()).On(renewed);
         plan.FreeDisks(bare);
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
@@ -111,7 +112,7 @@ public static class RestorePlan
         plan.Run(new CopyImagesOfNodes(), sources).On(hosts).OneByOne().Optional();
 
     // A node cannot go back to an older version, and its pod network would keep addresses that the restored data gives to another node.
-    private static void Renew(this PlanBuilder plan, IReadOnlyList<ClusterMember> cleaned, List<ClusterMember> bare)
+    private static void Renew(this PlanBuilder plan, IReadOnlyList<ClusterMember> cleaned, List<ClusterMember> rejoining)
     {
         // Without such nodes, the plan may have no package.
         if (cleaned.Count == 0)
@@ -119,11 +120,10 @@ public static class RestorePlan
             return;
         }
 
-        var rejoining = bare.Intersect(cleaned).ToList();
-        plan.Run(new SetOwnerFilesAside()).On(rejoining);
-        plan.Run(new CleanHost()).On(cleaned);
+        var leaving = cleaned.ExceptBy(rejoining.Select(m => m.HostId), m => m.HostId).ToList();
+        plan.Run(new CleanHost(cleaned)).On(leaving);
+        plan.Run(new ResetNode(cleaned)).On(cleaned.Except(leaving));
         plan.Run(new ClaimHost()).On(rejoining);
-        plan.Prepare(bare);
-        plan.Run(new PutOwnerFilesBack()).On(rejoining);
+        plan.PrepareAgain(rejoining);
     }
 }

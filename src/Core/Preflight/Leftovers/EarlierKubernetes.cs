@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
@@ -27,34 +26,31 @@ internal static class EarlierKubernetes
 
     public static HostFix Removal(HostFacts facts)
     {
+        var node = HostRestore.Functions + "\n" + HostRestore.RemoveNode(NodeRole.ControlPlane);
         var script = ShellScript.Text(
             "remove-kubernetes",
             ("CONTROL_PLANE_RUNS", FixRefusal.ControlPlaneRuns),
-            ("NODE_RUNS", FixRefusal.NodeRuns)
+            ("NODE_RUNS", FixRefusal.NodeRuns),
+            ("REMOVE", facts.Owner is null ? node + "\n" + ShellScript.Text("remove-other-node") : WithRestore(node))
         );
-        var fix = new HostFix(script, "")
+        Message[] effects = [FixMessages.RemovesKubernetes, FixMessages.KeepsVolumes];
+        return new(script, "")
         {
             Input = FixInput.HostName,
-            Effects = [FixMessages.RemovesKubernetes, FixMessages.KeepsVolumes],
+            Effects = facts.Owner is null ? effects : [.. effects, FixMessages.RestoresHost],
         };
-        return facts.Owner is null
-            ? fix
-            : fix with
-            {
-                Script = $"{script}\n{Restore(facts)}",
-                Effects = [.. fix.Effects, FixMessages.RestoresHost],
-            };
     }
 
     // Otherwise the next cluster would record the load balancer, the runtime and the lines in /etc/hosts as the host's own.
-    private static string Restore(HostFacts facts)
-    {
-        var runtime = ContainerRuntimes.Of(facts.Commands.Contains("dockerd") ? RuntimeKind.Docker : RuntimeKind.Containerd);
-        return ShellScript.Text(
-            "remove-panel-node",
-            ("MARK", runtime.Mark()),
-            ("STOP", runtime.Stop),
-            ("UNDO", HostRestore.UndoUnknownCluster(runtime))
+    private static string WithRestore(string removeNode) =>
+        string.Join(
+            '\n',
+            HostRestore.StartRuntimes("none"),
+            removeNode,
+            ShellScript.Text(
+                "remove-panel-node",
+                ("LEAVE_RUNTIMES", HostRestore.LeaveRuntimes),
+                ("UNDO", HostRestore.Undo(ClusterNetwork.FunctionsOfUnknownCluster))
+            )
         );
-    }
 }

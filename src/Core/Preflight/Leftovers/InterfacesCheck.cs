@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -11,7 +12,6 @@ namespace ClusterPanel.Core.Preflight;
 internal sealed partial record InterfacesCheck() : PreflightCheck("interfaces")
 {
     /// <summary>True for an interface that only pod networks and kube-proxy create.</summary>
-    /// <remarks>The same ones as when a host is cleaned (cleaning-functions.sh).</remarks>
     public static bool IsOfCluster(string name) => NamePattern().IsMatch(name);
 
     public override Finding Judge(PreflightSubject subject)
@@ -40,10 +40,6 @@ internal sealed partial record InterfacesCheck() : PreflightCheck("interfaces")
 
     private static List<string> Left(HostFacts facts) => [.. facts.Addresses.Select(a => a.Split(' ')[0]).Where(IsOfCluster).Distinct()];
 
-    [GeneratedRegex(
-        @"^(?:cni[0-9]*|flannel[.-].*|cali[0-9a-f]+|tunl0|vxlan(?:-v6)?\.calico|wireguard\.cali"
-            + @"|kube-ipvs0|kube-bridge|kube-dummy-if|nodelocaldns|cilium_.*)\z",
-        RegexOptions.CultureInvariant
-    )]
+    [GeneratedRegex(ClusterNetwork.Interfaces, RegexOptions.CultureInvariant)]
     private static partial Regex NamePattern();
 }

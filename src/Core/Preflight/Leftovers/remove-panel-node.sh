@@ -1,9 +1,10 @@
 # A panel has set this host up. It gets the state back that was recorded before.
-refuse_mounts_at /var/lib/clusterpanel/
-if [ -e /var/lib/clusterpanel/before/done ]; then
-if [ -e @MARK@ ]; then
-@STOP@
-fi
+if [ -e "$before/done" ]; then
+@LEAVE_RUNTIMES@
 @UNDO@
+else
+. remove-other-node.sh
+. unmount-data-function.sh
+. undo-fixes.sh
 fi
 . release-host.sh

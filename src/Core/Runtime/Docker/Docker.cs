@@ -19,6 +19,21 @@ internal sealed class Docker : IContainerRuntime
     public IReadOnlyList<string> Trees { get; } =
     ["/etc/docker", "/var/lib/docker", "/run/docker", "/run/docker.sock", "/run/docker.pid", "/opt/containerd"];
 
+    public IEnumerable<string> Content =>
+        (
+            "builder buildkit containerd containers engine-id image network plugins runtimes swarm tmp trust volumes "
+            + "aufs devicemapper overlay overlay2 vfs"
+        )
+            .Split(' ')
+            .Select(name => $"{Data}/{name}")
+            .Append("/etc/docker/key.json");
+
+    public string InstalledFiles => "^/usr/bin/(docker|containerd|ctr|runc)|^/etc/docker/|/docker.service$";
+
+    public string UsersFunction => ShellScript.Text("docker-users-function", ("IMPORTED", HostDirectories.ImportedImages));
+
+    public string HealingFunctions => ShellScript.Text("docker-healing-functions");
+
     public IRegistryConfiguration Registries => new DockerRegistries(this.Mark());
 
     public string ListImages => "docker images --format '{{.Repository}}:{{.Tag}}'";

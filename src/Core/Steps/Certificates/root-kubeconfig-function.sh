@@ -2,6 +2,32 @@
 field() { sed -n "s/^ *$1-data: *//p" "$2"; }
 is_copy_of_admin() {
   [ -f "$1" ] && [ -f /etc/kubernetes/admin.conf ] && grep -qx -e '- name: kubernetes-admin' "$1" &&
-    [ "$(field client-certificate "$1" | wc -l)" = 1 ] &&
+    [ "$(grep -c '^[- ] user:' "$1")" = 1 ] && [ "$(grep -c '^[- ] cluster:' "$1")" = 1 ] &&
     [ "$(field certificate-authority "$1")" = "$(field certificate-authority /etc/kubernetes/admin.conf)" ]
+}
+## Other clusters name their administrator alike, so only its certificates and keys tell this one's login.
+known_logins() {
+  ! is_copy_of_admin /root/.kube/config || cat /root/.kube/config
+  cat /etc/kubernetes/admin.conf /var/lib/clusterpanel/certificates/*/admin.conf /var/lib/clusterpanel/admin-login 2> /dev/null || :
+}
+## "with_admin_login FILE" prints root's kubeconfig, in which that login is the one of the file, or is missing if the file has none.
+with_admin_login() {
+  known_logins | awk '
+    $1 !~ /^client-(certificate|key)-data:$/ { if (part == 3) print; next }
+    part == 1 { known[$2]; next }
+    part == 2 { new[$1] = $2; next }
+    $2 in known { if (!($1 in new)) next; sub(/:.*/, ": " new[$1]) }
+    { print }' part=1 - part=2 "$1" part=3 /root/.kube/config
+}
+has_admin_login() { [ "$(with_admin_login "$1")" = "$(cat /root/.kube/config)" ]; }
+set_admin_login() {
+  [ -f /root/.kube/config ] || return 0
+  if ! has_admin_login "$1"; then
+    own=$(readlink -f /root/.kube/config)
+    cp -p "$own" "$own.clusterpanel"
+    with_admin_login "$1" > "$own.clusterpanel"
+    mv -f "$own.clusterpanel" "$own"
+  fi
+  # kubeadm can replace admin.conf without a copy.
+  [ ! -s "$1" ] || (umask 077 && cat "$1" > /var/lib/clusterpanel/admin-login)
 }

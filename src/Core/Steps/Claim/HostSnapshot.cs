@@ -9,7 +9,8 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>
 /// The record of a host's state before the panel's first change, so that everything can be undone exactly. It is in
 /// <c>/var/lib/clusterpanel/before</c> on the host: copies of files (<c>files</c>, listed in <c>kept</c>, and in <c>copied</c> if they
-/// existed), folders that did not exist (<c>made</c>), a listing of the folders that Kubernetes fills (<c>trees</c>), and settings
+/// existed), checksums of what the panel wrote (<c>sums</c>),
+/// folders that did not exist (<c>made</c>), a listing of the folders that Kubernetes fills (<c>trees</c>), and settings
 /// (<c>state</c>, <c>sysctl</c>, <c>modules</c>, <c>units</c>).
 /// </summary>
 internal static class HostSnapshot
@@ -25,7 +26,7 @@ internal static class HostSnapshot
     );
 
     /// <summary>
-    /// Folders that kubeadm, kubelet, etcd, pod networks and the panel fill. Cleaning a host deletes what they did not contain before.
+    /// Folders that kubeadm, kubelet, etcd, pod networks and the panel fill. Cleaning deletes only the paths in them that it knows.
     /// Sources: the list of kubeadm reset, kubelet's --root-dir, the defaults of the CNI specification, and the manifests of calico and
     /// flannel.
     /// </summary>

@@ -16,7 +16,7 @@ internal sealed class SnapshotArchive
         Installed = "installed";
 
     // Lists that steps extend while a host becomes a node.
-    private static readonly string[] GrowingLists = ["made", "masked-swap", "guards"];
+    private static readonly string[] GrowingLists = ["made", "masked-swap", "guards", "sums"];
 
     private readonly SortedDictionary<string, Item> _items = new(StringComparer.Ordinal);
 

@@ -1,4 +1,6 @@
-## "keep FILE..." saves files before their first change. Later calls do nothing.
+## "keep FILE..." saves files before their first change. When the script ends, the record gets their checksums.
+. as-left-functions.sh
+trap note_sums EXIT
 keep() {
   mkdir -p /var/lib/clusterpanel/before
   for kept in "$@"; do
@@ -13,7 +15,10 @@ keep() {
         cp -a "$kept" "/var/lib/clusterpanel/before/files$kept"
         echo "$kept" >> /var/lib/clusterpanel/before/copied
       fi
+      will_write "$kept"
       echo "$kept" >> /var/lib/clusterpanel/before/kept
+    else
+      will_edit "$kept"
     fi
   done
 }

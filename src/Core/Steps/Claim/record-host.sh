@@ -1,4 +1,5 @@
 . keep-function.sh
+. node-files-function.sh
 . state-function.sh
 b=/var/lib/clusterpanel/before
 if [ ! -e "$b/done" ]; then
@@ -19,13 +20,8 @@ if [ ! -e "$b/done" ]; then
       stat -L -c '%a %U:%G %n' "$t" >> "$b/modes" || :
     fi
   done | sort > "$b/trees"
-  # Saves small files from the directories that kubeadm reset empties, such as kubelet's credentials for a registry. The panel's database
-  # stores the record, so its size is limited, and the smallest files come first.
-  for t in /etc/kubernetes /var/lib/kubelet /var/lib/cni; do
-    if [ -d "$t" ]; then find -H "$t" -xdev -name "$(printf '*\n*')" -prune -o \( -type f -size -1025k -o -type l \) -printf '%s %p\n'; fi
-  done | sort -n | awk '{ sum += $1; sub(/^[^ ]* /, "") } sum <= 2097152' > "$b/small"
-  while IFS= read -r f; do keep "$f"; done < "$b/small"
-  rm -f "$b/small"
+  # A join overwrites these, and cleaning deletes them.
+  for f in $(node_files); do keep "$f"; done
   for d in @EMPTY_FOLDERS@; do
     if [ ! -d "$d" ]; then echo "$d"; fi
   done > "$b/made"

@@ -1,15 +1,18 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Restores a host's state from before the panel's first change: resets Kubernetes, removes the files and settings of panel and cluster,
-/// restores the originals from the record, and verifies the result. Skips a host that does not belong to the cluster or was reinstalled.
+/// Removes the cluster from a host that leaves, undoes the panel's changes that are still as it left them, and verifies the result. Skips a
+/// host that does not belong to the cluster or was reinstalled.
 /// </summary>
-internal sealed class CleanHost : IStep
+/// <param name="leaving">The nodes that the plan's spec no longer has.</param>
+internal sealed class CleanHost(params IReadOnlyList<ClusterMember> leaving) : IStep
 {
+    private static readonly ChangeCommand StartRuntimes = new("start-runtimes");
     private static readonly ReadCommand ListLeftovers = new("left");
     private static readonly BackgroundCommand Reset = new("reset");
     private static readonly BackgroundCommand Undo = new("undo");
@@ -32,73 +35,113 @@ internal sealed class CleanHost : IStep
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
+            .. PlanBeginning(input.Spec),
+            ListLeftovers.Plan(HostStepMessages.ListLeftovers, HostRestore.Left(input.Spec, leaving), minutes: 5),
+            Reset.Plan(HostStepMessages.ResetKubernetes, HostRestore.Reset(input.Spec, target.Role), minutes: 15),
+            Undo.Plan(
+                HostStepMessages.RemoveLeftovers,
+                HostRestore.Functions + "\n" + HostRestore.Undo(ClusterNetwork.Functions(input.Spec, leaving)),
+                minutes: 10
+            ),
+            ListDifferences.Plan(HostStepMessages.CompareWithOriginalState, HostRestore.Differences, minutes: 2),
+            Release.Plan(HostStepMessages.ReleaseHost, HostRestore.Release),
+            KeptFiles.Plan,
+        ];
+
+    /// <summary>The commands of <see cref="IsOursAsync"/> and <see cref="BeginAsync"/>.</summary>
+    public static PlannedCommand[] PlanBeginning(ClusterSpec spec) =>
+        [
             ClaimHost.PlanOwner,
             .. HostSnapshot.PlanRestore,
-            ListLeftovers.Plan(HostStepMessages.ListLeftovers, HostRestore.Left(input.Spec), minutes: 2),
-            Reset.Plan(HostStepMessages.ResetKubernetes, HostRestore.Reset(input.Spec), minutes: 10),
-            Undo.Plan(HostStepMessages.RemoveLeftovers, HostRestore.Undo(input.Spec), minutes: 10),
-            ListDifferences.Plan(HostStepMessages.CompareWithOriginalState, HostRestore.Differences, minutes: 2),
-            Release.Plan(HostStepMessages.ReleaseHost, ShellScript.Text("delete-functions") + "\n" + ShellScript.Text("release-host")),
+            StartRuntimes.Plan(CleanupMessages.StartRuntimes, HostRestore.StartRuntimes(ContainerRuntimes.Of(spec).Unit), minutes: 5),
         ];
 
     public async Task RunAsync(StepContext context)
     {
-        var isRecorded = await context.Snapshot.ExistsAsync();
-        var owner = await context.ReadAsync(ClaimHost.Owner);
-        if (owner.Length > 0 ? !context.IsOurs(owner) : !isRecorded)
+        if (await IsOursAsync(context, async () => (await LeftAsync(context)).Count == 0))
         {
-            await context.SayAsync(owner.Length > 0 ? HostStepMessages.ForeignHostSkipped : HostStepMessages.UnusedHostSkipped);
-            return;
-        }
-
-        var record = owner.Length == 0 ? await HostSnapshot.OpenAsync(context) : null;
-        if (owner.Length == 0 && record is null)
-        {
-            await context.SayAsync(HostStepMessages.ReinstalledHostSkipped);
-            return;
-        }
-
-        if (owner.Length == 0 && (await LeftAsync(context)).Count == 0)
-        {
-            await context.SayAsync(HostStepMessages.HostIsClean);
-            return;
-        }
-
-        if (await context.ReadAsync(HostSnapshot.State) == RecordState.Missing)
-        {
-            if (!isRecorded)
+            if (await BeginAsync(context))
             {
-                // The record is created before the first change. Without one, the panel has changed nothing but what preflight fixed.
-                await context.SayAsync(HostStepMessages.HostWasOnlyClaimed);
-                await context.ChangeAsync(Release);
-                return;
+                await CleanAsync(context);
             }
 
-            record ??= await HostSnapshot.OpenAsync(context)
-                ?? throw context.Failure(HostStepMessages.OriginalStateLost, HostStepMessages.RecordLost, FailureKind.Configuration);
-            await context.ChangeAsync(HostSnapshot.Restore, input: record);
+            await context.ChangeAsync(Release);
         }
 
+        // Also after a skip, because this attempt may have released the host before the panel stopped.
+        await KeptFiles.ReportAsync(context);
+    }
+
+    /// <summary>True if the host can have something of the cluster. Otherwise the log says why not.</summary>
+    /// <param name="context">The step's context.</param>
+    /// <param name="isClean">Asks a host that has no mark, although the panel has its record.</param>
+    public static async Task<bool> IsOursAsync(StepContext context, Func<Task<bool>>? isClean = null)
+    {
+        var owner = await context.ReadAsync(ClaimHost.Owner);
+        var whyNot =
+            owner.Length > 0 ? (context.IsOurs(owner) ? null : HostStepMessages.ForeignHostSkipped)
+            : !await context.Snapshot.ExistsAsync() ? HostStepMessages.UnusedHostSkipped
+            : await HostSnapshot.OpenAsync(context) is null ? HostStepMessages.ReinstalledHostSkipped
+            : isClean is not null && await isClean() ? HostStepMessages.HostIsClean
+            : null;
+        if (whyNot is not null)
+        {
+            await context.SayAsync(whyNot);
+        }
+
+        return whyNot is null;
+    }
+
+    /// <summary>Starts the runtime, and replaces a lost record. False if the host has never had one.</summary>
+    public static async Task<bool> BeginAsync(StepContext context)
+    {
+        // First, because it also mounts a data directory, which has the record.
+        await context.ChangeAsync(StartRuntimes);
+        if (await context.ReadAsync(HostSnapshot.State) != RecordState.Missing)
+        {
+            return true;
+        }
+
+        if (!await context.Snapshot.ExistsAsync())
+        {
+            // The record is created before the first change. Without one, the panel has changed nothing but what preflight fixed.
+            await context.SayAsync(HostStepMessages.HostWasOnlyClaimed);
+            return false;
+        }
+
+        var record = await HostSnapshot.OpenAsync(context)
+            ?? throw context.Failure(HostStepMessages.OriginalStateLost, HostStepMessages.RecordLost, FailureKind.Configuration);
+        await context.ChangeAsync(HostSnapshot.Restore, input: record);
+        return true;
+    }
+
+    /// <summary>Runs a command that stops at a mount, and then says what to do.</summary>
+    public static async Task DeleteAsync(StepContext context, BackgroundCommand command)
+    {
+        try
+        {
+            await context.RunInBackgroundAsync(command);
+        }
+        catch (CommandFailedException e) when (e.ExitCode == StillMounted.ExitCode)
+        {
+            var why = HostStepMessages.VolumeInUse(StillMounted.PathIn(e.LastLines));
+            throw context.Failure(CleanupMessages.UnmountVolumes, why, FailureKind.Configuration);
+        }
+    }
+
+    private static async Task CleanAsync(StepContext context)
+    {
         foreach (var line in await LeftAsync(context))
         {
             await context.SayAsync(HostStepMessages.LeftoverFound(line));
         }
 
-        try
-        {
-            await context.RunInBackgroundAsync(Reset);
-            await context.RunInBackgroundAsync(Undo);
-        }
-        catch (CommandFailedException e) when (e.ExitCode == StillMounted.ExitCode)
-        {
-            throw context.Failure(e.Summary, HostStepMessages.VolumeInUse(StillMounted.PathIn(e.LastLines)), FailureKind.Configuration);
-        }
-
+        await DeleteAsync(context, Reset);
+        await DeleteAsync(context, Undo);
         await VerifyAsync(context);
 
         // Without the two records, another run skips the host, and does not undo later changes of its owner.
         await context.Snapshot.DropAsync();
-        await context.ChangeAsync(Release);
     }
 
     private static async Task<IReadOnlyList<string>> LeftAsync(StepContext context) =>

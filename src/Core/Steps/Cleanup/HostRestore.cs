@@ -1,93 +1,95 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Scripts that remove a cluster's changes from a host. They never flush whole rule sets. They delete only rules, interfaces, routes and
-/// mounts that belong to the cluster by name or address and did not exist before.
+/// Scripts that remove a cluster from a host. They delete only what is known to be the panel's or Kubernetes', and undo only what is still
+/// as the panel left it. See docs/adr/0004.
 /// </summary>
 internal static class HostRestore
 {
-    // Chains of kube-proxy and kubelet (KUBE-), CNI plugins (CNI-), flannel, calico and kube-router.
-    private const string Chains = "^(KUBE|CNI|FLANNEL|cali|KUBE-ROUTER)-";
+    /// <summary>The maximum number of remains or differences that users see.</summary>
+    public const int MostLines = 100;
 
-    /// <summary>
-    /// Undoes kubeadm's changes, removes every container of the cluster, and stops the container runtime if the panel has installed it.
-    /// </summary>
-    public static string Reset(ClusterSpec spec)
+    /// <summary>The functions that every script needs which changes the host.</summary>
+    public static string Functions { get; } =
+        Scripts("cleaning-functions", "known-paths-functions", "detach-function", "put-aside-functions");
+
+    /// <summary>Prints how the host's state differs from the record, in at most 60 lines and without the panel's own changes.</summary>
+    public static string Differences { get; } = ShellScript.Text("host-differences", ("TREES", string.Join(' ', HostSnapshot.Trees)));
+
+    /// <summary>Removes the panel's own folder. A host that was only claimed has nothing else but the fixes of preflight.</summary>
+    public static string Release { get; } =
+        Scripts("cleaning-functions", "put-aside-functions", "unmount-data-function", "undo-fixes", "release-host");
+
+    /// <summary>Starts the runtimes, because only they know their pods and their other users.</summary>
+    public static string StartRuntimes(string unit) => ShellScript.Text("start-runtimes", ("RUNTIME", unit));
+
+    /// <summary>Ends the pods, and deletes the node's keys and data. Needs <see cref="Functions"/>.</summary>
+    public static string RemoveNode(NodeRole role, string beforeDeletion = "remove-admin-login") =>
+        ShellScript.Text(
+            "remove-node",
+            ("IS_MASTER", role == NodeRole.ControlPlane ? "yes" : "no"),
+            ("BEFORE_DELETION", ShellScript.Text(beforeDeletion))
+        );
+
+    /// <summary>Removes the node, and stops a container runtime that the panel has installed and nobody else uses.</summary>
+    public static string Reset(ClusterSpec spec, NodeRole role)
     {
         var runtime = ContainerRuntimes.Of(spec);
         return ShellScript.Text(
             "reset-host",
+            ("REMOVE_NODE", Functions + "\n" + RemoveNode(role)),
+            ("LEAVE_RUNTIMES", LeaveRuntimes),
             ("MARK", runtime.Mark()),
-            ("END_PODS", runtime.EndPods),
-            ("STOP", ForInstalled(r => r.Stop)),
             ("CLUSTER_IMAGES", runtime.ClusterImages),
             ("REMOVE_IMAGE", runtime.RemoveImage),
             ("UNPIN", ImagePins.ExistIn(spec) ? ImagePins.UnpinAll : "")
         );
     }
 
-    /// <summary>Undoes everything else. The order allows the script to run again after an interruption.</summary>
-    public static string Undo(ClusterSpec spec) =>
-        Undo(ContainerRuntimes.Of(spec), Functions(spec) + "\n" + ShellScript.Text("detach-function"));
+    /// <summary>After a change of the runtime, a host can have two. Docker comes first, because it can need containerd.</summary>
+    public static string LeaveRuntimes { get; } =
+        ForRuntimes("leave-runtime", r => [("USERS_FUNCTION", r.UsersFunction), ("FILES", r.InstalledFiles), ("STOP", r.Stop)]);
 
-    /// <summary>The same for a cluster without a spec, whose ranges the host knows.</summary>
-    public static string UndoUnknownCluster(IContainerRuntime runtime)
-    {
-        // Reserved, so that no host has it. A guess could match routes of the owner. The load balancer removes its own route.
-        const string NoAddress = "255.255.255.254";
-        var ranges = ShellScript.Text("cluster-ranges", ("NO_ADDRESS", NoAddress));
-        return Undo(runtime, ranges + "\n" + Functions("\"$pod_cidr\"", NoAddress, "\"$service_cidr\""));
-    }
-
-    private static string Undo(IContainerRuntime runtime, string functions) =>
+    /// <summary>Undoes everything else. It needs <see cref="Functions"/>, and can run again after an interruption.</summary>
+    /// <param name="network">From <see cref="ClusterNetwork"/>.</param>
+    public static string Undo(string network) =>
         ShellScript.Text(
             "clean-host",
-            ("FUNCTIONS", functions),
+            ("NETWORK_FUNCTIONS", network),
+            ("TREES", string.Join(' ', HostSnapshot.LinkedTrees.Concat(HostSnapshot.Trees))),
+            (
+                "REMOVE_RUNTIMES",
+                ForRuntimes("remove-runtime", r =>
+                    [
+                        ("RUN", string.Join(' ', r.Trees.Where(t => t.StartsWith("/run/", StringComparison.Ordinal)))),
+                        ("CONTENT", string.Join(' ', r.Content)),
+                    ]
+                )
+            ),
             ("OTHER_HOSTS", HostsFile.Original),
-            ("TURN_GUARDS_ON", HostGuards.TurnOn),
-            ("RUNTIME", runtime.Unit)
+            ("TURN_GUARDS_ON", HostGuards.TurnOn)
         );
 
     /// <summary>Prints the cluster's remains, one per line, or "clean".</summary>
-    public static string Left(ClusterSpec spec) =>
-        ShellScript.Text(
-            "left-on-host",
-            ("FUNCTIONS", Functions(spec)),
-            ("MARK", ContainerRuntimes.Of(spec).Mark()),
-            ("RUNTIME", ContainerRuntimes.Of(spec).Unit)
-        );
-
-    /// <summary>The maximum number of remains or differences that users see.</summary>
-    public const int MostLines = 100;
+    public static string Left(ClusterSpec spec, params IEnumerable<ClusterMember> leaving) =>
+        ShellScript.Text("left-on-host", ("NETWORK_FUNCTIONS", ClusterNetwork.Functions(spec, leaving)));
 
     /// <summary>Parses the output of <see cref="Left"/>. Empty if the host is clean.</summary>
     public static IReadOnlyList<string> ParseLeft(CommandResult result) =>
         result.FirstLines(MostLines) is var lines && lines is ["clean"] ? [] : lines;
 
-    /// <summary>Prints how the host's state differs from the record, in at most 60 lines and without the panel's own changes.</summary>
-    public static string Differences { get; } = ShellScript.Text("host-differences", ("TREES", string.Join(' ', HostSnapshot.Trees)));
+    private static string Scripts(params string[] names) => string.Join('\n', names.Select(n => ShellScript.Text(n)));
 
-    /// <summary>Shell functions that list the objects on a host and decide which ones belong to the cluster.</summary>
-    public static string Functions(ClusterSpec spec) =>
-        ShellScript.Text("delete-functions") + "\n" + Functions(spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet);
-
-    // After a change of the runtime, a host can have two that the panel has installed.
-    private static string ForInstalled(Func<IContainerRuntime, string> script) =>
-        string.Join('\n', ContainerRuntimes.All.Select(r => ShellScript.Text("if-installed", ("MARK", r.Mark()), ("SCRIPT", script(r)))));
-
-    private static string Functions(string pods, string virtualIp, string services) =>
-        ShellScript.Text(
-            "cleaning-functions",
-            ("TREES", string.Join(' ', HostSnapshot.Trees)),
-            ("LINKED_TREES", string.Join(' ', HostSnapshot.LinkedTrees)),
-            ("RUNTIME_TREES", ForInstalled(r => $"trees=\"$trees {string.Join(' ', r.Trees)}\"")),
-            ("PODS", pods),
-            ("VIP", virtualIp),
-            ("CHAINS", Chains),
-            ("SERVICES", services)
+    private static string ForRuntimes(string script, Func<IContainerRuntime, (string, object)[]> arguments) =>
+        string.Join(
+            '\n',
+            ContainerRuntimes
+                .All.Reverse()
+                .Select(r => ShellScript.Text(script, [("RUNTIME", r.Unit), ("MARK", r.Mark()), ("DATA", r.Data), .. arguments(r)]))
         );
 }

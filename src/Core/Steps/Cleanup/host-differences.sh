@@ -1,6 +1,9 @@
 . environment.sh
+. delete-functions.sh
 . state-function.sh
 for t in @TREES@; do
+  # A dead server would not answer.
+  [ -z "$(mounts_at "$t/")" ] || continue
   grep -E "^$t(/|$)" /var/lib/clusterpanel/before/trees 2>/dev/null | while IFS= read -r f; do
     if [ ! -e "$f" ] && [ ! -L "$f" ]; then echo "gone: $f"; fi
   done

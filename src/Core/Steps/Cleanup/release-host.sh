@@ -1,13 +1,28 @@
-## Needs delete-functions.sh.
-. undo-fixes.sh
 if [ "$(ls /var/lib/clusterpanel/fixes 2>/dev/null)" ]; then
   echo "a fix of the preflight checks could not be undone" >&2
   exit 1
 fi
-. unmount-data-function.sh
-unmount_data clusterpanel
-# If the owner has made it a link to another disk or a mount point, it stays, but empty.
-refuse_mounts_at /var/lib/clusterpanel/
-each_in /var/lib/clusterpanel delete
+# By name, because earlier versions of the panel keep their database and backups in the same folder. The mark goes last.
+empty_own() {
+  for name in admin-login certificates command-starts containerd-needs-restart copied-images.tar docker-was-disabled fix fixes \
+    found-kubelet kubelet kubelet-flags package proxy-needs-restart put-aside record recovery registries resolver restart restore run \
+    runtime-settings settings snapshots state.now verify-backup before installed kubeadm spared writing data-directory \
+    lease.taken-over lease lock; do
+    for own in "$1/$name"*; do case ${own##*/} in "$name" | "$name.new") is_mount "$own" || delete "$own" ;; esac; done
+  done
+  delete "$1"/added-for-*
+}
+# A part of the record must not pass for all of it.
+rm -f "$before/done"
+data=$(cat /var/lib/clusterpanel/data-directory 2> /dev/null) || :
+if [ "$data" ]; then
+  # First, because the folder below has a mark too, by which another attempt finds the rest.
+  # shellcheck disable=SC3013 # dash has -ef
+  [ ! /var/lib/clusterpanel -ef "$data/clusterpanel/clusterpanel" ] || umount -l /var/lib/clusterpanel
+  empty_own "$data/clusterpanel/clusterpanel"
+  unmount_data "$data" clusterpanel
+fi
+empty_own /var/lib/clusterpanel
+# If the owner has made it a link to another disk or a mount point, it stays.
 rmdir /var/lib/clusterpanel 2>/dev/null || :
 systemctl reset-failed 'clusterpanel-*' 2>/dev/null || :

@@ -1,10 +1,7 @@
-## "unmount_data NAME…" unmounts folders of /var/lib, and deletes them in the data directory. Its other content stays.
+## "unmount_data DIRECTORY NAME" unmounts a folder of /var/lib, and removes it from the data directory. What is still in it is set aside.
 unmount_data() {
-  data=$(cat /var/lib/clusterpanel/data-directory 2> /dev/null) && [ "$data" ] || return 0
-  for name in "$@"; do
-    # shellcheck disable=SC3013 # dash has -ef
-    if [ "/var/lib/$name" -ef "$data/clusterpanel/$name" ]; then umount -l "/var/lib/$name"; fi
-    delete "${data:?}/clusterpanel/$name"
-  done
-  rmdir "$data/clusterpanel" 2> /dev/null || :
+  # shellcheck disable=SC3013 # dash has -ef
+  if [ "/var/lib/$2" -ef "$1/clusterpanel/$2" ]; then umount -l "/var/lib/$2"; fi
+  rmdir "$1/clusterpanel/$2" 2> /dev/null || put_aside "$1/clusterpanel/$2"
+  rmdir "$1/clusterpanel" 2> /dev/null || :
 }

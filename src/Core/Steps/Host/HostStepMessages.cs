@@ -164,13 +164,5 @@ internal static class HostStepMessages
     public static Message SendPackageTitle => Texts.Get();
     public static Message StartNodeServicesTitle => Texts.Get();
 
-    public static Message SetOwnerFilesAsideTitle => Texts.Get();
-
-    public static Message SetOwnerFilesAside(string folder) => Texts.Get([folder]);
-
-    public static Message PutOwnerFilesBackTitle => Texts.Get();
-
-    public static Message PutOwnerFilesBack(string folder) => Texts.Get([folder]);
-
     public static Message VolumeInUse(string path) => Texts.Get([path]);
 }

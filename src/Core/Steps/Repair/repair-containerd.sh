@@ -7,6 +7,9 @@ if [ -e "$file" ]; then
   cp -p "$file" "$copy"
   echo "The previous settings are kept in $copy."
 fi
+. as-left-functions.sh
+trap note_sums EXIT
+will_edit "$file"
 . adapt-containerd.sh
 mv -f "$file.new" "$file"
 # Without internet, containerd cannot pull its default pause image.

@@ -13,6 +13,8 @@ else
   cat > /var/lib/clusterpanel/fixes/containerd <<'UNDO'
 @UNDO@
 UNDO
+  # The way back restores the file as it is now, unless a fix of preflight has kept an earlier one.
+  if [ -d /etc/containerd/before-clusterpanel ]; then will_edit /etc/containerd/config.toml; else will_write /etc/containerd/config.toml; fi
 @RECONFIGURE@
 fi
 @UNPACK_CRICTL@

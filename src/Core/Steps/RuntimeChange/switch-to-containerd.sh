@@ -1,5 +1,6 @@
 . runtime-change-functions.sh
 . sandbox-image-function.sh
+. as-left-functions.sh
 . within-function.sh
 unit=/etc/systemd/system/kubelet.service drop_in=/etc/systemd/system/kubelet.service.d/10-kubeadm.conf
 expected=${kubelet_copies%/*}/containers
@@ -28,8 +29,10 @@ use_containerd() {
   flags="$flags --pod-infra-container-image=$(sandbox)"
   driver=$(sed -n 's/^cgroupDriver: *//p' "$kubelet_config")
   [ "${driver:-cgroupfs}" = @CGROUP_DRIVER@ ] || flags="$flags --cgroup-driver=@CGROUP_DRIVER@"
+  will_edit "$unit" "$drop_in"
   edit "$unit" '/^(Wants|After)=/s/docker[.]service/containerd.service/'
   edit "$drop_in" '/^ExecStart=/s/ --cgroup-driver=[a-z]*$//'
+  note_sums
   edit "$kubelet_flags" -e 's/--(network-plugin|container-runtime(-endpoint)?|cgroup-driver|pod-infra-container-image)=[^ "]* ?//g' \
     -e "s#^KUBELET_KUBEADM_ARGS=\"?#&$flags #" -e 's/ +"$/"/'
 }

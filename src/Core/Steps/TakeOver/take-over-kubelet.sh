@@ -1,4 +1,6 @@
 @UNIT_FUNCTIONS@
+. as-left-functions.sh
+trap note_sums EXIT
 . found-kubelet-functions.sh
 found=/var/lib/clusterpanel/found-kubelet drop_ins=/etc/systemd/system/kubelet.service.d flags=/var/lib/kubelet/kubeadm-flags.env
 changed="/etc/systemd/system/kubelet.service $drop_ins/05-found.conf $drop_ins/10-kubeadm.conf $drop_ins/containerd.conf $flags
@@ -22,12 +24,14 @@ fi
 # Upgrades replace the programs in /usr/bin, and those in /usr/local/bin would come first.
 for name in kubeadm kubectl kubelet; do
   if [ ! -e /usr/local/bin/$name ] || [ "$(readlink -f /usr/local/bin/$name)" = /usr/bin/$name ]; then continue; fi
+  will_write /usr/bin/$name
   cp /usr/local/bin/$name /usr/bin/.$name.clusterpanel
   mv -f /usr/bin/.$name.clusterpanel /usr/bin/$name
   ln -sf /usr/bin/$name /usr/local/bin/$name
 done
 
 . write-kubelet-unit.sh
+will_write $drop_ins/05-found.conf
 cp $found/settings $drop_ins/05-found.conf
 # Sealos's file has flags that later kubelets reject. In kubeadm's own file, upgrades take them out.
 ! grep -qs container-runtime=remote $drop_ins/containerd.conf || rm $drop_ins/containerd.conf

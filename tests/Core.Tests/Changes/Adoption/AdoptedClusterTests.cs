@@ -79,7 +79,7 @@ public sealed class AdoptedClusterTests
 
     [Theory]
     [InlineData("", "new")]
-    [InlineData("- name: other\n    client-certificate-data: other\n", "old")]
+    [InlineData("- name: other\n  user:\n    client-certificate-data: other\n", "old")]
     public async Task PassOnAdminKubeconfig_RootsFile_GetsOnlyTheCertificateIfItHasOneUser(string more, string expected)
     {
         using var master = new Sandbox();
@@ -91,7 +91,7 @@ public sealed class AdoptedClusterTests
         Assert.Equal(Kubeconfig("https://own.example.org", expected) + more, master.Folder.Read("root/.kube/config"));
 
         static string Kubeconfig(string server, string client) =>
-            $"    certificate-authority-data: ca\n    server: {server}\n- name: kubernetes-admin\n"
+            $"- cluster:\n    certificate-authority-data: ca\n    server: {server}\n- name: kubernetes-admin\n  user:\n"
             + $"    client-certificate-data: {client}\n    client-key-data: {client}-key\n";
     }
 

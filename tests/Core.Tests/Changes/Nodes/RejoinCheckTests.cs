@@ -56,7 +56,7 @@ public sealed class RejoinCheckTests
         var plan = await _bench.PlanAsync(Rebuild);
 
         Assert.Equal("split-package", plan.Stages[0].Step);
-        Assert.Single(plan.Stages, s => s.Step == "send-package");
+        Assert.DoesNotContain(plan.Stages.TakeWhile(s => s.Step != "reset-node"), s => s.Step == "send-package");
     }
 
     [Theory]

@@ -52,10 +52,9 @@ public sealed class RemedyPlannerTests
             "room-for-etcd",
             "remove-etcd-member",
             "set-etcd-aside",
-            "set-owner-files-aside",
-            "clean-host",
+            "reset-node",
             "delete-node",
-            "put-owner-files-back",
+            "keep-kubelet-flags",
             "join-control-plane",
         ];
         Assert.Equal(order, plan.Stages.Select(s => s.Step).Where(order.Contains));

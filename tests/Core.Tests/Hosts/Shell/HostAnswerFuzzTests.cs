@@ -73,6 +73,12 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void KeptFiles_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["aside 4 /a b\nstays 20000 /c\nedited 4 /d\nruntime 0 /var/lib/docker\n"], answer =>
+            HostAnswer.Read("h1", "it", answer, output => Core.Steps.KeptFiles.Describe("h1", output)?.English ?? "")
+        );
+
+    [Fact]
     public void DockerNode_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["mirror https://m.example/\ninsecure r:5000\nca r:443 YQ==\nsetting proxy\nimages 9\nmounts a b c\n"], answer =>
             HostAnswer.Read("h1", "it", answer, Core.Changes.DockerNode.Parse).Registries

@@ -127,7 +127,6 @@ public sealed class DockerTests : IDisposable
             """
         );
         _box.Folder.Program("find", "exit 0\n");
-        _box.Folder.Program("kubeadm", "exit 0\n");
 
         await RunAsync("clean-host", "reset");
 

@@ -121,7 +121,7 @@ public sealed class ConfigureRegistriesTests : IDisposable
 
         await WriteAsync(Hub);
         Assert.Contains(Own.Host, _box.Folder.Read("etc/own/docker.io/hosts.toml"));
-        await _box.RunAsync(ShellScript.Text("remove-master-files"));
+        await _box.RunAsync(ShellScript.Text("remove-setting-files"));
 
         Assert.False(Directory.Exists(_box.Folder["etc/own"]));
         Assert.Empty(_box.Started);

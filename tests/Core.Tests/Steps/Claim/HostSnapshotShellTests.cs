@@ -53,42 +53,6 @@ public sealed class HostSnapshotShellTests : IDisposable
     }
 
     [Fact]
-    public async Task ClaimHost_FilesThatKubeadmResetDeletes_AreKept()
-    {
-        _box.Folder.Write("var/lib/kubelet/config.json", "credentials\n");
-        _box.Folder.Write("var/lib/cni/networks/own", "10.1.1.1\n");
-        File.WriteAllBytes(_box.Folder["var/lib/kubelet/large"], new byte[2_000_000]);
-
-        Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
-
-        Assert.Equal("credentials\n", _box.Folder.Read($"var/lib/clusterpanel/before/files{_box.Folder.Path}/var/lib/kubelet/config.json"));
-        Assert.Equal("10.1.1.1\n", _box.Folder.Read($"var/lib/clusterpanel/before/files{_box.Folder.Path}/var/lib/cni/networks/own"));
-        Assert.False(File.Exists(_box.Folder[$"var/lib/clusterpanel/before/files{_box.Folder.Path}/var/lib/kubelet/large"]));
-        Assert.Contains(
-            $"{_box.Folder.Path}/var/lib/kubelet/config.json\n",
-            _box.Folder.Read("var/lib/clusterpanel/before/kept"),
-            StringComparison.Ordinal
-        );
-    }
-
-    [Fact]
-    public async Task ClaimHost_ManySmallFiles_KeepsNoMoreThanThePanelStores()
-    {
-        for (var i = 1; i <= 4; i++)
-        {
-            _box.Folder.Write($"var/lib/kubelet/pods/{i} of 4", new string('x', 900_000));
-        }
-
-        Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
-
-        Assert.Equal(
-            2,
-            Directory.GetFiles(_box.Folder[$"var/lib/clusterpanel/before/files{_box.Folder.Path}/var/lib/kubelet/pods"]).Length
-        );
-        Assert.False(File.Exists(_box.Folder["var/lib/clusterpanel/before/small"]));
-    }
-
-    [Fact]
     public async Task ClaimHost_FolderIsALinkToAnotherDisk_ItsContentIsListedAndItsModeIsKept()
     {
         _box.LinkToAnotherDisk("var/lib/etcd", "own");

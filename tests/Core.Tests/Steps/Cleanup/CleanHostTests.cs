@@ -5,7 +5,7 @@ public sealed class CleanHostTests
     private static readonly string Ours = $"{Samples.PanelId} {Samples.ClusterId}";
     private readonly StepBench _bench = new("clean-host", "h4");
 
-    public CleanHostTests() => _bench.Clusters.Records[(Samples.HostId(4), "abc")] = MachineSnapshot.Of("abc");
+    public CleanHostTests() => _bench.On("h4", "kept", "").Clusters.Records[(Samples.HostId(4), "abc")] = MachineSnapshot.Of("abc");
 
     [Fact]
     public void RunAsync_MarkedHostHasLostItsRecord_GetsThePanelsCopyFirst()
@@ -14,7 +14,7 @@ public sealed class CleanHostTests
 
         _bench.On("h4", "left", "clean\n").On("h4", "differences", "").Run();
 
-        Assert.Equal(["h4 restore-record", "h4 reset", "h4 undo", "h4 forget"], _bench.Changes);
+        Assert.Equal(["h4 start-runtimes", "h4 restore-record", "h4 reset", "h4 undo", "h4 forget"], _bench.Changes);
     }
 
     [Theory]
@@ -27,7 +27,7 @@ public sealed class CleanHostTests
 
         _bench.On("h4", "owner", Ours).On("h4", "record", "missing").On("h4", "machine", machine).RunFails();
 
-        Assert.Empty(_bench.Changes);
+        Assert.Equal(["h4 start-runtimes"], _bench.Changes);
     }
 
     [Fact]
@@ -49,7 +49,21 @@ public sealed class CleanHostTests
             .On("h4", "differences", "new: unit own.service enabled\n")
             .Run();
 
-        Assert.Equal(["h4 owner", "h4 record", "h4 left", "h4 reset", "h4 undo", "h4 left", "h4 differences", "h4 forget"], _bench.Did);
+        Assert.Equal(
+            [
+                "h4 owner",
+                "h4 start-runtimes",
+                "h4 record",
+                "h4 left",
+                "h4 reset",
+                "h4 undo",
+                "h4 left",
+                "h4 differences",
+                "h4 forget",
+                "h4 kept",
+            ],
+            _bench.Did
+        );
         Assert.Empty(_bench.Clusters.Records);
         Assert.Contains("To undo: unit kubelet runs", _bench.Store.LogTexts);
         Assert.Contains("Differs from the original state: new: unit own.service enabled", _bench.Store.LogTexts);
@@ -76,7 +90,20 @@ public sealed class CleanHostTests
             .On("h4", "differences", "")
             .Run();
 
-        Assert.Equal(["h4 owner", "h4 machine", "h4 left", "h4 record", "h4 restore-record", "h4 left", "h4 reset"], _bench.Did[..7]);
+        Assert.Equal(
+            [
+                "h4 owner",
+                "h4 machine",
+                "h4 left",
+                "h4 start-runtimes",
+                "h4 record",
+                "h4 machine",
+                "h4 restore-record",
+                "h4 left",
+                "h4 reset",
+            ],
+            _bench.Did[..9]
+        );
     }
 
     [Fact]
@@ -85,7 +112,7 @@ public sealed class CleanHostTests
         var e = _bench.On("h4", "owner", Ours).On("h4", "record", "missing").On("h4", "machine", "def").RunFails();
 
         Assert.Contains("its /etc/machine-id differs", e.Message, StringComparison.Ordinal);
-        Assert.Empty(_bench.Changes);
+        Assert.Equal(["h4 start-runtimes"], _bench.Changes);
     }
 
     [Fact]
@@ -95,7 +122,7 @@ public sealed class CleanHostTests
 
         _bench.On("h4", "owner", Ours).On("h4", "record", "missing").Run();
 
-        Assert.Equal(["h4 forget"], _bench.Changes);
+        Assert.Equal(["h4 start-runtimes", "h4 forget"], _bench.Changes);
     }
 
     [Fact]
@@ -111,7 +138,7 @@ public sealed class CleanHostTests
     {
         _bench.On("h4", "owner", "").On("h4", "machine", "def").Run();
 
-        Assert.Equal(["h4 owner", "h4 machine"], _bench.Did);
+        Assert.Equal(["h4 owner", "h4 machine", "h4 kept"], _bench.Did);
         Assert.Contains("Skipped: the host was reinstalled, so nothing of the cluster is on it.", _bench.Store.LogTexts);
     }
 
@@ -129,7 +156,11 @@ public sealed class CleanHostTests
     [Fact]
     public void RunAsync_EarlierPlanWithoutVolumes_Cleans()
     {
-        _bench.StoredEarlier(format: 2).On("h4", "unsafe", "").On("h4", "owner", Ours).On("h4", "record", "there");
+        _bench
+            .StoredEarlier(c => c.Key is "start-runtimes" or "kept" ? null : c, format: 2)
+            .On("h4", "unsafe", "")
+            .On("h4", "owner", Ours)
+            .On("h4", "record", "there");
 
         _bench.On("h4", "left", "clean\n").On("h4", "differences", "").Run();
 
@@ -144,7 +175,19 @@ public sealed class CleanHostTests
         var e = _bench.On("h4", "reset", FakeSessions.Result(83, "", "still mounted: /var/lib/kubelet/pv 1\n")).RunFails();
 
         Assert.Equal(Core.Steps.HostStepMessages.VolumeInUse("/var/lib/kubelet/pv 1"), e.Cause);
-        Assert.Equal(["h4 reset"], _bench.Changes);
+        Assert.Equal(["h4 start-runtimes", "h4 reset"], _bench.Changes);
+    }
+
+    [Fact]
+    public void Describe_ManyKeptFiles_NamesTheLargestAndTheCommand()
+    {
+        var listed = string.Concat(Enumerable.Range(1, 7).Select(n => $"aside {n} /{n}\n")) + "aside 20480 /a b\n";
+
+        Assert.Equal(
+            "Set aside on h4: /a b (20 MiB), /7 (7 KiB), /6 (6 KiB), /5 (5 KiB), /4 (4 KiB), /3 (3 KiB) and 2 more (3 KiB). "
+                + "To delete all that is set aside, run \"sudo sh /var/lib/clusterpanel-kept/purge\" there.",
+            Core.Steps.KeptFiles.Describe("h4", listed)?.English
+        );
     }
 
     [Fact]
@@ -154,7 +197,7 @@ public sealed class CleanHostTests
 
         _bench.On("h4", "owner", "").Run();
 
-        Assert.Equal(["h4 owner"], _bench.Did);
+        Assert.Equal(["h4 owner", "h4 kept"], _bench.Did);
     }
 
     [Fact]
@@ -162,7 +205,7 @@ public sealed class CleanHostTests
     {
         _bench.On("h4", "owner", "99999999-0000-0000-0000-000000000001 99999999-0000-0000-0000-000000000002").Run();
 
-        Assert.Equal(["h4 owner"], _bench.Did);
+        Assert.Equal(["h4 owner", "h4 kept"], _bench.Did);
         Assert.Contains("Skipped: the host belongs to another panel or cluster.", _bench.Store.LogTexts);
     }
 }

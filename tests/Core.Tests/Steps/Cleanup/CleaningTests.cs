@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Steps;
@@ -34,14 +34,20 @@ public sealed partial class CleaningTests
 
     private static IEnumerable<(string, string)> Scripts()
     {
-        var input = Samples.Input();
-        var rebuild = RebuildNodePlan.Build(input, input.Spec.Members[0], null, null).Stages;
         var commands =
-            from stage in Samples.Stages().Concat(rebuild)
+            from stage in Samples.Stages()
             from host in stage.Hosts.Where(h => h.Member.HostName == "h1")
             from command in host.Commands
             select ($"{stage.Step}.{command.Key}", command.Kind == CommandKind.Read ? command.Script : Samples.Fence.Guard(command.Script));
+        var (first, facts) = (Samples.Host(1), Samples.Facts(1) with { HostName = "localhost" });
+        var fixes =
+            from check in new PreflightCheck[] { new DnsCheck(), new HostNameCheck() }
+            select ($"preflight.{check.Key}", HostFixService.FixCommand(check, check.Fixes(first, facts).Single()).Script);
         return commands
+            .Concat(fixes)
+            .Append(("keep", Core.Hosts.ShellScript.Text("keep-function")))
+            .Append(("worker.reset", Sandbox.Planned("clean-host", "h4", "reset")))
+            .Append(("docker.reset", Sandbox.Planned("clean-host", "h1", "reset", Samples.DockerVersion)))
             .Concat(ShellTexts.All.Where(t => !t.Key.Contains('/', StringComparison.Ordinal)).Select(t => (t.Key, t.Value)))
             .Concat(Directory.GetFiles(Folder).Select(f => (Path.GetFileName(f), File.ReadAllText(f))))
             .DistinctBy(f => f.Item1);

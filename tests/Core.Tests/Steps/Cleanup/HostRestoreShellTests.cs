@@ -81,7 +81,7 @@ public sealed class HostRestoreShellTests : IDisposable
             """
         );
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nour_rules iptables-nft nat");
+        var result = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nour_rules iptables-nft nat");
 
         Assert.Equal(
             """
@@ -96,17 +96,6 @@ public sealed class HostRestoreShellTests : IDisposable
         );
     }
 
-    [Fact]
-    public async Task NewIn_FolderIsALinkToAnotherDisk_NamesItsNewContent()
-    {
-        _box.LinkToAnotherDisk("var/lib/etcd", "own", "member");
-        _box.Folder.Write("var/lib/clusterpanel/before/trees", $"{_box.Folder.Path}/var/lib/etcd\n{_box.Folder.Path}/var/lib/etcd/own\n");
-
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /var/lib/etcd echo");
-
-        Assert.Equal($"{_box.Folder.Path}/var/lib/etcd/member\n", result.Output);
-    }
-
     // On the first master, kubectl creates it before the panel writes root's kubeconfig.
     [Fact]
     public async Task Claim_HostWithoutKubectlsFolder_RecordsItForTheCleaning()
@@ -114,41 +103,6 @@ public sealed class HostRestoreShellTests : IDisposable
         Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
 
         Assert.Contains($"{_box.Folder.Path}/root/.kube\n", _box.Folder.Read("var/lib/clusterpanel/before/made"), StringComparison.Ordinal);
-    }
-
-    // A pod network adds its plugins there. Records of earlier versions do not say what the folder contained.
-    [Fact]
-    public async Task NewIn_CniFolderIsALinkToThatOfTheDistribution_NamesOnlyWhatWasAdded()
-    {
-        var look = $"{HostRestore.Functions(Samples.Spec())}\nfor t in $trees; do [ \"$t\" != /opt/cni/bin ] || new_in \"$t\" echo; done";
-        _box.LinkToAnotherDisk("opt/cni/bin", "own");
-        Assert.Equal(0, (await _box.RunPlannedAsync("claim-host", "h1", "claim")).ExitCode);
-        Directory.CreateDirectory(_box.Folder["ssd/bin/calico"]);
-
-        var found = await _box.RunAsync(look);
-        File.Delete(_box.Folder["var/lib/clusterpanel/before/modes"]);
-        var earlier = await _box.RunAsync(look);
-
-        Assert.Equal($"{_box.Folder.Path}/opt/cni/bin/calico\n", found.Output);
-        Assert.Equal("", earlier.Output);
-    }
-
-    // A worker on the same host as its owner's etcd, which has written since the record was made.
-    [Fact]
-    public async Task NewIn_FolderOfAnotherEtcd_StaysWithItsNewContent()
-    {
-        string[] files = ["member/wal/0.wal", "default/member/wal/0.wal", "default/member/wal/1.wal", "clusterpanel.db"];
-        foreach (var file in files)
-        {
-            _box.Folder.Write("var/lib/etcd/" + file, "x");
-        }
-
-        string[] before = ["", "/default", "/default/member", "/default/member/wal", "/default/member/wal/0.wal"];
-        _box.Folder.Write("var/lib/clusterpanel/before/trees", string.Concat(before.Select(b => $"{_box.Folder.Path}/var/lib/etcd{b}\n")));
-
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nnew_in /var/lib/etcd echo");
-
-        Assert.Equal($"{_box.Folder.Path}/var/lib/etcd/clusterpanel.db\n{_box.Folder.Path}/var/lib/etcd/member\n", result.Output);
     }
 
     [Fact]
@@ -160,7 +114,7 @@ public sealed class HostRestoreShellTests : IDisposable
             $"tmpfs {_box.Folder.Path}/ssd/kubelet/pods/a tmpfs rw 0 0\ntmpfs {_box.Folder.Path}/ssd/other tmpfs rw 0 0\n"
         );
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nmounts_at /var/lib/kubelet/");
+        var result = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nmounts_at /var/lib/kubelet/");
 
         Assert.Equal($"{_box.Folder.Path}/ssd/kubelet/pods/a\n", result.Output);
     }
@@ -177,7 +131,7 @@ public sealed class HostRestoreShellTests : IDisposable
         );
         _box.Folder.Program("ip", $"[ \"$*\" != 'route show 10.103.97.2' ] || printf '%s' '{now}'\n");
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nlost_routes");
+        var result = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nlost_routes");
 
         Assert.Equal(lost, result.Output);
     }
@@ -231,7 +185,7 @@ public sealed class HostRestoreShellTests : IDisposable
         _box.Folder.Write("var/lib/clusterpanel/fixes/files", "exit 1\n");
         _box.Folder.Write("var/lib/clusterpanel/fixes/hostname", $"echo old > {_box.Folder.Path}/etc/hostname\n");
 
-        var result = await _box.RunAsync($"set -eu\n{ShellScript.Text("undo-fixes")}");
+        var result = await _box.RunAsync($"set -eu\n{HostRestore.Functions}\n{ShellScript.Text("undo-fixes")}");
         var left = await _box.RunAsync(HostRestore.Left(Samples.Spec()));
 
         Assert.Equal((0, "old\n"), (result.ExitCode, _box.Folder.Read("etc/hostname")));
@@ -256,7 +210,7 @@ public sealed class HostRestoreShellTests : IDisposable
         _box.Folder.Write($"{before}/kept", $"{program}\n{ours}\n{link}\n");
         _box.Folder.Write($"{before}/copied", $"{program}\n{link}\n");
 
-        var result = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\n{ShellScript.Text("restore-files")}");
+        var result = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\n{ShellScript.Text("restore-files")}");
 
         Assert.Equal($"{program} was not restored: the host has lost its copy of the original\n", result.Error);
         Assert.Equal((true, false, "a file\n"), (File.Exists(program), File.Exists(ours), _box.Folder.Read("usr/bin/link")));
@@ -289,7 +243,7 @@ public sealed class HostRestoreShellTests : IDisposable
         _box.Folder.Write("var/lib/clusterpanel/before/hosts", "10.0.0.9 own");
 
         var result = await _box.RunAsync(
-            $"{HostRestore.Functions(Samples.Spec())}\n{HostsFile.Original} > \"$work/hosts\"\ngive_back /etc/hosts \"$work/hosts\" hosts"
+            $"{ShellTexts.CleaningFunctions}\n{HostsFile.Original} > \"$work/hosts\"\ngive_back /etc/hosts \"$work/hosts\" hosts"
         );
 
         Assert.Equal((0, ""), (result.ExitCode, result.Error));
@@ -308,7 +262,7 @@ public sealed class HostRestoreShellTests : IDisposable
         );
         _box.Folder.Program("modprobe", $"echo \"$*\" >> {_box.Folder.Path}/calls\n");
 
-        var result = await _box.RunAsync(ShellScript.Text("unload-modules"));
+        var result = await _box.RunAsync("has_new_links() { false; }\n" + ShellScript.Text("unload-modules"));
 
         Assert.Equal((0, ""), (result.ExitCode, result.Error));
         Assert.Equal("-q -r ip_vs_sh\n-q -r ip_vs_wrr\n-q -r ip_vs\n-q -r ipip\n-q -r br_netfilter\n", _box.Folder.Read("calls"));

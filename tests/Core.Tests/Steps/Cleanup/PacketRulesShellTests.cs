@@ -62,7 +62,7 @@ public sealed class PacketRulesShellTests : IDisposable
                 {addedLater}
                 nft -s list ruleset > before
                 {Cluster}
-                {HostRestore.Functions(Samples.Spec())}
+                {ShellTexts.CleaningFunctions}
                 tools=
                 {ShellScript.Text("remove-nft-rules")}
                 nft -s list ruleset > after

@@ -51,7 +51,7 @@ public sealed class WriteMasterFilesTests
         Assert.Equal("new", box.Folder.Read("staged" + owners));
         Assert.Equal("foreign\n", await StateAsync(owners, "new"));
 
-        await box.RunAsync(ShellScript.Text("remove-master-files"));
+        await box.RunAsync(ShellScript.Text("remove-setting-files"));
         Assert.Equal([owners], Directory.GetFileSystemEntries(box.Folder["srv"]));
 
         Task<ToolResult> WriteAsync(string to, string sent) =>

@@ -72,7 +72,7 @@ public sealed class OpenFirewallShellTests : IDisposable
             "route allow to 100.64.0.0/10",
         ];
         Assert.Equal(Own + string.Concat(added.Select(r => $"ufw {r} comment 'clusterpanel'\n")), _box.Folder.Read("rules"));
-        var ours = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nour_ufw_rules");
+        var ours = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nour_ufw_rules");
         Assert.Equal(added, ours.Output.Split('\n')[..^1]);
     }
 
@@ -116,7 +116,7 @@ public sealed class OpenFirewallShellTests : IDisposable
         Assert.Equal(0, (await _box.RunPlannedAsync("firewall", "h1", "open-firewall")).ExitCode);
 
         Assert.False(Directory.Exists(_box.Folder["etc/firewalld/policies"]));
-        var changed = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\nour_firewalld_zones");
+        var changed = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nour_firewalld_zones");
         Assert.Equal("/etc/firewalld/zones/public.xml\n", _box.Globalize(changed.Output));
     }
 

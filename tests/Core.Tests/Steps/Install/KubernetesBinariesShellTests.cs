@@ -73,7 +73,7 @@ public sealed class KubernetesBinariesShellTests : IDisposable
         Assert.All(others, o => Assert.False(File.Exists(_box.Folder[o])));
         _box.Folder.Write(others[0], "the cluster's");
         Assert.Equal("right\n", (await _box.RunPlannedAsync("kubernetes-binaries", "h1", "binaries")).Output);
-        var restored = await _box.RunAsync($"{HostRestore.Functions(Samples.Spec())}\n{ShellScript.Text("restore-files")}");
+        var restored = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\n{ShellScript.Text("restore-files")}");
 
         Assert.Equal(0, restored.ExitCode);
         Assert.All(others, o => Assert.Equal("own", _box.Folder.Read(o)));

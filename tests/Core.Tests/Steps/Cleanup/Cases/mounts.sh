@@ -53,7 +53,9 @@ Clean_ServerOfAVolumeIsDead_DoesNotHang() {
   volume=/var/lib/kubelet/pods/1/volumes/nfs
   mkdir -p $volume
   needs mount -i -c -t fuse -o fd=7,rootmode=40000,user_id=0,group_id=0 dead $volume
-  run health-owner-files
+  # The owner's own mount, which stays.
+  mkdir /etc/kubernetes/backups
+  mount -c --bind $volume /etc/kubernetes/backups
   clean
 }
 

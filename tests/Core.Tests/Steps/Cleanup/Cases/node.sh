@@ -33,5 +33,32 @@ clean() {
   diff <(echo clean) <(run clean-host.left)
   run clean-host.differences > /dev/null
   run clean-host.forget
+  run clean-host.kept > /tmp/kept
   gone /etc/kubernetes/{admin.conf,pki/ca.key} /var/lib/etcd/member /var/lib/kubelet/pods/1
+}
+rejoin() {
+  run reset-node.reset
+  [ -z "$(run reset-node.leftover)" ]
+  gone /var/lib/etcd/member
+  run claim-host.claim
+}
+panel_writes() { # FILE…
+  sh -ec '. /test/keep; keep "$@"; for f; do mkdir -p "${f%/*}"; echo panel > "$f"; done' sh "$@"
+}
+# Waits until the kernel's clock for files has moved on.
+joined_long_ago() {
+  touch /var/lib/clusterpanel/{before/done,kubeadm/joined}
+  until touch /tmp/now && [ /tmp/now -nt /var/lib/clusterpanel/kubeadm/joined ]; do :; done
+}
+as_version_1_0() {
+  rm -f /var/lib/clusterpanel/before/sums
+  sed -i '/^# wrote /d' /var/lib/clusterpanel/fixes/* 2> /dev/null || :
+  joined_long_ago
+}
+# It responds until it is disabled. /tmp/namespaces lists those of others, each of which has one object.
+install_containerd() {
+  put /var/lib/clusterpanel/installed/containerd /var/lib/containerd/io.containerd.content.v1.content/blob
+  panel_writes /usr/local/bin/containerd /etc/containerd/config.toml /etc/systemd/system/containerd.service
+  program systemctl 'case $* in disable*containerd) touch /tmp/stopped ;; is-active*containerd) [ ! -e /tmp/stopped ] ;; is-*) exit 3 ;; esac'
+  program ctr 'echo HEADING; echo k8s.io; [ "$1" != namespaces ] || cat /tmp/namespaces 2> /dev/null; :'
 }

@@ -37,6 +37,7 @@ clean_random_trees() { # SEED
   done
 
   clean
+  [ ! -s /tmp/kept ] || sh /var/lib/clusterpanel-kept/purge --all
 
   [ "$(outside)" = "$before" ]
 }

@@ -1,0 +1,3 @@
+pod_network_paths delete
+. put-static-pods-aside.sh
+. remove-empty-folders.sh

@@ -1,0 +1,3 @@
+# An abandoned rebuild of version 1.0 has left the owner's files there, and copies of the cluster's key for Secrets.
+delete /var/lib/clusterpanel-owner-files/etc/kubernetes/clusterpanel
+rmdir /var/lib/clusterpanel-owner-files 2> /dev/null || put_aside /var/lib/clusterpanel-owner-files

@@ -1,0 +1,3 @@
+for parent in /var/lib $(cat /var/lib/clusterpanel/data-directory 2> /dev/null); do
+  for copy in "$parent"/etcd-before-re*-2*; do [ ! -d "$copy" ] || report_kept aside "$copy"; done
+done

@@ -1,3 +1,0 @@
-if [ -e @MARK@ ]; then
-@SCRIPT@
-fi

@@ -1,0 +1,7 @@
+## Cleaning runs this too, in case a rebuild was abandoned.
+for hidden in /etc/cni/net.d/*.clusterpanel-hidden; do
+  [ ! -e "$hidden" ] || [ -e "${hidden%.*}" ] || mv "$hidden" "${hidden%.*}"
+done
+rm -f /etc/systemd/system/kubelet.service.d/20-clusterpanel-flags.conf /usr/local/lib/clusterpanel/kubelet-flags \
+  /var/lib/clusterpanel/kubelet-flags
+systemctl daemon-reload

@@ -1,0 +1,4 @@
+. environment.sh
+. node-files-function.sh
+! systemctl is-active -q kubelet || echo "unit kubelet runs"
+node_files
