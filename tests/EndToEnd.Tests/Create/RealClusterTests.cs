@@ -31,6 +31,7 @@ public sealed partial class RealClusterTests
         var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
         await OwnersEdits.AreNoneAsync(scenario, id);
         await OwnersEdits.MakeAsync(scenario, ["h1"], "h2");
+        await LivedIn.PlantAsync(scenario.Lab, "h1");
         await CreateRecoveryKeyAsync(browser);
         await BackUpAndRestoreAsync(browser, scenario, id);
         await OwnersEdits.AreThereAsync(scenario, ["h1"], "h2");
@@ -42,6 +43,7 @@ public sealed partial class RealClusterTests
         }
 
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
+        await LivedIn.HasSurvivedAsync(scenario.Lab, "h1");
         await CertificateFiles.AreLongAsync(scenario, ["h1"], ["h2"]);
         browser.AssertClean();
     }

@@ -30,6 +30,14 @@ public sealed class ChangesWithFaultsTests
         CrashPoint.At("register-node", "h5", CrashFault.KillPanel, FaultMoment.After),
     ];
 
+    private static readonly CrashPoint[] Rebuild =
+    [
+        CrashPoint.At("reset-node", "h5", CrashFault.Reboot, FaultMoment.During),
+        CrashPoint.At("heal-runtime", "h5", CrashFault.KillPanel, FaultMoment.During),
+        CrashPoint.At("keep-kubelet-flags", "h5", CrashFault.CutSsh, FaultMoment.During),
+        CrashPoint.At("finish-rejoin", "h5", CrashFault.KillPanel, FaultMoment.After),
+    ];
+
     // The old master is off. The work for it happens on the others, and is stored under its name.
     private static readonly CrashPoint[] Replace =
     [
@@ -64,6 +72,7 @@ public sealed class ChangesWithFaultsTests
             .. AddMasters,
             .. AddWorker,
             .. Repair,
+            .. Rebuild,
             .. Replace,
             .. RemoveWorker,
             .. RemoveMaster,
@@ -84,6 +93,10 @@ public sealed class ChangesWithFaultsTests
         await scenario.Lab.RunAsync("h5", "systemctl disable -q --now kubelet clusterpanel-apilb");
         await FinishAsync(new RepairNodes(life.Id, life.Ids("h2", "h5")), Repair);
         Assert.Empty(await life.DriftAsync());
+
+        // Counts kubeadm's runs from zero.
+        await KubeadmWitness.InstallAsync(scenario.Lab, "h5");
+        await FinishAsync(new RebuildNode(life.Id, life.Ids("h5")[0], new DrainOptions()), Rebuild);
 
         await scenario.Lab.DoAsync("kill", "h3");
         await FinishAsync(new ReplaceMaster(life.Id, life.Ids("h3")[0], life.Ids("h6")[0], true, new DrainOptions()), Replace);

@@ -120,6 +120,16 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("switch-runtime-h1", "h1", Change, 5),
     ];
 
+    // Each host of a cleaning is disturbed in another of its commands.
+    private static readonly (string Stage, string Host, string Command, double After)[] CleaningStages =
+    [
+        ("clean-host", "h2", "node_paths delete", 1),
+        ("clean-host", "h5", "lasting_paths delete", 2),
+        ("clean-host", "h3", "lasting_paths delete", 1),
+        ("clean-host", "h1", "empty_own", 0.1),
+        ("reset-node", "h5", "node_paths delete", 2),
+    ];
+
     // The path of the fence's file is in every changing command.
     private const string Change = "/var/lib/clusterpanel/lease.new";
     private const string Look = "";
@@ -164,6 +174,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             .Concat(RestoreStages)
             .Concat(TakeOverStages)
             .Concat(RuntimeStages)
+            .Concat(CleaningStages)
             .Where(s => s.Stage == stage)
             .OrderByDescending(s => s.Host == host)
             .FirstOrDefault((stage, host, Change, 1));
