@@ -94,7 +94,8 @@ public sealed class RuntimeChangeTests
         await lab.RunAsync("h1", "systemctl restart docker && docker run --rm --network none --entrypoint sleep built-here:1 0");
 
         await scenario.DoAsync(new ResetCluster(id, []), Limit);
-        await lab.RunAsync("h1", "! pgrep -a 'containerd|dockerd' && test ! -e /etc/containerd && test ! -e /etc/docker");
+        // The panel has installed this Docker, but it has the only copy of the owner's image.
+        await lab.RunAsync("h1", "docker run --rm --network none --entrypoint sleep built-here:1 0; ! grep -rs 'auth = ' /etc/containerd");
         Assert.Equal("disabled_plugins = [\"cri\"]\n", await lab.RunAsync("h2", "cat /etc/containerd/config.toml"));
         Assert.Equal(container, await OwnersDocker.RunsSinceAsync(lab, "h2"));
     }

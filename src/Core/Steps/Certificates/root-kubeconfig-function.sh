@@ -13,10 +13,11 @@ known_logins() {
 ## "with_admin_login FILE" prints root's kubeconfig, in which that login is the one of the file, or is missing if the file has none.
 with_admin_login() {
   known_logins | awk '
+    /^- / { is_ours = 0 }
     $1 !~ /^client-(certificate|key)-data:$/ { if (part == 3) print; next }
     part == 1 { known[$2]; next }
     part == 2 { new[$1] = $2; next }
-    $2 in known { if (!($1 in new)) next; sub(/:.*/, ": " new[$1]) }
+    is_ours || $2 in known { is_ours = $1 ~ /certificate/; if (!($1 in new)) next; sub(/:.*/, ": " new[$1]) }
     { print }' part=1 - part=2 "$1" part=3 /root/.kube/config
 }
 has_admin_login() { [ "$(with_admin_login "$1")" = "$(cat /root/.kube/config)" ]; }
@@ -28,6 +29,6 @@ set_admin_login() {
     with_admin_login "$1" > "$own.clusterpanel"
     mv -f "$own.clusterpanel" "$own"
   fi
-  # kubeadm can replace admin.conf without a copy.
-  [ ! -s "$1" ] || (umask 077 && cat "$1" > /var/lib/clusterpanel/admin-login)
+  # kubeadm can replace admin.conf without a copy. The key follows its certificate, so that is enough to find both.
+  [ ! -s "$1" ] || sed -n '/client-certificate-data:/p' "$1" > /var/lib/clusterpanel/admin-login
 }

@@ -1,2 +1,2 @@
-# The next cluster would start them.
-each_in /etc/kubernetes/manifests if_new put_aside
+# The next cluster would start them. kubelet ignores hidden files.
+for manifest in /etc/kubernetes/manifests/*; do if_new put_aside "$manifest"; done

@@ -1,10 +1,11 @@
 # shellcheck shell=bash
 # Network objects go by the pod network's interfaces and exact names. The Pod CIDR is 100.64.0.0/10, and 10.0.0.12 is a node.
 add_link() { # NAME ADDRESS
-  needs ip link add "$1" up type veth
+  needs ip link add "$1" up type veth peer name "veth$1"
+  ip link set "veth$1" up
   ip address add "$2" dev "$1"
 }
-network() { ip -o -4 address; ip route; }
+network() { ip -o -4 address; ip route | sed 's/linkdown //'; }
 add_pod_network() {
   add_link cni0 100.64.0.1/24
   ip route add 100.64.1.0/24 via 10.0.0.12
