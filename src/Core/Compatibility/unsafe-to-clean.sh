@@ -9,6 +9,8 @@
   if has_panel_data; then echo /var/lib/clusterpanel; exit; fi
   # It reads paths as lines.
   set -- @TREES@
-  for runtime in containerd docker; do [ ! -e /var/lib/clusterpanel/installed/$runtime ] || set -- "$@" /var/lib/$runtime /etc/$runtime; done
+  for runtime in containerd docker; do
+    [ ! -e /var/lib/clusterpanel/installed/$runtime ] || set -- "$@" /var/lib/$runtime /etc/$runtime
+  done
   find -H "$@" -xdev -name "$(printf '*\n*')" -print -quit 2> /dev/null
 } | sed -n '1 { s/\\040/ /g; p; }'

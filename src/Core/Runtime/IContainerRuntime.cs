@@ -30,7 +30,7 @@ internal interface IContainerRuntime
     /// <summary>An extended regular expression for the paths that <see cref="Install"/> writes and the runtime needs.</summary>
     string InstalledFiles { get; }
 
-    /// <summary>The shell function <c>UNIT_users</c>, which prints what others than Kubernetes have in it, or fails if it cannot tell.</summary>
+    /// <summary>The shell function <c>UNIT_users</c>, which prints what others have in it, or fails if it cannot tell.</summary>
     string UsersFunction { get; }
 
     /// <summary>What <c>heal-runtime.sh</c> needs to try the runtime, and to remove images.</summary>

@@ -5,7 +5,8 @@ if [ -e "$file" ]; then
   # With owner and mode, because the file can contain the passwords of registries.
   cp -p "$file" "$file.new"
   # The panel's logins would lose the marks by which cleaning finds them. A later step writes them again.
-  sed -e '/^# clusterpanel begin/,/^# clusterpanel end/d' -e '/^ *disabled_plugins *=/s/["'\''][^"'\'']*cri["'\''],\{0,1\} *//' "$file" > "$file.new"
+  sed -e '/^# clusterpanel begin/,/^# clusterpanel end/d' \
+    -e '/^ *disabled_plugins *=/s/["'\''][^"'\'']*cri["'\''],\{0,1\} *//' "$file" > "$file.new"
 fi
 # From a file of version 2, 2.0.0 to 2.0.5 dump defaults instead of that plugin's settings (containerd#11747). "migrate" prints the same
 # with them, but in later versions only what the file sets.

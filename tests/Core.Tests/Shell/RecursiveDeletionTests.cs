@@ -84,7 +84,8 @@ public sealed partial class RecursiveDeletionTests
         line.TrimStart() is ['#', ..] or ['/', '/', ..] ? [] : Deletion().Matches(line).Select(m => m.Value.Trim());
 
     [GeneratedRegex(
-        @"(?:(?<=^|[^\w-]|\\n)rm(?: [^ ;&|]+)*? (?:-[a-z]*[rR]|--recursive)| -delete\b|(?:-exec(?:dir)?|xargs(?: -\S+)*) rm\b|kubeadm reset)[^;&|')\\]*"
+        @"(?:(?<=^|[^\w-]|\\n)rm(?: [^ ;&|]+)*? (?:-[a-z]*[rR]|--recursive)"
+            + @"| -delete\b|(?:-exec(?:dir)?|xargs(?: -\S+)*) rm\b|kubeadm reset)[^;&|')\\]*"
     )]
     private static partial Regex Deletion();
 }

@@ -144,6 +144,7 @@ public sealed class LivedInTests
             await lab.RunAsync("h2", "systemctl stop reader");
             await panel.Deployments.RetryAsync(removal.Id, null, None);
             await scenario.EndsAsync(removal, DeploymentStatus.Succeeded, Limit);
+            await browser.Page.GetByText("Note the following").WaitForAsync();
             await browser.Page.GetByText("h2 keeps your files").First.WaitForAsync();
             await browser.ShootAsync("cleaning-kept-files");
         }

@@ -12,7 +12,7 @@ for link in list/*; do
   kind=${link#*/} path=$(readlink "$link" && echo .)
   kind=${kind%-*} path=${path%?.}
   # On a node, these folders are in use again.
-  [ "$kind" = aside ] || [ ! -s /var/lib/clusterpanel/lease ] || continue
+  [ "$kind" = aside ] || { [ ! -s /var/lib/clusterpanel/lease ] && [ ! -e /etc/kubernetes/kubelet.conf ]; } || continue
   if [ "${1:-}" = --list ]; then
     size=0
     if [ -z "$(mounts_at "$path")" ]; then

@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <summary>Reads archives from hosts within limits, whatever sizes they claim.</summary>
 internal static class HostArchive
 {
-    /// <summary>The maximum unpacked size. A host's record contains copies of small files, and lists of the files in some folders.</summary>
+    /// <summary>The maximum unpacked size. A host's record has copies of small files, and lists of the files in some folders.</summary>
     public const int MostBytes = 64 * 1024 * 1024;
 
     private const int MaximumEntries = 100_000,

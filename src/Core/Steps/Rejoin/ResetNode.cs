@@ -5,8 +5,8 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Cleans a host that joins again. It loses its pods, its identity, etcd's data and its pod network. Its record, its runtime and the owner's
-/// files stay, and the steps of a join correct the panel's own files.
+/// Cleans a host that joins again. It loses its pods, its identity, etcd's data and its pod network. Its record, its runtime and the
+/// owner's files stay, and the steps of a join correct the panel's own files.
 /// </summary>
 /// <param name="leaving">The nodes that the plan's spec no longer has.</param>
 internal sealed class ResetNode(params IReadOnlyList<ClusterMember> leaving) : IStep

@@ -84,7 +84,7 @@ if [ -d $saved ] || { { needs_restart || [ "$(judge)" ]; } && ! works; }; then
   if ! works; then
     use_defaults
     each_saved give_up
-    works
+    works || exit 1
   fi
   delete $saved
 fi

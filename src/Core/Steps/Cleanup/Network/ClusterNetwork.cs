@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Shell functions that list a cluster's interfaces, routes and rules on a host. An address range alone proves nothing.</summary>
 internal static class ClusterNetwork
 {
-    /// <summary>Interfaces of pod networks and kube-proxy. Those of pods (veth…) end with them, and other containers have such too.</summary>
+    /// <summary>Interfaces of pod networks and kube-proxy. Those of pods (veth…) end with them, and others have such too.</summary>
     public const string Interfaces =
         "^(cni0|flannel(0|(-v6)?[.][0-9]+|[.]ipip|-wg(-v6)?)|cali[0-9a-f]{11}|tunl0|vxlan(-v6)?[.]calico|wireguard[.]cali"
         + "|kube-ipvs0|kube-bridge|kube-dummy-if|nodelocaldns|cilium_(host|net|vxlan|geneve|wg0))$";

@@ -72,7 +72,7 @@ our_chains() {
   nft list tables 2>/dev/null | while read -r _ family name; do
     case $name in
       filter | nat | mangle | raw)
-        nft -s list table "$family" "$name" | awk -v pattern="$chains" '
+        nft -s list table "$family" "$name" 2>/dev/null | awk -v pattern="$chains" '
           /^[ \t]*chain / { chain = $2; empty = chain ~ /^(INPUT|FORWARD|OUTPUT|PREROUTING|POSTROUTING)$/ || chain ~ pattern; next }
           /policy drop/ || (chain && !/^[ \t]*(type .* hook .*|[}]|#.*|)$/) { empty = 0 }
           /^[ \t]*[}]$/ { if (chain && empty) print chain; chain = "" }' | while read -r chain; do
@@ -90,7 +90,7 @@ our_tables() {
       calico | calico-arp | flannel-ipv[46]) was "nft $family $name: table $family $name" || echo "$family $name" ;;
       filter | nat | mangle | raw)
         was "nft $family $name: table $family $name" ||
-          nft -s list table "$family" "$name" | grep -q 'chain ' ||
+          nft -s list table "$family" "$name" 2>/dev/null | grep -q 'chain ' ||
           echo "$family $name" ;;
     esac
   done

@@ -25,7 +25,8 @@ rm -f "$(readlink -f /etc/hosts).clusterpanel" "$(readlink -f /etc/fstab).cluste
 systemctl daemon-reload
 # A runtime that stays has the cluster's proxy and logins until it restarts. Docker's containers would stop.
 for runtime in containerd docker; do
-  is_kept "/etc/systemd/system/$runtime.service.d/clusterpanel-proxy.env" || [ -e "/var/lib/clusterpanel/$runtime-needs-restart" ] || continue
+  is_kept "/etc/systemd/system/$runtime.service.d/clusterpanel-proxy.env" || [ -e "/var/lib/clusterpanel/$runtime-needs-restart" ] ||
+    continue
   if systemctl is-active -q $runtime && { [ $runtime = containerd ] || [ -z "$(docker ps -q)" ]; }; then restart_runtime $runtime || :; fi
 done
 while read -r u; do systemctl unmask -q "$u" || :; done 2>/dev/null < "$before/masked-swap" || :
@@ -39,4 +40,4 @@ fi
 . undo-fixes.sh
 # The linker's cache contained the library of the container runtime.
 ldconfig 2>/dev/null || :
-systemctl reset-failed kubelet containerd docker clusterpanel-apilb.service clusterpanel-hosts.service clusterpanel-hosts.path 2>/dev/null || :
+systemctl reset-failed kubelet containerd docker clusterpanel-apilb clusterpanel-hosts clusterpanel-hosts.path 2>/dev/null || :

@@ -41,7 +41,7 @@ Purge_HostIsANodeAgain_LeavesKubernetesFoldersAlone() {
   join
   put /etc/kubernetes/pki/oidc.key
   clean
-  join
+  files_of_master
   sh /var/lib/clusterpanel-kept/purge --all
   has /etc/kubernetes/pki/{oidc,ca}.key
 }

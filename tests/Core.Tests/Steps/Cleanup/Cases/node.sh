@@ -59,6 +59,7 @@ as_version_1_0() {
 install_containerd() {
   put /var/lib/clusterpanel/installed/containerd /var/lib/containerd/io.containerd.content.v1.content/blob
   panel_writes /usr/local/bin/containerd /etc/containerd/config.toml /etc/systemd/system/containerd.service
-  program systemctl 'case $* in disable*containerd) touch /tmp/stopped ;; is-active*containerd) [ ! -e /tmp/stopped ] ;; is-*) exit 3 ;; esac'
+  program systemctl 'case $* in disable*containerd) touch /tmp/stopped ;;
+    is-active*containerd) [ ! -e /tmp/stopped ] ;; is-*) exit 3 ;; esac'
   program ctr 'echo HEADING; echo k8s.io; [ "$1" != namespaces ] || cat /tmp/namespaces 2> /dev/null; :'
 }

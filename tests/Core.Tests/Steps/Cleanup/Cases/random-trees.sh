@@ -1,5 +1,6 @@
 # shellcheck shell=bash
-names=(plain 'a b' '[store 1]' $'line\n' $'\n' $'tab\t1' $'cr\r' '*' '?' -rf ' ' '\040' 'back\' "it's" '"' '$(x)' '%s' ... .hidden é $'\xff' srv)
+names=(plain 'a b' '[store 1]' $'line\n' $'\n' $'tab\t1' $'cr\r' '*' '?' -rf ' ' '\040' 'back\'
+  "it's" '"' '$(x)' '%s' ... .hidden é $'\xff' srv)
 
 grow() { # FOLDER DEPTH
   local count path

@@ -61,7 +61,8 @@ heal() { # FILE…: those that are broken
   mkdir /run/containerd
   needs perl -MIO::Socket::UNIX -e 'IO::Socket::UNIX->new(Local => "/run/containerd/containerd.sock") or die'
   program runc :
-  program containerd '[ "$1" != --version ] || { grep -q panel /usr/local/bin/containerd && cat /tmp/version || echo c c v1.4.3; } 2> /dev/null'
+  program containerd '[ "$1" != --version ] ||
+    { grep -q panel /usr/local/bin/containerd && cat /tmp/version || echo c c v1.4.3; } 2> /dev/null'
   program systemctl '[ "$1" != is-active ] || ! grep -rqs broken /etc/containerd /var/lib/containerd /usr/local/bin'
   program sleep :
   printf '%s\n' '# mine' 'SystemdCgroup = true' > /etc/containerd/config.toml
