@@ -3,7 +3,6 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
-using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Monitoring;
 using ClusterPanel.Core.Tests.Shell;
 

@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Steps;
