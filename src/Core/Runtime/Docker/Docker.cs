@@ -8,6 +8,28 @@ namespace ClusterPanel.Core.Runtime;
 /// <summary>Docker 19.03 for Kubernetes up to 1.19, which uses it through dockershim.</summary>
 internal sealed class Docker : IContainerRuntime
 {
+    private static readonly string[] DataNames =
+    [
+        "builder",
+        "buildkit",
+        "containerd",
+        "containers",
+        "engine-id",
+        "image",
+        "network",
+        "plugins",
+        "runtimes",
+        "swarm",
+        "tmp",
+        "trust",
+        "volumes",
+        "aufs",
+        "devicemapper",
+        "overlay",
+        "overlay2",
+        "vfs",
+    ];
+
     public string Name => "Docker";
 
     public string Program => "dockerd";
@@ -19,14 +41,7 @@ internal sealed class Docker : IContainerRuntime
     public IReadOnlyList<string> Trees { get; } =
     ["/etc/docker", "/var/lib/docker", "/run/docker", "/run/docker.sock", "/run/docker.pid", "/opt/containerd"];
 
-    public IEnumerable<string> Content =>
-        (
-            "builder buildkit containerd containers engine-id image network plugins runtimes swarm tmp trust volumes "
-            + "aufs devicemapper overlay overlay2 vfs"
-        )
-            .Split(' ')
-            .Select(name => $"{Data}/{name}")
-            .Append("/etc/docker/key.json");
+    public IEnumerable<string> Content => DataNames.Select(name => $"{Data}/{name}").Append("/etc/docker/key.json");
 
     public string InstalledFiles => "^/usr/bin/(docker|containerd|ctr|runc)|^/etc/docker/|/docker.service$";
 

@@ -12,7 +12,7 @@ internal static class KeptFiles
 
     private static readonly ReadCommand List = new("kept");
 
-    public static PlannedCommand Plan => List.Plan(CleanupMessages.ListKept, $"[ ! -e {Purge} ] || sh {Purge} --list", minutes: 10);
+    public static PlannedCommand Plan => List.Plan(CleanupMessages.ListKept, ShellScript.Text("list-kept", ("PURGE", Purge)), minutes: 10);
 
     public static async Task ReportAsync(StepContext context)
     {

@@ -1,0 +1,1 @@
+[ ! -e @PURGE@ ] || sh @PURGE@ --list
