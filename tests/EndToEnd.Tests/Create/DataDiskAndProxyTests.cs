@@ -81,7 +81,7 @@ public sealed class DataDiskAndProxyTests
         await lab.RunAsync("h2", "systemctl disable disk");
         await lab.DoAsync("reboot", "h2");
         await doctor.FindsAsync("h2.* The disk with /data is not mounted", "Diagnose");
-        Assert.Contains("data-disk:h2", (await doctor.RunAsync("rebuild", "h2", "--yes")).Output, StringComparison.Ordinal);
+        Assert.Contains("/data is not mounted on h2", (await doctor.RunAsync("rebuild", "h2", "--yes")).Output, StringComparison.Ordinal);
         await lab.RunAsync("h2", "! pgrep -x kubelet && ! pgrep -x containerd && [ -z \"$(ls /data)$(ls /var/lib/containerd)\" ]");
         await lab.RunAsync("h2", "systemctl enable --now disk");
         await doctor.FindsAsync("h2", "Repair");

@@ -88,7 +88,13 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
 
         if (host.LacksDataDisk)
         {
-            judged.Risks.Add(new($"data-disk:{node.NodeName}", RejoinMessages.DiskNotMounted(node.NodeName, spec.DataDirectory!)));
+            var notMounted = RejoinMessages.DiskNotMounted(node.NodeName, spec.DataDirectory!);
+            judged.Risks.Add(new($"data-disk:{node.NodeName}", notMounted));
+            // These obstacles are those of the disk below the mount point.
+            if (host.Disk?.Obstacles is [var first, ..])
+            {
+                judged.Obstacles[0] = Message.Join(" ", notMounted, first);
+            }
         }
 
         // Without the panel's own runtimes, so that the check of the runtime judges the package's.

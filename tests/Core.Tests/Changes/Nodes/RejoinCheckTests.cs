@@ -73,6 +73,16 @@ public sealed class RejoinCheckTests
     }
 
     [Fact]
+    public async Task Rebuild_DataDiskIsNotMountedAndTheOneBelowIsUnfit_NamesTheMountFirst()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { DataDirectory = "/data" };
+        _hosts.Lines = "data unused\ndata unmounted";
+        _hosts.Disk = "unfit overlay";
+
+        Assert.Matches("/data is not mounted on h4.*overlay", (await RefusalAsync()).Message);
+    }
+
+    [Fact]
     public void Split_PanelLacksSpace_Fails()
     {
         var bench = new StepBench("split-package", "h1").On("h1", "compression", "zstd");

@@ -17,7 +17,7 @@ internal sealed class RejoiningHosts
             : command.Script == RejoiningHost.Script(bench.Cluster.Spec) ? Lines
             : command.Summary != RejoinMessages.ReadHost ? null
             : command.Script.Contains("empty-dir", StringComparison.Ordinal) ? $"{PodsMiB * 1024}"
-            : $"free {FreeMiB * 1024}\ninstalled containerd";
+            : $"free {FreeMiB * 1024}\ninstalled containerd\n{Disk}";
     }
 
     public static string Driver => Core.Runtime.Containerd.NameOf(Samples.Spec().CgroupDriver);
@@ -25,6 +25,8 @@ internal sealed class RejoiningHosts
     public string Lines { get; set; } = "";
 
     public string MoreFacts { get; set; } = "";
+
+    public string Disk { get; set; } = "";
 
     public string Owner { get; set; } = "owner a b c";
 
