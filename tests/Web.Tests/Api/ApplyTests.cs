@@ -101,17 +101,18 @@ public sealed class ApplyTests : IAsyncLifetime
         Assert.Equal(ApplyStatus.Succeeded, (await AdvanceAsync(id)).Status);
     }
 
-    [Fact(Skip = "Cleaning no longer warns of deleted files, so this test needs a warning of preflight instead.")]
+    [Fact]
     public async Task Apply_WarningAppearsAfterThePreview_IsRefusedWithItsCode()
     {
-        var request = Request("masters: [master1, master2, master3], workers: [worker2]").With("prune", "true");
+        var request = Request("workers: [spare2]");
         var preview = await SendAsync(request.At("/applies?dryRun=true"));
+        Assert.Empty(preview["warningCodes"]!.AsArray());
         request = request.WithText("planHash", $"{preview["hash"]}").WithText("clusterId", "{prod}");
-        _panel.Hosts.Left["10.0.0.21"] = "deleted /etc/kubernetes/own.key\n";
+        _panel.Hosts.Extra["10.0.0.32"] = "swap /swapfile";
 
         var warning = Assert.Single((await SendAsync(request, 409))["risks"]!.AsArray())!;
 
-        Assert.Contains("own.key", $"{warning["what"]}", StringComparison.Ordinal);
+        Assert.Contains("Swap of spare2", $"{warning["what"]}", StringComparison.Ordinal);
         await SendAsync(request.With("acceptedWarnings", $"[\"{warning["name"]}\"]"), 202);
     }
 
