@@ -1,5 +1,6 @@
 . delete-functions.sh
 . put-aside-functions.sh
+. kubelet-accepts-function.sh
 flags=/var/lib/clusterpanel/kubelet-flags drop_in=/etc/systemd/system/kubelet.service.d/20-clusterpanel-flags.conf
 touch $flags
 : > $flags.new
@@ -8,8 +9,7 @@ rejected=''
 error=$(journalctl -u kubelet -n 30 -o cat --no-pager 2> /dev/null | grep -E 'command failed|Failed to run kubelet|^F[0-9]{4} ' | tail -n 1)
 is_accepted() {
   case $error in *"${1%%=*}"*) return 1 ;; *"${1#*=}"*) case $1 in *=*/*) return 1 ;; esac ;; esac
-  # kubelet validates flags and feature gates before it reads its file.
-  timeout 30 kubelet --container-runtime-endpoint=unix:///none --config=/clusterpanel-none "$1" < /dev/null 2>&1 | grep -q clusterpanel-none
+  kubelet_accepts kubelet --container-runtime-endpoint=unix:///none "$1"
 }
 while IFS= read -r flag; do
   case ${flag%%=*} in

@@ -29,7 +29,7 @@ Rejoin_FlagsOfKubelet_ComeBackUnlessTheyAreOursOrRejected() {
   echo 'Environment="KUBELET_EXTRA_ARGS=--v 2"' > /etc/systemd/system/kubelet.service.d/10-kubeadm.conf
   echo 'KUBELET_KUBEADM_ARGS="--max-pods=200 --node-ip=10.0.0.9 --typo=1 --client-ca-file=/gone.crt --fail-swap-on"' \
     > /var/lib/kubelet/kubeadm-flags.env
-  program kubelet '[ "$3" = --typo=1 ] || echo "cannot read $2"; exit 1'
+  program kubelet '[ "$2" = --typo=1 ] || echo "open ${3#*=}: not a directory"; exit 1'
   program journalctl 'echo command failed: unable to load client CA file /gone.crt'
   rejoin
   has /etc/systemd/system/kubelet.service.d/05-found.conf
