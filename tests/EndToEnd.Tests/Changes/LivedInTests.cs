@@ -79,7 +79,7 @@ public sealed class LivedInTests
         var id = await CreateAsync(scenario, await scenario.RequestAsync(hosts, 1, package));
         await lab.RunAsync("h2", AddFlagAndImage);
 
-        await RebuildAsync($"echo '[[' >> /etc/{runtime}/{settings}; rm $(command -v runc)", $"/etc/{runtime}/{settings}", BuiltHere);
+        await RebuildAsync($"echo '[[' > /etc/{runtime}/{settings}; rm $(command -v runc)", $"/etc/{runtime}/{settings}", BuiltHere);
         await RebuildAsync($"head -c 65536 /dev/urandom > /var/lib/{runtime}/{database}", $"/var/lib/{runtime}", ClusterUse.LabImage);
 
         var reset = await scenario.EndsAsync(await scenario.StartAsync(new ResetCluster(id, [])), DeploymentStatus.Succeeded, Limit);
