@@ -3,7 +3,7 @@
 # Usage, in new namespaces: private-machine.sh FOLDER SHELL
 set -eu
 root=$1/root
-mkdir "$root"
+mkdir -p "$root"
 mount -t tmpfs -o mode=755 root "$root"
 cd "$root"
 mkdir -p .usr/{upper,work} dev etc/{alternatives,sysctl.d,modules-load.d,systemd/system} opt proc root run srv test tmp usr var/{lib,log}

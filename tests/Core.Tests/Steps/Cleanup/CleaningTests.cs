@@ -6,10 +6,9 @@ using ClusterPanel.Core.Tests.Shell;
 namespace ClusterPanel.Core.Tests.Steps;
 
 /// <summary>Runs the functions in the folder <c>Cases</c>, each on a master of its own that the planned commands clean.</summary>
-public sealed partial class CleaningTests
+public sealed partial class CleaningTests(CleaningTests.Master machine) : IClassFixture<CleaningTests.Master>
 {
     private static readonly string Folder = PrivateMachine.Beside("Cases");
-    private static readonly Lazy<List<(string, string)>> Files = new(() => [.. Scripts()]);
 
     public static TheoryData<string, string> Cases =>
         [
@@ -29,8 +28,7 @@ public sealed partial class CleaningTests
     public Task Clean_RandomTreesWithOddNamesLinksAndMounts_ChangesNothingOutside(string shell, int seed) =>
         RunAsync(shell, "random-trees.sh", $"clean_random_trees {seed}");
 
-    private static Task RunAsync(string shell, string file, string call) =>
-        PrivateMachine.RunAsync(shell, $". /test/node.sh\n. /test/{file}\n{call}", Files.Value);
+    private Task RunAsync(string shell, string file, string call) => machine.RunAsync(shell, $". /test/node.sh\n. /test/{file}\n{call}");
 
     private static IEnumerable<(string, string)> Scripts()
     {
@@ -55,4 +53,6 @@ public sealed partial class CleaningTests
 
     [GeneratedRegex(@"^[A-Z]\w+(?=\(\))", RegexOptions.Multiline)]
     private static partial Regex CaseName();
+
+    public sealed class Master() : PrivateMachine(Scripts());
 }

@@ -35,5 +35,6 @@ lasting_paths() {
   for name in apilb hosts mount-data node-network; do each_new "$1" "/usr/local/lib/clusterpanel/$name"*; done
   # Nobody knows what the target of a link had, unless the record lists it.
   for link in /opt/cni /opt/cni/bin; do [ ! -L $link ] || grep -qs " $link\$" "$before/modes" || return 0; done
-  has_other_networks || for name in $plugins; do is_kept "/opt/cni/bin/$name" || each_new "$1" "/opt/cni/bin/$name"; done
+  if [ ! -d /opt/cni/bin ] || has_other_networks || has_own_plugins; then return 0; fi
+  for name in $plugins; do is_kept "/opt/cni/bin/$name" || each_new "$1" "/opt/cni/bin/$name"; done
 }

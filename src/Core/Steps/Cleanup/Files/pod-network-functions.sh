@@ -38,3 +38,5 @@ has_other_networks() {
   done
   return 1
 }
+# Pod networks replace single plugins, but hardly this one. So the owner has installed another release of them all.
+has_own_plugins() { is_kept /opt/cni/bin/bridge && ! is_as_left /opt/cni/bin/bridge; }

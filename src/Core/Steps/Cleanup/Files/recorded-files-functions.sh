@@ -16,7 +16,7 @@ is_ours() {
     /var/lib/kubelet/pki/kubelet* | /var/lib/kubelet/kubeadm-flags.env) ;;
     /etc/kubernetes/* | /var/lib/*) [ -e "$1" ] || [ "$(sums_of "$1")" ] || return 1 ;;
   esac
-  for name in $plugins; do [ "$1" != "/opt/cni/bin/$name" ] || return 0; done
+  for name in $plugins; do [ "$1" != "/opt/cni/bin/$name" ] || has_own_plugins || return 0; done
   # An upgrade replaces the program behind the link.
   case $1 in /usr/local/bin/kube*) [ "$(readlink "$1")" != "/usr/bin/${1##*/}" ] || return 0 ;; esac
   # It has the proxy's password.

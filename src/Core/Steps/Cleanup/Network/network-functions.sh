@@ -2,8 +2,10 @@
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 pod_links='@INTERFACES@'
+# shellcheck disable=SC2120 # not every script has a caller with a filter
+link_names() { ip -o link show "$@" | sed 's/^[0-9]*: \([^:@]*\).*/\1/'; }
 our_links() {
-  ip -o link show | sed 's/^[0-9]*: \([^:@]*\).*/\1/' | grep -E "$pod_links" | while read -r l; do
+  link_names | grep -E "$pod_links" | while read -r l; do
     # tunl0 belongs to its module, which others can need.
     [ "$l" = tunl0 ] || was "link $l" || echo "$l"
   done
@@ -17,7 +19,7 @@ our_addresses() {
 our_routes() {
   {
     ip route show root @PODS@ | awk -v all=@PODS@ -v nodes=' @NODES@ ' -v bird="$(pgrep -x bird | head -n 1)" \
-      -v links=" $(ip -o link show | sed 's/^[0-9]*: \([^:@]*\).*/\1/' | grep -E "$pod_links" | tr '\n' ' ')" '
+      -v links=" $(link_names | grep -E "$pod_links" | tr '\n' ' ')" '
       { split("", field); for (i = 1; i < NF; i++) field[$i] = $(i + 1) }
       { is_calico = field["proto"] == "80" || (field["proto"] ~ /^(bird|12)$/ && !bird) }
       { is_to_node = field["via"] && index(nodes, " " field["via"] " ") && $1 != all && field["proto"] !~ /static|dhcp/ }

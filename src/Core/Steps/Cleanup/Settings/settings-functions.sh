@@ -1,7 +1,7 @@
 ## Which settings of the host go back. Those that others have changed or need by now stay.
 . guards-function.sh
 has_new_links() {
-  ip -o link show up | sed 's/^[0-9]*: \([^:@]*\).*/\1/' | grep -vE -e "$pod_links" -e '^veth' |
+  link_names up | grep -vE -e "$pod_links" -e '^veth' |
     while read -r link; do was "link $link" || echo "$link"; done | grep . > /dev/null
 }
 # "is_set_by_cluster KEY VALUE": the values of the panel, kubelet and kube-proxy.
@@ -25,11 +25,12 @@ sysctls_to_restore() {
   newer=$(for conf in /usr/lib/sysctl.d/*.conf /run/sysctl.d/*.conf /etc/sysctl.d/*.conf /etc/sysctl.conf; do
     if ! is_kept "$conf" || ! is_as_left "$conf"; then find -H "$conf" -cnewer "$before/done" -exec awk 1 {} + 2> /dev/null || :; fi
   done | tr -d ' \t\r' | tr / .)
-  listed sysctl | while read -r key _ recorded; do
-    sysctl=/proc/sys/$(echo "$key" | tr . /)
+  listed sysctl | awk '{ file = $1; gsub(/[.]/, "/", file); print "/proc/sys/" file, $0 }' | while read -r sysctl key _ recorded; do
     [ -e "$sysctl" ] || continue
-    now=$(cat "$sysctl") wanted=$(echo "$newer" | sed -n "s/^-\{0,1\}$key=\([0-9]*\)\$/\1/p" | tail -n 1)
-    if [ "$now" != "$recorded" ] && [ "$now" != "$wanted" ] && is_set_by_cluster "$key" "$now"; then
+    now=$(cat "$sysctl") || continue
+    [ "$now" != "$recorded" ] || continue
+    wanted=$(echo "$newer" | sed -n "s/^-\{0,1\}$key=\([0-9]*\)\$/\1/p" | tail -n 1)
+    if [ "$now" != "$wanted" ] && is_set_by_cluster "$key" "$now"; then
       echo "$sysctl ${wanted:-$recorded}"
     fi
   done

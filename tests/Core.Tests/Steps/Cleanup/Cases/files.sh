@@ -3,13 +3,14 @@
 tree() { find /etc /opt /root /run /usr/local/{bin,lib} /var -xdev ! -name xtables.lock -printf '%M %p\n' -type f -exec cksum {} + | sort; }
 
 Clean_UntouchedHost_HasExactlyItsPreviousFiles() {
+  with_packet_tools
   put /root/.kube/config /etc/crictl.yaml /opt/cni/bin/own /var/lib/kubelet/{config.json,kubeadm-flags.env}
   tree > /tmp/before
   join
   install_containerd
   program kubectl 'echo completion'
   run kubectl.configure
-  panel_writes /etc/crictl.yaml /opt/cni/bin/portmap
+  panel_writes /etc/crictl.yaml /opt/cni/bin/{bridge,portmap}
   put /opt/cni/bin/{portmap,calico} /etc/cni/net.d/{10-calico.conflist,calico-kubeconfig} /var/lib/calico/nodename \
     /var/lib/cni/results/k8s-pod-network-1-eth0 /var/log/pods/a_b_1/c/0.log /etc/kubernetes/clusterpanel/encryption.yaml \
     /var/lib/etcd-before-rebuild-20270101-000000/member/db /var/lib/kubelet/kubeadm-flags.env
@@ -86,6 +87,15 @@ Clean_CniFolderWasLinkedAfterTheJoin_KeepsThePluginsOfTheDistribution() {
   has /opt/cni/bin/bridge
 }
 
+Clean_OwnerHasInstalledOtherCniPlugins_TheyStay() {
+  join
+  panel_writes /opt/cni/bin/{bridge,portmap,ptp}
+  put /opt/cni/bin/{bridge,portmap,tap}
+  clean
+  has /opt/cni/bin/{bridge,portmap,tap}
+  gone /opt/cni/bin/ptp
+}
+
 Clean_AbandonedRebuildOfVersion10_NamesItsFilesAndDeletesTheKey() {
   join
   put /var/lib/clusterpanel-owner-files/{var/lib/kubelet/config.json,etc/kubernetes/clusterpanel/encryption.yaml}
@@ -111,9 +121,7 @@ Clean_OwnFileOnTheDataDisk_IsSetAsideOnThatDisk() {
 
 Release_EveryNameThatAScriptUses_IsDeleted() {
   join
-  for name in $(grep -ohE '/var/lib/clusterpanel/[a-z][a-z.-]*' --exclude '*.sh' -d skip /test/* | grep -v '[.]db$\|fixes\|data-dir'); do
-    touch "$name"
-  done
+  grep -ohE '/var/lib/clusterpanel/[a-z][a-z.-]*' --exclude '*.sh' -d skip /test/* | grep -v '[.]db$\|fixes\|data-dir' | xargs touch
   run clean-host.forget
   [ ! -e /var/lib/clusterpanel ] || not ls /var/lib/clusterpanel
 }

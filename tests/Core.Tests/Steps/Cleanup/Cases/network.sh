@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Network objects go by the pod network's interfaces and exact names. The Pod CIDR is 100.64.0.0/10, and 10.0.0.12 is a node.
+with_packet_tools
 add_link() { # NAME ADDRESS
   needs ip link add "$1" up type veth peer name "veth$1"
   ip link set "veth$1" up

@@ -9,6 +9,11 @@ not() { if "$@"; then echo "succeeded: $*" >&2; return 1; fi; }
 program() { printf '#!/bin/sh\n%s\n' "$2" > "/usr/local/sbin/$1"; chmod +x "/usr/local/sbin/$1"; }
 bind_volume() { put /srv/pv/data; mkdir -p "$1"; mount --bind /srv/pv "$1"; }
 
+# Reading empty tables starts hundreds of processes, so only the cases that ask for these programs have them.
+mkdir /tmp/packet-tools
+mv /usr/sbin/{ip*tables*-save,nft} /tmp/packet-tools 2> /dev/null || :
+with_packet_tools() { cp -a /tmp/packet-tools/. /usr/sbin/; }
+
 admin_conf() { # KEY
   printf '%s\n' clusters: '- cluster:' '    certificate-authority-data: Q0E=' '  name: kubernetes' users: '- name: kubernetes-admin' \
     '  user:' "    client-certificate-data: certificate-$1" "    client-key-data: key-$1" > /etc/kubernetes/admin.conf
