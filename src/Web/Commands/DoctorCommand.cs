@@ -1,13 +1,23 @@
 using System.CommandLine;
+using System.Text.Json;
 using ClusterPanel.Web.Api.Contracts;
 
 namespace ClusterPanel.Web.Commands;
 
-/// <summary><c>clusterpanel doctor</c>: the findings of a cluster, each with the command that heals it.</summary>
+/// <summary><c>clusterpanel doctor</c>: the findings of a cluster, each with the command that heals it, or with its diagnosis.</summary>
 internal sealed class DoctorCommand(ClientCommands commands)
 {
     // Each request for the state waits for a reading.
     private const int Attempts = 20;
+
+    // More would hide the findings, and usually have the same cause.
+    private const int MostDiagnoses = 3;
+
+    // The only advice that is not about one cluster.
+    private const string NewKey = "backups new-key";
+
+    // The panel would wait for each master in turn.
+    private static readonly TimeSpan DiagnosisTimeout = TimeSpan.FromSeconds(20);
 
     private readonly Option<string> _bundle = Flags.New<string>("--bundle", "FILE", "Also save what a bug report needs, as a .tar.gz");
 
@@ -43,11 +53,40 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.FreeSpace => "free-etcd",
             Remedy.Upgrade => $"upgrade --version {cluster.Version}",
             Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey ? "resume" : "logs -f",
-            Remedy.Backups => "get backups",
+            Remedy.Backups => finding.Code switch
+            {
+                "Health.BackupFailed" or "Health.BackupOverdue" => "backups create",
+                "Health.BackupsNeedKey" => NewKey,
+                "Health.BackupsOnPanelNode" => null,
+                _ => "backups restore ID",
+            },
             Remedy.CheckAccess => "get hosts",
-            Remedy.Diagnose => "doctor --bundle report.tar.gz",
             _ => null,
         };
+    }
+
+    // What the command leaves to the user.
+    private static string? Hint(HealthFinding finding, string? advice) =>
+        finding.Remedy switch
+        {
+            Remedy.Replace => "HOST is a free one of: clusterpanel get hosts",
+            Remedy.Backups when advice is null => "Choose the target in the browser, on the cluster's Backups tab.",
+            Remedy.Backups when advice.EndsWith(" ID", StringComparison.Ordinal) => "ID is one of: clusterpanel get backups",
+            Remedy.CheckAccess => "If the host runs, correct its address, credential or host key in the browser, on the Hosts page.",
+            _ => null,
+        };
+
+    // Notes get none, so that a healthy cluster needs no further reading.
+    private static Dictionary<string, Task<IReadOnlyList<string>>> BeginDiagnoses(PanelClient api, ClusterAnswer cluster)
+    {
+        var diagnosis = new DoctorDiagnosis(route =>
+            api.GetAsync<JsonElement>($"/clusters/{cluster.Id}/{route}").WaitAsync(DiagnosisTimeout, api.Stop)
+        );
+        return cluster
+            .Health.Findings.Where(f => f is { Remedy: Remedy.Diagnose, Level: not HealthLevel.Healthy })
+            .DistinctBy(f => f.HostId)
+            .Take(MostDiagnoses)
+            .ToDictionary(f => f.Key, f => diagnosis.ReadAsync(f, cluster.Members.FirstOrDefault(m => m.HostId == f.HostId)));
     }
 
     private async Task RunAsync(Session session)
@@ -61,15 +100,25 @@ internal sealed class DoctorCommand(ClientCommands commands)
             $"Cluster {cluster.Name}: {(cluster.Status == ClusterStatus.Ready ? level : cluster.Status)}",
             isHealthy ? "bold" : "red"
         );
+        var diagnoses = BeginDiagnoses(session.Api, cluster);
+        var scope = session.Line.GetValue(commands.Flags.Cluster) is null ? "" : $" --cluster {cluster.Name}";
         foreach (var finding in health.Findings)
         {
             Terminal.Print($"{(finding.Level == HealthLevel.Healthy ? "Note" : finding.Level)}: {finding.Text}");
-            if (Advice(finding, cluster, state) is { } advice)
+            var advice = Advice(finding, cluster, state);
+            if (advice is not null)
             {
-                Terminal.Print(
-                    $"  clusterpanel {advice}{(session.Line.GetValue(commands.Flags.Cluster) is null ? "" : $" --cluster {cluster.Name}")}",
-                    "bold"
-                );
+                Terminal.Print($"  clusterpanel {advice}{(advice == NewKey ? "" : scope)}", "bold");
+            }
+
+            if (Hint(finding, advice) is { } hint)
+            {
+                Terminal.Print($"  {hint}");
+            }
+
+            if (diagnoses.TryGetValue(finding.Key, out var diagnosis))
+            {
+                Terminal.Print(string.Join('\n', await Terminal.WaitAsync("Reading the diagnosis…", diagnosis)));
             }
         }
 
