@@ -12,13 +12,21 @@ last_words='
       return
     }
     if (line ~ /^([Ee]rror: |panic: |F[0-9]+ |flag provided but not defined|invalid .* for (flag )?-)|^[-0-9]+ [0-9:.]+ C [|] / ||
+      line ~ /^(fatal error|SIG[A-Z]+): / ||
       line ~ /"command failed"|"level":"(fatal|panic)"|verify(ing)? flags|"Failed to [a-z]+ kubelet|"Error starting controllers"/) {
       fatal[start] = 1
-    } else if (line ~ /^([IWE][0-9]+ |[0-9{[ ]|Flag .* deprecated)/) line = ""
+    } else if (line ~ /^([IWE][0-9]+ |[0-9{[ ]|raft[0-9]|Flag .* deprecated)/) line = ""
     else if (line == "") return
     sub(/^[EF][0-9]+ [^]]*\] |^[-0-9]+ [0-9:.]+ . [|] /, "", line)
     gsub(/"ts":[^,]*,|,"stacktrace":"[^"]*"/, "", line)
     words[start] = line
+  }
+  function logged(line) {
+    if (sub(/^[{]"log":"/, "", line)) {
+      sub(/(\\n)?","stream":.*/, "", line)
+      gsub(/\\"/, "\"", line)
+    } else sub(/^[^ ]+ std(out|err) [FP] /, "", line)
+    return line
   }
   END { for (start in words) print start "\t" words[start] }'
 # Reads the files, because not every host has crictl. With Docker, they are links to JSON.
@@ -31,13 +39,7 @@ log_words() {
     {
       parts = split($0, path, "/")
       # A program that logs more has accepted its configuration.
-      for (count = 0; count < 2000 && (getline line < $0) > 0; count++) {
-        if (sub(/^[{]"log":"/, "", line)) {
-          sub(/(\\n)?","stream":.*/, "", line)
-          gsub(/\\"/, "\"", line)
-        } else sub(/^[^ ]+ std(out|err) [FP] /, "", line)
-        see(path[parts - 1] "\t" $0, line)
-      }
+      for (count = 0; count < 2000 && (getline line < $0) > 0; count++) see(path[parts - 1] "\t" $0, logged(line))
       close($0)
     }'
 }

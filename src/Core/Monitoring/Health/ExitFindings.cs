@@ -11,6 +11,12 @@ internal sealed class ExitFindings(Readings readings)
     // A component that loses its election exits, and starts again at once.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(20);
 
+    // Longer than a restart of etcd.
+    private static readonly TimeSpan EtcdDelay = TimeSpan.FromSeconds(30);
+
+    // Parts of the errors that a rebuilt node would have again.
+    private static readonly string[] OfHost = ["no space", "of memory", "allocate memory", "read-only file system"];
+
     /// <summary>The first program of a member that does not run. The others usually follow from it.</summary>
     public ProgramExit? Of(ClusterMember member) => readings.View.Health?.Exits.FirstOrDefault(e => e.Node.HostId == member.HostId);
 
@@ -22,13 +28,24 @@ internal sealed class ExitFindings(Readings readings)
             ? exit
             : null;
 
+    /// <summary>
+    /// True if a master's etcd has not responded for a while, whether it crashes without an error, or hangs. One that only lacks the other
+    /// members responds.
+    /// </summary>
+    public bool IsEtcdSilent(MasterProbe probe) =>
+        probe is { Error: null, IsEtcdHealthy: null }
+        && (probe.LacksEtcd || readings.View.Health?.Etcd.Any(e => e.Member.Serves(probe.Master.Address) && !e.Member.Healthy) == true)
+        && readings.HasLasted($"etcd/silent/{probe.Master.HostId}", probe.BeganAt, EtcdDelay);
+
     public Message Describe(ProgramExit exit) => EditOf(exit) is { } edit ? exit.Text + " " + CauseMessages.Edited(edit.Text) : exit.Text;
 
     /// <summary>A rebuild gives a node new programs, files and data, but neither more space nor other settings.</summary>
-    public Remedy RemedyOf(ProgramExit exit) =>
+    /// <param name="exit">The program.</param>
+    /// <param name="hasLasted">True if it is not just restarting, even though it may have logged no error.</param>
+    public Remedy RemedyOf(ProgramExit exit, bool hasLasted = false) =>
         EditOf(exit) is { } edit ? (edit.CanRevert ? Remedy.RevertEdits : Remedy.Diagnose)
-        : (exit.IsStaticPod && exit.Program != ChangedComponents.Etcd) || exit.Words.Length == 0 ? Remedy.Diagnose
-        : exit.Words.Contains("no space", StringComparison.Ordinal) ? Remedy.Diagnose
+        : (exit.IsStaticPod && exit.Program != ChangedComponents.Etcd) || (exit.Words.Length == 0 && !hasLasted) ? Remedy.Diagnose
+        : OfHost.Any(words => exit.Words.Contains(words, StringComparison.Ordinal)) ? Remedy.Diagnose
         : Remedy.Rebuild;
 
     private HandEdit? EditOf(ProgramExit exit) =>

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
 
@@ -97,6 +98,11 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             return Degraded(member, text + " " + noAccess, Remedy.CheckAccess);
         }
 
+        if (failed is not null && _exits.IsEtcdSilent(failed) && Drift(member) is null && _exits.Of(member) is not { IsStaticPod: false })
+        {
+            return OfSilentEtcd(member, node);
+        }
+
         if (Drift(member) is not null || _exits.Of(member) is not null || node is not { WhyNotReady.Length: > 0 })
         {
             return WithCause(member, text, _exits.Of(member));
@@ -108,6 +114,14 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             text + " " + CauseMessages.Condition(node.WhyNotReady),
             node.Ready is null ? Remedy.Diagnose : Rebuild(member)
         );
+    }
+
+    // The exit of its API server and its Node's condition follow from it. On a full disk, etcd cannot even log why it fails.
+    private HealthFinding OfSilentEtcd(ClusterMember master, NodeState? node)
+    {
+        var exit = _exits.Of(master) is { Program: ChangedComponents.Etcd } own ? own : new(master, ChangedComponents.Etcd, "");
+        var isShort = node is not null && (node.Troubles & ~NodeTroubles.NetworkUnavailable) != NodeTroubles.None;
+        return Degraded(master, HealthMessages.EtcdMemberFailed(master) + " " + _exits.Describe(exit), RemedyOf(exit, hasLasted: !isShort));
     }
 
     private HealthFinding WithCause(ClusterMember member, Message text, ProgramExit? exit)
@@ -199,8 +213,8 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         : (drift.Faults & ~NodeFaults.Kernel) == NodeFaults.None && Crash(drift.Node) is { } exit ? RemedyOf(exit)
         : Remedy.Repair;
 
-    private Remedy RemedyOf(ProgramExit exit) =>
-        _exits.RemedyOf(exit) is var remedy && remedy == Remedy.Rebuild ? Rebuild(exit.Node) : remedy;
+    private Remedy RemedyOf(ProgramExit exit, bool hasLasted = false) =>
+        _exits.RemedyOf(exit, hasLasted) is var remedy && remedy == Remedy.Rebuild ? Rebuild(exit.Node) : remedy;
 
     // The other masters must keep the quorum, and etcd accepts a member only while all are healthy.
     private Remedy Rebuild(ClusterMember member) =>
