@@ -55,6 +55,15 @@ public sealed class CertificateReader(MemberReader reader, IDeploymentStore depl
         return await result.WaitAsync(cancellationToken);
     }
 
+    /// <summary>Lets the next request read again, because a certificate of the cluster has changed.</summary>
+    public void Outdate(Guid clusterId)
+    {
+        lock (_reads)
+        {
+            _reads.Remove(clusterId);
+        }
+    }
+
     private bool IsFresh(Task<ClusterCertificates> read) =>
         !read.IsCompleted || (read.IsCompletedSuccessfully && time.GetUtcNow() - read.Result.ReadAt < MaximumAge);
 
@@ -91,7 +100,7 @@ public sealed class CertificateReader(MemberReader reader, IDeploymentStore depl
             new HostCommand(MonitoringMessages.ReadCertificates, CertificateScript.Text, Timeout),
             cancellationToken
         );
-        var certificates = CertificateScript.Parse(member, result, time.GetUtcNow()).ToList();
+        var certificates = CertificateScript.Parse(member, result, time.GetUtcNow(), spec).ToList();
         if (member.Role == NodeRole.ControlPlane)
         {
             (int Port, string Name, Message What)[] served =

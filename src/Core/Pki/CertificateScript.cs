@@ -28,46 +28,55 @@ internal static class CertificateScript
 
     /// <summary>
     /// Parses the output of <see cref="Text"/>. Ignores text that is not a certificate, and removes the secrets of the host's credential.
+    /// With the cluster's spec, it also finds the missing names.
     /// </summary>
     /// <exception cref="HostAnswerException">The output is invalid.</exception>
-    public static IReadOnlyList<NodeCertificate> Parse(ClusterMember member, CommandResult result) =>
+    public static IReadOnlyList<NodeCertificate> Parse(ClusterMember member, CommandResult result, ClusterSpec? spec = null) =>
         HostAnswer.Read(member.HostName, PkiMessages.CertificatesAnswer, result.Output, text =>
-            HostAnswer.List(PkiMessages.CertificateList, Find(member, text, result.Redactor), MaximumCertificates)
+            HostAnswer.List(PkiMessages.CertificateList, Find(member, text, result.Redactor, spec), MaximumCertificates)
         );
 
     /// <summary>The same, each with the difference between the host's clock and this time.</summary>
-    public static IReadOnlyList<NodeCertificate> Parse(ClusterMember member, CommandResult result, DateTimeOffset now)
+    public static IReadOnlyList<NodeCertificate> Parse(
+        ClusterMember member,
+        CommandResult result,
+        DateTimeOffset now,
+        ClusterSpec? spec = null
+    )
     {
         var offset =
             result.Output.Split('\n', 2)[0].Split(' ') is ["now", var text]
             && uint.TryParse(text, CultureInfo.InvariantCulture, out var time)
                 ? DateTimeOffset.FromUnixTimeSeconds(time) - now
                 : TimeSpan.Zero;
-        return [.. Parse(member, result).Select(c => c with { ClockOffset = offset })];
+        return [.. Parse(member, result, spec).Select(c => c with { ClockOffset = offset })];
     }
 
-    private static IEnumerable<NodeCertificate> Find(ClusterMember member, string output, Redactor redactor)
+    private static IEnumerable<NodeCertificate> Find(ClusterMember member, string output, Redactor redactor, ClusterSpec? spec)
     {
         var file = "";
         var pem = new List<string>();
+        IEnumerable<string> required = [];
         foreach (var line in output.Split('\n').Select(l => l.TrimEnd('\r')))
         {
             if (line.StartsWith("file ", StringComparison.Ordinal))
             {
                 var path = HostAnswer.Text(PkiMessages.FileName, line["file ".Length..], MaximumNameLength);
                 (file, pem) = (KnownFiles.Contains(path) ? path : redactor.Clean(path), []);
+                required = spec is null ? [] : RequiredNames.Of(spec, member, file);
                 continue;
             }
 
             pem.Add(line);
             if (line.StartsWith("-----END CERTIFICATE-----", StringComparison.Ordinal))
             {
-                if (Read(member, file, string.Join('\n', pem), redactor) is { } certificate)
+                if (Read(member, file, string.Join('\n', pem), redactor, required) is { } certificate)
                 {
                     yield return certificate;
                 }
 
-                pem = [];
+                // Any further certificates in the file are those of its issuers.
+                (pem, required) = ([], []);
             }
         }
     }
@@ -95,12 +104,17 @@ internal static class CertificateScript
             )
         );
 
-    private static NodeCertificate? Read(ClusterMember member, string file, string pem, Redactor redactor)
+    private static NodeCertificate? Read(ClusterMember member, string file, string pem, Redactor redactor, IEnumerable<string> required)
     {
         try
         {
             using var certificate = X509Certificate2.CreateFromPem(pem);
-            return Of(member, file, false, certificate, redactor);
+
+            // The record's names do not tell, because a password can be a part of one.
+            return Of(member, file, false, certificate, redactor) with
+            {
+                MissingNames = RequiredNames.Missing(required, CertificateProfile.NamesOf(certificate)),
+            };
         }
         catch (CryptographicException)
         {

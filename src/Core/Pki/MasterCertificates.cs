@@ -114,6 +114,8 @@ public static class MasterCertificates
         new[] { spec.ApiServerName, "127.0.0.1", spec.VirtualIp }
             .Concat(spec.ControlPlane.Select(m => m.Address))
             .Concat(spec.ExtraSans)
+            // An adopted cluster may have no virtual IP.
+            .Where(name => name.Length > 0)
             .Distinct(StringComparer.Ordinal);
 
     /// <summary>

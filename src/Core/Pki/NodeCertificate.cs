@@ -32,6 +32,9 @@ public sealed record NodeCertificate(
     /// <summary>How far the clock of its host was ahead of the panel's when it was read.</summary>
     public TimeSpan ClockOffset { get; init; }
 
+    /// <summary>The names that clients used when it was read, and for which it is not valid.</summary>
+    public IReadOnlyList<string> MissingNames { get; init; } = [];
+
     /// <summary><see cref="File"/> for readers of any language.</summary>
     public Message Place
     {

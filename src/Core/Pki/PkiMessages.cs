@@ -4,6 +4,12 @@ internal static class PkiMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(PkiMessages));
 
+    public static Message NamesMissing(NodeCertificate certificate, IReadOnlyList<string> otherMasters)
+    {
+        var text = Texts.Get([certificate.HostName, certificate.File, certificate.MissingNames]);
+        return otherMasters.Count == 0 ? text : text + " " + Texts.Variant("Others", [otherMasters]);
+    }
+
     // The rest of a sentence that begins with the name of a file.
     public static Message KubeconfigTooLong => Texts.Get();
 

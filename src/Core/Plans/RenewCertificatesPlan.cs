@@ -14,7 +14,7 @@ public static class RenewCertificatesPlan
     /// <param name="input">The cluster.</param>
     /// <param name="names">Names of the certificates.</param>
     /// <param name="nodes">The nodes.</param>
-    /// <param name="expired">The masters among them with certificates that have expired, or null.</param>
+    /// <param name="expired">The masters among them with certificates that have expired or lack names, or null.</param>
     public static Plan Build(
         PlanInput input,
         IReadOnlyList<string> names,

@@ -271,6 +271,18 @@ public sealed class ClusterWatchTests : IDisposable
     }
 
     [Fact]
+    public async Task ReadClusters_CertificateOfAMasterChanges_ReadsThemWithinAMinute()
+    {
+        await StartAsync(1);
+        var certificates = View.Certificates;
+
+        _bench.CertificatesHash = "second";
+        await _bench.WatchAsync(60);
+
+        await NewCertificatesAsync(First, certificates);
+    }
+
+    [Fact]
     public async Task ReadClusters_ClockIsSetBack_GoesOn()
     {
         await StartAsync(1);

@@ -66,6 +66,8 @@ internal sealed class WatchBench : IDisposable
 
     public string EtcdCode { get; set; } = "200";
 
+    public string CertificatesHash { get; set; } = "first";
+
     /// <summary>What hosts print for their facts.</summary>
     public string Facts { get; set; } = "end ok\n";
 
@@ -185,10 +187,11 @@ internal sealed class WatchBench : IDisposable
         }
 
         var spec = _specs[host.Id];
+        var own = $"etcd {EtcdCode}\ncertificates {CertificatesHash}";
         return FakeSessions.Ok(
             delay > command.Timeout ? throw new HostUnreachableException(host.Name, "No response.")
             : spec.ControlPlane.FirstOrDefault(m => Has($"//{m.Address}:6443/readyz")) is { } master
-                ? $"api {ApiCodes.GetValueOrDefault(master.HostName, "200")}\n{(Has(":2381") ? $"etcd {EtcdCode}" : "")}"
+                ? $"api {ApiCodes.GetValueOrDefault(master.HostName, "200")}\n{(Has(":2381") ? own : "")}"
             : Has("echo quota") ? Etcd(spec)
             : Has("joined not") ? Node(spec, host)
             : ""

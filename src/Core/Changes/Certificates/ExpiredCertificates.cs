@@ -12,12 +12,16 @@ internal static class ExpiredCertificates
         PlannerServices services,
         IEnumerable<ClusterMember> nodes,
         CancellationToken cancellationToken
-    ) => (await ReadAllAsync(services, nodes, cancellationToken)).FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
+    ) =>
+        (await ReadAllAsync(services, nodes, null, cancellationToken)).FindAll(c =>
+            CertificateFindings.Stops(c, services.Time.GetUtcNow())
+        );
 
-    /// <summary>The same with the valid certificates too.</summary>
+    /// <summary>The same with the valid certificates too, and with the names that they lack for a spec.</summary>
     public static async Task<List<NodeCertificate>> ReadAllAsync(
         PlannerServices services,
         IEnumerable<ClusterMember> nodes,
+        ClusterSpec? spec,
         CancellationToken cancellationToken
     )
     {
@@ -25,7 +29,7 @@ internal static class ExpiredCertificates
             nodes,
             MonitoringMessages.ReadCertificates,
             _ => CertificateScript.Text,
-            (node, result) => CertificateScript.Parse(node, result, services.Time.GetUtcNow()),
+            (node, result) => CertificateScript.Parse(node, result, services.Time.GetUtcNow(), spec),
             cancellationToken
         );
         List<NodeCertificate> all = [.. answers.SelectMany(a => a.Answer ?? [])];

@@ -38,11 +38,14 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
 
         InvalidInputException.ThrowIfAny(errors);
         var input = new PlanInput(cluster.Id, cluster.Spec, null);
-        var present = await ExpiredCertificates.ReadAllAsync(services, cluster.Spec.ControlPlane, cancellationToken);
+        var present = await ExpiredCertificates.ReadAllAsync(services, cluster.Spec.ControlPlane, cluster.Spec, cancellationToken);
         var expired = present.FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
+
+        // API servers and etcd load new serving certificates by themselves, so the files alone bring back clients and quorum.
+        var invalid = expired.Concat(present.Where(c => c.MissingNames.Count > 0 && names.Contains(c.RenewedAs))).ToList();
         var plan = await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
             ? RenewCertificatesPlan.BuildForLostQuorum(input)
-            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => expired.Any(c => c.HostId == n.HostId)));
+            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => invalid.Any(c => c.HostId == n.HostId)));
 
         // kubeadm's CAs last ten years, and the panel's own as long as all other certificates.
         return cluster.Spec.OtherMaker is not null && CertificateFindings.FirstAuthorityToEnd(present) is { } ca

@@ -48,6 +48,7 @@ public static class HealthJudge
             .DistinctBy(f => f.Key)
             .ToList();
         findings = CertificateFindings.AsCause(findings, cluster.Spec, view, now);
+        findings = MissingNameFindings.AsCause(findings, readings);
         findings = cluster.Spec.Adopted is null ? findings : ForAdopted(findings);
         return readings.Remember(new(findings.FirstOrDefault()?.Level ?? HealthLevel.Healthy, readAt, findings));
     }

@@ -18,6 +18,9 @@ public sealed record MasterProbe(ClusterMember Master, ApiServerState Api, DateT
     /// <summary>False if its etcd has no quorum or has an alarm. Null if it does not say.</summary>
     public bool? IsEtcdHealthy { get; init; }
 
+    /// <summary>Changes with the serving certificates of its API server and etcd. Null if it does not say.</summary>
+    public string? CertificatesHash { get; init; }
+
     /// <summary>When the panel first had this result. A reading that began earlier may describe the time before.</summary>
     public DateTimeOffset Since { get; init; } = BeganAt;
 

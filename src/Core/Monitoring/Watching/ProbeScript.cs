@@ -27,6 +27,7 @@ internal static class ProbeScript
         return new(master, api, beganAt)
         {
             LacksEtcd = lines["lacks"].Any(),
+            CertificatesHash = lines["certificates"].FirstOrDefault(),
             IsEtcdHealthy = lines["etcd"].FirstOrDefault() switch
             {
                 "200" => true,

@@ -9,8 +9,8 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Renews certificates of a master with its own CAs, restarts the components that use them, and verifies the certificates that they
-/// present. The contents stay the same, as with <c>kubeadm certs renew</c>. Needs no API server, because an expired certificate may have
-/// stopped it.
+/// present. The contents stay, as with <c>kubeadm certs renew</c>, and missing names return. Needs no API server, because an expired
+/// certificate may have stopped it.
 /// </summary>
 internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
 {

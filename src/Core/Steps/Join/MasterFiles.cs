@@ -119,7 +119,7 @@ internal static class MasterFiles
     /// <param name="spec">The cluster.</param>
     /// <param name="master">The master.</param>
     /// <param name="currentFiles">The files in the master's <c>/etc/kubernetes</c>.</param>
-    /// <param name="sans">New names for the API server, or null to keep the current ones.</param>
+    /// <param name="sans">New names for the API server, or null to keep the current ones and add those that clients miss.</param>
     /// <param name="now">The current time.</param>
     /// <param name="keys">The source of new keys.</param>
     /// <exception cref="KeyNotFoundException">The CA is missing.</exception>
@@ -139,6 +139,12 @@ internal static class MasterFiles
         {
             var table = MasterCertificates.Leaves(spec, master, sans ?? []).Single(l => Folder + l.Name == certificate.File).Profile;
             var profile = sans is null && ProfileOf(currentFiles.Find(certificate.File + ".crt")) is { } existing ? existing : table;
+            if (RequiredNames.Missing(RequiredNames.Of(spec, master, certificate.Path), profile.Names) is [_, ..] lost)
+            {
+                // Whatever has lost these has also lost the names that only some users need, such as the loopback address.
+                profile = profile with { Names = [.. profile.Names, .. RequiredNames.Missing(lost.Union(table.Names), profile.Names)] };
+            }
+
             files.Add(
                 certificate.File[(certificate.File.LastIndexOf('/') + 1)..],
                 authority.Issue(profile, now, spec.CertificateYears, keys)

@@ -315,6 +315,12 @@ internal sealed class WatchedCluster(
             contacts.Failed(id, error);
         }
 
+        if ((last?.CertificatesHash, probe.CertificatesHash) is ({ } before, { } after) && before != after)
+        {
+            certificates.Outdate(Cluster.Id);
+            Changed(Certificates, Hosts);
+        }
+
         if (last is null ? !probe.IsGood : !probe.Agrees(last))
         {
             // The other masters may have lost their quorum with it.
