@@ -94,7 +94,11 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
 
     /// <summary>The present labels and taints of a node. Empty if it has no Node.</summary>
     public async Task<IReadOnlyList<string>> ReadLabelsAsync(Cluster cluster, ClusterMember node, CancellationToken stop) =>
-        (await ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, stop), stop)).GetValueOrDefault(node.NodeName, []);
+        (await ReadLabelsAsync(cluster, stop)).GetValueOrDefault(node.NodeName, []);
+
+    /// <summary>Those of all nodes, by their names.</summary>
+    public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken stop) =>
+        ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, stop), stop);
 
     private async Task<T> ReadAsync<T>(Cluster cluster, Func<Task<T>> read, CancellationToken cancellationToken)
     {

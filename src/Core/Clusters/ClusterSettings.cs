@@ -68,6 +68,10 @@ public record ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WithoutCoreDns { get; init; }
 
+    /// <summary>True if masters also run ordinary pods. The labels and taints that users have chosen for a node take precedence.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool WorkloadsOnMasters { get; init; }
+
     /// <summary>Files that every master gets. Null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<MasterFile>? Files { get; init; }

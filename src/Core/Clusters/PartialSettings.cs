@@ -10,6 +10,7 @@ public sealed record PartialSettings
     public IReadOnlyList<KubeadmPatch>? Patches { get; init; }
     public bool? WithoutKubeProxy { get; init; }
     public bool? WithoutCoreDns { get; init; }
+    public bool? WorkloadsOnMasters { get; init; }
     public IReadOnlyList<(string Path, ClusterSecret? Content)>? Files { get; init; }
     public PartialAuditLog? AuditLog { get; init; }
     public bool? EncryptsSecrets { get; init; }
@@ -23,6 +24,7 @@ public sealed record PartialSettings
             Patches = Replace(stored.Patches, Patches),
             WithoutKubeProxy = WithoutKubeProxy ?? stored.WithoutKubeProxy,
             WithoutCoreDns = WithoutCoreDns ?? stored.WithoutCoreDns,
+            WorkloadsOnMasters = WorkloadsOnMasters ?? stored.WorkloadsOnMasters,
             Files = Replace(stored.Files, Files?.Select(f => Merge(f, stored.Files?.FirstOrDefault(s => s.Path == f.Path)))),
             AuditLog = AuditLog is null ? stored.AuditLog : Merge(AuditLog, stored.AuditLog ?? new()),
             EncryptsSecrets = EncryptsSecrets ?? stored.EncryptsSecrets,

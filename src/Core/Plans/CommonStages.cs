@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Steps;
 
@@ -106,9 +107,9 @@ internal static class CommonStages
         plan.Run(new UseOwnApiServer()).On(masters);
     }
 
-    /// <summary>Gives nodes the labels and taints that users have chosen for them.</summary>
+    /// <summary>Gives nodes the labels and taints that users have chosen for them, or for all masters.</summary>
     public static StageBuilder Label(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
-        plan.Run(new SetNodeLabels()).On(nodes.Where(n => n.Labels is not null));
+        plan.Run(new SetNodeLabels()).On(nodes.Where(n => MasterWorkloads.LabelsOf(plan.Input.Spec, n).Count > 0));
 
     /// <summary>Prevents etcd's restarts during alarms, if this version of Kubernetes causes them.</summary>
     public static StageBuilder KeepEtcdRunning(this PlanBuilder plan) =>

@@ -98,6 +98,8 @@ public static class UpgradeClusterPlan
         plan.HideKubeadmAddOns(masters[0]);
         plan.Then().UpgradeMasters(masters, drain, edits);
         plan.Then().ListAllMasters().On(workers);
+        // Only kubeadm 1.21 labels existing masters (kubernetes/kubeadm#2375). 1.24 adds its new taint only where it finds the old one.
+        plan.SwitchWorkloads(masters, when: input.Spec is { WorkloadsOnMasters: true, Version.Minor: 21 });
         var knowsValidity = KubeadmApi.KnowsValidity(input.Spec.Version);
         plan.Then().Run(new ConfigureUpgrade()).On(masters[0]).OneByOne().Named("configure-upgrade-validity").When(knowsValidity);
         // The same configuration is the first with fields for add-ons that a cluster does not have.

@@ -50,6 +50,7 @@ internal static class ClustersApi
     /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
     /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
     /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
+    /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
     /// <param name="Files">Files that every master gets. They are stored encrypted.</param>
     /// <param name="Patches">Patches for what kubeadm writes, in order. They also give single nodes other settings of kubelet.</param>
     /// <param name="Addresses">
@@ -90,6 +91,7 @@ internal static class ClustersApi
         bool? EncryptsSecrets,
         bool? WithoutKubeProxy,
         bool? WithoutCoreDns,
+        bool? WorkloadsOnMasters,
         IReadOnlyList<FileSetting>? Files,
         IReadOnlyList<PatchSetting>? Patches,
         IReadOnlyDictionary<string, string>? Addresses,

@@ -53,6 +53,21 @@ public sealed class RestoreTests
         );
     }
 
+    [Theory]
+    [InlineData(true, Week, "h1 h2 h3")]
+    [InlineData(false, Week, "h1 h2 h3")]
+    [InlineData(true, 60, "h1")]
+    public async Task WorkloadsOnMasters_SwitchedSinceTheBackup_Stays(bool isOn, int age, string switched)
+    {
+        var restore = await RestoreOfAsync(Samples.Spec() with { WorkloadsOnMasters = !isOn });
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { WorkloadsOnMasters = isOn };
+        _nodes["h1"] = _nodes["h2"] = _nodes["h3"] = Node(age: age);
+
+        var plan = await _bench.PlanAsync(restore);
+
+        Assert.Equal((isOn, switched), (plan.Spec.WorkloadsOnMasters, On(plan, "workloads-h1")));
+    }
+
     [Fact]
     public async Task InPlace_NodesJoinedOrLeftSince_ArePutRight()
     {

@@ -142,8 +142,10 @@ public sealed class FileComparerTests
     [InlineData("a=1", "", "a-")]
     [InlineData(null, "node-role.kubernetes.io/master:NoSchedule-", "node-role.kubernetes.io/master:NoSchedule-")]
     [InlineData("node-role.kubernetes.io/master:NoSchedule-", "", "node-role.kubernetes.io/master:NoSchedule")]
-    public async Task Compare_LabelsDiffer_OneChangeSettlesIt(string? before, string wanted, string change)
+    [InlineData("node-role.kubernetes.io/master:NoSchedule", "", "node-role.kubernetes.io/master:NoSchedule-", true)]
+    public async Task Compare_LabelsDiffer_OneChangeSettlesIt(string? before, string wanted, string change, bool onMasters = false)
     {
+        _cluster.Spec = _cluster.Spec with { WorkloadsOnMasters = onMasters };
         var spec = $"masters: [{{host: h1, labels: ['{wanted}']}}]";
         Label(before);
         Assert.Equal(change, Assert.IsType<ChangeNodeLabels>(Assert.Single((await CompareAsync(spec)).Changes).Change).Labels);
@@ -319,6 +321,7 @@ public sealed class FileComparerTests
             ),
             WithoutKubeProxy = Any(true, false),
             WithoutCoreDns = Any(true, false),
+            WorkloadsOnMasters = Any(true, false),
             Files = Any<MasterFile[]?>(null, [new("/etc/kubernetes/files/a", secret)]),
             AuditLog = Any(
                 null,

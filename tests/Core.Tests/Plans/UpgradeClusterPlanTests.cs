@@ -17,6 +17,12 @@ public sealed class UpgradeClusterPlanTests
         Assert.Contains("registries", plan.Stages.Select(s => s.Key).TakeWhile(k => k != "upgrade-snapshot"));
     }
 
+    [Theory]
+    [InlineData("v1.21.2", true)]
+    [InlineData("v1.20.7", false)]
+    public void Build_WorkloadsOnMasters_RemovesTheLabelThatKubeadmAdds(string version, bool removes) =>
+        Assert.Equal(removes, Build(Samples.Spec() with { WorkloadsOnMasters = true }, version).Stages.Any(s => s.Step == "node-labels"));
+
     [Fact]
     public void Build_OneVersion_UpgradesOneMasterAfterTheOtherThenTheWorkers()
     {

@@ -28,6 +28,7 @@ public sealed class ChangeSettingsApiTests(SeededPanel panel) : IClassFixture<Se
         AuditLog = new() { Policy = "c: d", MaxAgeDays = 3 },
         EncryptsSecrets = true,
         WithoutCoreDns = true,
+        WorkloadsOnMasters = true,
         Files = [new("/etc/a/b", new("02"))],
         Patches = [new("etcd", "[]") { Type = PatchType.Json, Nodes = ["m1"] }],
     };

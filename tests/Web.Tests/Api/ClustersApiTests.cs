@@ -13,7 +13,7 @@ public sealed class ClustersApiTests
           "podSubnet": "10.1.0.0/16", "serviceSubnet": "10.2.0.0/16", "dnsDomain": "blue.test", "apiServerName": "api.blue.test",
           "virtualIp": "10.3.0.1", "extraSans": ["k8s.blue.test"], "podInterface": "bond0", "podMtu": 1400, "loadBalancer": "Ipvs",
           "kubeProxyMode": "Nftables", "certificateYears": 7, "etcdQuotaGiB": 4, "allowCgroupV1": true, "kubeadmConfiguration": "a: b",
-          "encryptsSecrets": true, "withoutKubeProxy": true, "withoutCoreDns": true,
+          "encryptsSecrets": true, "withoutKubeProxy": true, "withoutCoreDns": true, "workloadsOnMasters": true,
           "auditLog": {"policy": "c: d", "maxAgeDays": 1, "maxBackups": 2, "maxSizeMiB": 3},
           "patches": [{"target": "etcd", "text": "e: f", "type": "Merge", "nodes": ["m1"]}],
           "dataDirectory": "/data", "imageProxy": {"url": "http://proxy.test", "user": "ci", "password": "secret", "noProxy": [".test"]},

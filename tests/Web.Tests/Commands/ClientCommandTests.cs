@@ -44,6 +44,7 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
         0,
         @"virtualIp: 10.255.97.2(.|\n)*- b.example"
     )]
+    [InlineData(Init + " --workloads-on-masters --dry-run", 0, "workloadsOnMasters: true(.|\n)*Set labels and taints")]
     [InlineData(Init + " --bgp", 2, "--bgp: .* Use --without-cni")]
     [InlineData(Init + " --bgp --without-cni --dry-run", 0, "Plan: ")]
     [InlineData(Init + " --interface can-reach=10.0.0.1", 2, "--interface: .* Leave it out")]

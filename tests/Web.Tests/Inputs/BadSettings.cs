@@ -10,6 +10,7 @@ internal static class BadSettings
         ("kubeadmConfiguration", "\"kind: Pod\""),
         ("encryptsSecrets", "\"yes\""),
         ("withoutCoreDns", "1"),
+        ("workloadsOnMasters", "1"),
         ("auditLog", "true"),
         ("auditLog", """{"maxAgeDays":0}"""),
         ("auditLog", """{"policy":"kind: Pod"}"""),

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Steps;
 
@@ -24,7 +25,7 @@ internal static class AddOnRules
     public static IEnumerable<Message> Warnings(ClusterSpec spec) =>
         spec.AddOns is null ? []
         : spec.HasOwnNetwork ? [AddOnMessages.NoNetwork]
-        : spec.Workers.Any() ? []
+        : MasterWorkloads.HasNodeForPods(spec) ? []
         : [AddOnMessages.NoWorker];
 
     /// <summary>A warning if nodes that are installed from the package lack images of the cluster's add-ons, or null.</summary>

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
 
@@ -45,7 +46,7 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
         {
             Warning = ChangesMessages.Together(
                 change.Overwrite ? AddOnMessages.Overwrites : null,
-                spec.Workers.Any() ? null : AddOnMessages.NoWorker,
+                MasterWorkloads.HasNodeForPods(spec) ? null : AddOnMessages.NoWorker,
                 isNewPackage ? AddOnMessages.PackageChanges(package) : null,
                 isNewPackage ? await joining.WarningAsync(cluster, input, cancellationToken) : null
             ),

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Plans;
@@ -40,6 +41,11 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         var spec = TakenOverSpec.Of(adopted, found, change.VirtualIp);
         var edits = await (await services.ReadEditsAsync(cluster.Id, spec, cancellationToken)).ForTakeOverAsync(cancellationToken);
         spec = ClusterSpecBuilder.WithLoadBalancers(edits.Spec, [.. found.Nodes.Select(n => n.Host)]);
+        var labels = await services.Running.ReadLabelsAsync(cluster, cancellationToken);
+        spec = spec with
+        {
+            WorkloadsOnMasters = spec.ControlPlane.All(m => labels.TryGetValue(m.NodeName, out var own) && MasterWorkloads.TakesPods(own)),
+        };
         var withSwap = found.Nodes.Where(n => n["swap"] is not null).Select(n => n.Host.Id);
         var nodes = new FoundOnNodes(adopted, TakenOverSpec.OtherServerNames(spec, found), [.. withSwap]);
         return TakeOverPlan.Build(new(cluster.Id, spec, null), nodes, edits with { Spec = spec }) with
@@ -58,6 +64,11 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         if (found.Where(n => n["kubelet"] != $"{spec.Version}") is [_, ..] others)
         {
             yield return TakeOverMessages.KubeletsDiffer(others, $"{spec.Version}");
+        }
+
+        if (spec.WorkloadsOnMasters)
+        {
+            yield return MasterWorkloadMessages.MastersFoundUntainted;
         }
 
         if (CertificateFindings.FirstAuthorityToEnd(found.Certificates) is { } ca)

@@ -222,6 +222,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             Members = present.Members,
             NotCleaned = present.NotCleaned,
             HasKeptMasters = false,
+            // It suits the present members, among which there may be no worker.
+            WorkloadsOnMasters = present.WorkloadsOnMasters,
             // Workers that are kept have them.
             Registries = present.Registries,
             ImageProxy = present.ImageProxy,

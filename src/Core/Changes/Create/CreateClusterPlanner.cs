@@ -41,6 +41,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
                 .. MasterCount.Advice(spec.ControlPlane.Count()) is { } advice ? [advice] : Array.Empty<Message>(),
                 .. own?.Notice(spec, input.Package.Manifest) is { } determined ? [determined] : Array.Empty<Message>(),
                 .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<Message>(),
+                .. MasterWorkloads.HasNodeForPods(spec) ? Array.Empty<Message>() : [MasterWorkloadMessages.NoNodeForPods],
                 .. AddOnRules.Warnings(spec),
                 .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
             ],

@@ -73,6 +73,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             Patches = settings.Patches,
             WithoutKubeProxy = settings.WithoutKubeProxy,
             WithoutCoreDns = settings.WithoutCoreDns,
+            WorkloadsOnMasters = settings.WorkloadsOnMasters,
             Files = settings.Files,
             AuditLog = settings.AuditLog,
             EncryptsSecrets = settings.EncryptsSecrets,

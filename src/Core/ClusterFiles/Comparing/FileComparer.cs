@@ -161,7 +161,7 @@ public sealed class FileComparer(
             nodes.RemoveDeadMasters(),
             // New nodes make room for the pods of those that are drained.
             nodes.Add(),
-            .. nodes.Label(),
+            .. nodes.Label(wanted.WorkloadsOnMasters),
             settings.ServerNames(),
             settings.Quota(),
             // A flag that the next version lacks must go before the upgrade.

@@ -99,14 +99,14 @@ internal sealed class NodeChanges
     }
 
     /// <summary>One change for all nodes whose labels change in the same way.</summary>
-    public IEnumerable<FileChange> Label() =>
+    public IEnumerable<FileChange> Label(bool workloadsOnMasters) =>
         from node in _staying
         where node.Entry.Labels is not null
         let before = NodeLabels.Words(node.Member.Labels)
         let wanted = NodeLabels.Change(null, node.Entry.Labels!)
-        // The removal of the masters' taint is a word too. Without it, the taint returns.
-        let restored = NodeLabels.Read(node.Member.Labels).Where(l => l.IsRemoved).Select(l => l with { IsRemoved = false })
-        let kept = NodeLabels.Read(node.Member.Labels).Where(l => l is { IsOfMasters: true, IsRemoved: false })
+        // The removal of the masters' taint is a word too. Without a word for that taint, the setting decides.
+        let restored = NodeLabels.Read(node.Member.Labels).Where(l => l.IsRemoved).Select(l => l with { IsRemoved = workloadsOnMasters })
+        let kept = NodeLabels.Read(node.Member.Labels).Where(l => !workloadsOnMasters && l is { IsOfMasters: true, IsRemoved: false })
         let after = NodeLabels.Change(string.Join(' ', restored.Concat(kept)), wanted ?? "")
         let change = NodeLabels.Difference(before, after)
         where change != ""

@@ -29,6 +29,7 @@ internal static class FileSettings
             EncryptsSecrets = settings.EncryptsSecrets,
             WithoutKubeProxy = settings.WithoutKubeProxy ? true : null,
             WithoutCoreDns = settings.WithoutCoreDns ? true : null,
+            WorkloadsOnMasters = settings.WorkloadsOnMasters,
             AuditLog = settings.AuditLog is { } audit
                 ? new(true, audit.Policy, audit.MaxAgeDays, audit.MaxBackups, audit.MaxSizeMiB)
                 : new(false, null, null, null, null),
@@ -92,6 +93,7 @@ internal static class FileSettings
             Patches = spec.Patches?.Select(p => new KubeadmPatch(p.Target, p.Text) { Type = p.Type ?? default, Nodes = p.Nodes }).ToList(),
             WithoutKubeProxy = spec.WithoutKubeProxy,
             WithoutCoreDns = spec.WithoutCoreDns,
+            WorkloadsOnMasters = spec.WorkloadsOnMasters,
             Files = spec.Files?.Select(f => (f.Path, content(f.ContentFrom) is { } given ? ClusterSecret.Of(given) : null)).ToList(),
             AuditLog = spec.AuditLog,
             EncryptsSecrets = spec.EncryptsSecrets,

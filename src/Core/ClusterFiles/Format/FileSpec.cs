@@ -29,6 +29,7 @@ internal sealed record FileSpec
     public bool? EncryptsSecrets { get; init; }
     public bool? WithoutKubeProxy { get; init; }
     public bool? WithoutCoreDns { get; init; }
+    public bool? WorkloadsOnMasters { get; init; }
     public PartialAuditLog? AuditLog { get; init; }
     public Schedule? Backups { get; init; }
     public IReadOnlyList<Registry>? Registries { get; init; }

@@ -37,6 +37,7 @@ public static class SettingsDifference
             new { settings.EncryptsSecrets },
             new { settings.WithoutKubeProxy },
             new { settings.WithoutCoreDns },
+            new { settings.WorkloadsOnMasters },
             new { settings.Files },
             new { settings.Patches },
         }

@@ -95,6 +95,8 @@ public static class RestorePlan
         plan.Then().CopyImages([first, .. nodes.Kept.Union(renewed).Except([first]).Take(MostSources)], bare);
         plan.Then().JoinMasters(joining.Masters());
         plan.Then().Run(new RegisterNode()).On(built);
+        // Their Nodes have the taints of the backup again.
+        plan.SwitchWorkloads(starting, when: spec.WorkloadsOnMasters != then.WorkloadsOnMasters);
 
         // Side by side, because the verification of a master waits for cluster DNS, which may run only on workers.
         plan.JoinWorkers(bare.Workers());

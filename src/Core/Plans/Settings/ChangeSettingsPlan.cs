@@ -49,6 +49,7 @@ public static class ChangeSettingsPlan
         plan.Then().CheckEdits(edits, change.After.Workers.Where(change.Rewrites)).Suffixed("-workers").When(restarted.Count > 0);
         plan.ConfigureKubelets(change);
         plan.ConfigureKubeadmAddOns(masters[0], change);
+        plan.Then().SwitchWorkloads(change.After.ControlPlane, when: change.After.WorkloadsOnMasters != change.Before.WorkloadsOnMasters);
 
         plan.Then()
             .Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before)))
@@ -59,6 +60,7 @@ public static class ChangeSettingsPlan
             || (masters.Count == 1 && restarted.Contains(ChangedComponents.ApiServer));
         var warnings = KubeadmAddOnStages
             .Warnings(change.Before, change.After)
+            .Concat(MasterWorkloadStages.Warnings(change.Before, change.After))
             .Concat(pauses ? [ChangeSettingsMessages.ApiPauses] : [])
             .Concat(edits?.Notice is { } notice ? [notice] : [])
             .ToList();

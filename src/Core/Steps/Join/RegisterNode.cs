@@ -80,12 +80,11 @@ internal sealed class RegisterNode : IStep
     private static PlannedCommand PlanMark(ClusterSpec spec, ClusterMember target) =>
         Mark.Plan(NodeStepMessages.MarkAsMaster(target), MarkScript(spec, target)).OnAnyMaster();
 
-    // Label and taint were renamed. 1.20 to 1.23 have both labels, 1.24 has both taints.
+    // The label was renamed. 1.20 to 1.23 have both.
     public static string MarkScript(ClusterSpec spec, ClusterMember target)
     {
         var version = spec.Version;
-        List<string> labels = [],
-            taints = [];
+        List<string> labels = [];
         if (!version.IsAtLeast(1, 24))
         {
             labels.Add("node-role.kubernetes.io/master=");
@@ -96,18 +95,8 @@ internal sealed class RegisterNode : IStep
             labels.Add("node-role.kubernetes.io/control-plane=");
         }
 
-        if (!version.IsAtLeast(1, 25))
-        {
-            taints.Add("node-role.kubernetes.io/master=:NoSchedule");
-        }
-
-        if (version.IsAtLeast(1, 24))
-        {
-            taints.Add("node-role.kubernetes.io/control-plane=:NoSchedule");
-        }
-
         var script = $"{KubeadmText.Kubectl} label --overwrite node {target.NodeName} {string.Join(' ', labels)}";
-        var wanted = OwnConfiguration.MasterTaints(spec) ?? taints;
+        var wanted = MasterWorkloads.InitialTaints(spec);
         if (wanted.Count > 0)
         {
             script +=

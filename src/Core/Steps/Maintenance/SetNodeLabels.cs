@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Sets labels and taints of a node, and removes others. The argument is the change, as <see cref="NodeLabels"/> reads it. If it is empty,
-/// the node gets those that users have chosen for it.
+/// the node gets those that users have chosen for it, or for all masters.
 /// </summary>
 internal sealed class SetNodeLabels : IStep<string>
 {
@@ -23,7 +23,7 @@ internal sealed class SetNodeLabels : IStep<string>
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, string arguments)
     {
-        var labels = NodeLabels.Read(arguments.Length > 0 ? arguments : target.Labels);
+        var labels = arguments.Length > 0 ? NodeLabels.Read(arguments) : MasterWorkloads.LabelsOf(input.Spec, target);
         return
         [
             ApiReady.Plan(input.Spec).OnAnyMaster(),

@@ -15,6 +15,7 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
 /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
 /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
+/// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
 /// <param name="Files">Files that every master gets. They are stored encrypted.</param>
 /// <param name="Patches">Patches for what kubeadm writes, in order. They also give single nodes other settings of kubelet.</param>
 /// <param name="Revert">IDs of the edits by hand to undo. The others become settings.</param>
@@ -29,6 +30,7 @@ internal sealed record NewClusterSettings(
     bool? EncryptsSecrets,
     bool? WithoutKubeProxy,
     bool? WithoutCoreDns,
+    bool? WorkloadsOnMasters,
     IReadOnlyList<FileSetting>? Files,
     IReadOnlyList<PatchSetting>? Patches,
     IReadOnlyList<string>? Revert,

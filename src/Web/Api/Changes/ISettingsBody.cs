@@ -12,6 +12,7 @@ internal interface ISettingsBody
     bool? EncryptsSecrets { get; }
     bool? WithoutKubeProxy { get; }
     bool? WithoutCoreDns { get; }
+    bool? WorkloadsOnMasters { get; }
     IReadOnlyList<FileSetting>? Files { get; }
     IReadOnlyList<PatchSetting>? Patches { get; }
 }

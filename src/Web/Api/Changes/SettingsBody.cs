@@ -19,6 +19,7 @@ internal static class SettingsBody
             EncryptsSecrets = body.EncryptsSecrets,
             WithoutKubeProxy = body.WithoutKubeProxy,
             WithoutCoreDns = body.WithoutCoreDns,
+            WorkloadsOnMasters = body.WorkloadsOnMasters,
             Files = WithoutNull("files", body.Files)?.Select(f => (f.Path ?? "", Content(f))).ToList(),
             Patches = WithoutNull("patches", body.Patches)?.Select(Read).ToList(),
         }.ApplyTo(stored);

@@ -9,6 +9,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="EncryptsSecrets">True if Secrets are encrypted in etcd with the panel's key.</param>
 /// <param name="WithoutKubeProxy">True if the cluster has no kube-proxy.</param>
 /// <param name="WithoutCoreDns">True if the cluster has no CoreDNS.</param>
+/// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
 /// <param name="Files">Files on every master.</param>
 /// <param name="Patches">Patches, in order.</param>
 internal sealed record ClusterSettingsAnswer(
@@ -20,6 +21,7 @@ internal sealed record ClusterSettingsAnswer(
     bool EncryptsSecrets,
     bool WithoutKubeProxy,
     bool WithoutCoreDns,
+    bool WorkloadsOnMasters,
     IReadOnlyList<FileSetting> Files,
     IReadOnlyList<PatchSetting> Patches
 )
@@ -36,6 +38,7 @@ internal sealed record ClusterSettingsAnswer(
             settings.EncryptsSecrets,
             settings.WithoutKubeProxy,
             settings.WithoutCoreDns,
+            settings.WorkloadsOnMasters,
             [.. (settings.Files ?? []).Select(f => new FileSetting(f.Path, null, null))],
             [.. (settings.Patches ?? []).Select(p => new PatchSetting(p.Target, p.Text, p.Type.ToContract(), p.Nodes))]
         );

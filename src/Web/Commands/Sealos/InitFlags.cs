@@ -29,6 +29,7 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
     private readonly Option<int?> _mtu = Flags.New<int?>("--mtu", "N", "The MTU of pods [default: what the network allows]");
     private readonly Option<string> _data = Flags.New<string>("--data-dir", "PATH", "A directory on another disk, for images and data");
+    private readonly Option<bool> _workloads = Flags.Switch("--workloads-on-masters", "Let masters run ordinary pods too");
     private readonly Option<bool?> _ipip = new("--ipip") { Hidden = true };
     private readonly Option<bool> _bgp = new("--bgp") { Hidden = true };
     private readonly (Option<string> Option, string Why)[] _needless =
@@ -53,6 +54,7 @@ internal sealed class InitFlags(Flags flags)
             _interface,
             _mtu,
             _data,
+            _workloads,
             _ipip,
             _bgp,
             .. _needless.Select(n => n.Option),
@@ -77,6 +79,7 @@ internal sealed class InitFlags(Flags flags)
         spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);
         spec["dataDirectory"] = line.GetValue(_data)?.TrimEnd('/');
+        spec["workloadsOnMasters"] = line.GetValue(_workloads) ? true : null;
         if (template is not null)
         {
             SealosTemplate.AddTo(spec, template, masters, Network(line) ?? "calico");

@@ -20,6 +20,7 @@ public sealed class TakeOverPlannerTests : IDisposable
             Members = [Samples.Member(1, NodeRole.ControlPlane) with { NodeName = "node-h1" }, Worker],
         };
         _bench.Backups.RecoveryKey = SampleBackup.Key;
+        _bench.Api.Labels["node-h1"] = ["node-role.kubernetes.io/master:NoSchedule"];
         _nodes.Serve(_bench.Sessions);
         _nodes["h1"].Folder.Program("kubectl", "case $* in *'get nodes'*) echo 10.0.0.11 10.0.0.12 ;; esac");
         foreach (var name in (string[])["h1", "h2"])
@@ -42,6 +43,21 @@ public sealed class TakeOverPlannerTests : IDisposable
         Assert.Equal(["save-backup", "verify-backup", "record-node"], plan.Stages.Take(3).Select(s => s.Step));
         Assert.DoesNotContain(plan.Stages.SelectMany(s => s.Hosts).SelectMany(h => h.Commands), c => c.Key == "restart-kube-apiserver");
         Assert.False(plan.MayBeSkipped(plan.Spec.Workers.Single(), _ => true));
+    }
+
+    [Theory]
+    [InlineData("node-role.kubernetes.io/master:NoSchedule", false)]
+    [InlineData("CriticalAddonsOnly=true:NoExecute", false)]
+    [InlineData("node.kubernetes.io/unschedulable:NoSchedule", true)]
+    [InlineData("node-role.kubernetes.io/master=", true)]
+    public async Task Plan_MastersTakePods_RecordsTheSettingAndChangesNoTaint(string present, bool isOn)
+    {
+        _bench.Api.Labels["node-h1"] = [present];
+
+        var plan = await PlanAsync();
+
+        Assert.Equal(isOn, plan.Spec.WorkloadsOnMasters);
+        Assert.DoesNotContain(plan.Stages, s => s.Step == "node-labels");
     }
 
     [Fact]

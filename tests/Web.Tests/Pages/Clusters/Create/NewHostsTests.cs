@@ -8,7 +8,7 @@ public sealed class NewHostsTests : CreateClusterPageContext
 {
     [Theory]
     [InlineData("10.0.1.1", 1, "1+0")]
-    [InlineData("10.0.1.1-3", 3, "1+2")]
+    [InlineData("10.0.1.1-3", 3, "3+0")]
     [InlineData("10.0.1.1-5", 5, "3+2")]
     [InlineData("cpu1 10.0.1.1-4\nk8s-master 10.0.1.9", 5, "1+4")]
     [InlineData("Masters:\n10.0.1.1-3\nWorkers:\n10.0.1.9", 4, "3+1")]

@@ -39,6 +39,18 @@ public sealed class SettingsPageTests : WebTestContext
     }
 
     [Fact]
+    public async Task WorkloadsOnMasters_SwitchedOn_IsInThePlan()
+    {
+        var page = Open(await AddReadyClusterAsync());
+        Box(page, "Run workloads on masters").Change(true);
+
+        await ReviewAsync(page);
+
+        Assert.Equal("+workloadsOnMasters: true", page.Find(".diff").TextContent);
+        Assert.Contains("new pods can start there", page.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Examples_Each_RestartsSomething()
     {
         var page = Open(await AddReadyClusterAsync());

@@ -68,6 +68,9 @@ public sealed class CreateClusterModel
     /// <summary>True while the hosts were selected by the page, not by the user.</summary>
     internal bool IsProposal { get; set; }
 
+    /// <summary>True if the user or a file has said whether masters run workloads. Until then, it follows the roles.</summary>
+    internal bool HasChosenWorkloads { get; set; }
+
     internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(IsEligible)];
 
     /// <summary>The eligible hosts, and the first of the others.</summary>
@@ -108,6 +111,7 @@ public sealed class CreateClusterModel
         (Request, FileSchedule, BacksUp, Preflight, Preview) = (request, schedule, schedule is not null, null, null);
         Errors.Clear();
         (ToBuild, IsProposal, Omitted, Intake) = (null, false, Omitted.None, Eligible.Count == 0 ? new() : null);
+        HasChosenWorkloads = true;
         Chosen.Except(Eligible.Select(h => h.Id)).ToList().ForEach(id => Choose(id, null));
         if (Package is not null)
         {
@@ -195,7 +199,14 @@ public sealed class CreateClusterModel
         }
     }
 
-    internal void ClearRoles() => (Request.MasterHostIds, Request.WorkerHostIds, IsProposal) = ([], [], false);
+    internal void ClearRoles()
+    {
+        (Request.MasterHostIds, Request.WorkerHostIds, IsProposal) = ([], [], false);
+        ProposeWorkloads();
+    }
+
+    internal void ChooseWorkloads(bool onMasters) =>
+        (Request.Settings, HasChosenWorkloads) = (Request.Settings with { WorkloadsOnMasters = onMasters }, true);
 
     public void SetHosts(IReadOnlyList<Host> hosts)
     {
@@ -244,6 +255,8 @@ public sealed class CreateClusterModel
             default:
                 break;
         }
+
+        ProposeWorkloads();
     }
 
     /// <summary>Shows Core's errors for the steps up to this one. Until preflight has run, those that it reports do not count.</summary>
@@ -263,6 +276,14 @@ public sealed class CreateClusterModel
         }
 
         return relevant.Count == 0;
+    }
+
+    private void ProposeWorkloads()
+    {
+        if (!HasChosenWorkloads && Request.Members.Count == 0)
+        {
+            Request.Settings = Request.Settings with { WorkloadsOnMasters = Request is { MasterHostIds.Count: 1 or 3, WorkerHostIds: [] } };
+        }
     }
 
     // The first condition saves a text for each of a thousand nodes.

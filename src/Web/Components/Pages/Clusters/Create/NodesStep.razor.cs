@@ -12,9 +12,12 @@ public sealed partial class NodesStep
     private List<Guid> Workers => Model.Request.WorkerHostIds;
 
     private string Suggestion =>
-        RoleProposal.Masters(Model.Free).Count is > 1 and var masters
-            ? T("Suggest: {0} masters, the rest workers", masters)
-            : T("Suggest: 1 master, the rest workers");
+        RoleProposal.Masters(Model.Free).Count switch
+        {
+            <= 1 => T("Suggest: 1 master, the rest workers"),
+            var masters when masters == Model.Free.Count => T("Suggest: {0} masters", masters),
+            var masters => T("Suggest: {0} masters, the rest workers", masters),
+        };
 
     private string? Advice => MasterCount.Advice(Masters.Count)?.ToString();
 
@@ -22,6 +25,12 @@ public sealed partial class NodesStep
     {
         Model.ClearRoles();
         Model.Propose(Model.Free);
+        return OnChanged.InvokeAsync();
+    }
+
+    private Task ChooseWorkloadsAsync(bool onMasters)
+    {
+        Model.ChooseWorkloads(onMasters);
         return OnChanged.InvokeAsync();
     }
 

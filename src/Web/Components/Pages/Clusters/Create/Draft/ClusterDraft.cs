@@ -18,6 +18,8 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
 
     public bool IsProposal { get; init; }
 
+    public bool HasChosenWorkloads { get; init; }
+
     public IReadOnlyList<string> AcceptedCodes { get; init; } = [];
 
     public static ClusterDraft Of(CreateClusterModel model)
@@ -55,6 +57,7 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
             BacksUp = model.BacksUp,
             FileSchedule = model.FileSchedule,
             IsProposal = model.IsProposal,
+            HasChosenWorkloads = model.HasChosenWorkloads,
             AcceptedCodes = model.AcceptedCodes,
         };
     }
@@ -66,7 +69,7 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
         var request = Copy(Request, Guid.NewGuid());
         model.BeginWith(request, FileSchedule is null ? null : FileSchedule with { ClusterId = request.ClusterId });
         (model.ToBuild, model.BacksUp, model.AcceptedCodes) = (ToBuild, BacksUp, AcceptedCodes);
-        (model.IsProposal, model.Omitted) = (IsProposal, Omitted);
+        (model.IsProposal, model.Omitted, model.HasChosenWorkloads) = (IsProposal, Omitted, HasChosenWorkloads);
         model.Intake = Intake is { Text.Length: > 0 } || (Omitted & Omitted.Hosts) != Omitted.None ? Intake : model.Intake;
         model.ChooseNewPackage(Packages);
     }
