@@ -65,6 +65,7 @@ public static class DeploymentServices
         services.AddScoped<HostFixService>();
         services.AddSingleton<SharedReadings>();
         services.AddScoped<DiagnosisService>();
+        services.AddScoped<WhatIfService>();
         services.AddScoped<ClusterService>();
         services.AddScoped<AdminKubeconfigService>();
         services.AddScoped<PersonalKubeconfigService>();

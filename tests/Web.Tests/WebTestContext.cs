@@ -71,6 +71,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<ClusterResolver>()
             .AddScoped<UpgradeService>()
             .AddScoped<DiagnosisService>()
+            .AddScoped<WhatIfService>()
             .AddScoped<HostLeftovers>()
             .AddSingleton<MemberReader>()
             .AddScoped<HostsHealthService>()

@@ -22,6 +22,7 @@ public sealed class ClusterChangeService
     private readonly IHostStore _hosts;
     private readonly QueueingService _queue;
     private readonly PlannerServices _services;
+    private readonly WhatIfReader _whatIf;
 
     /// <summary>Creates the service, and what its planners share.</summary>
     public ClusterChangeService(
@@ -42,6 +43,7 @@ public sealed class ClusterChangeService
     )
     {
         (_access, _store, _clusters, _hosts, _queue) = (access, store, clusters, hosts, queue);
+        _whatIf = new WhatIfReader(api, health);
         var running = new RunningCluster(api, health);
         _services = new PlannerServices(
             new SettingSecrets(clusters),
@@ -72,11 +74,17 @@ public sealed class ClusterChangeService
     {
         await RequireAsync(change, cancellationToken);
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
-        // These warnings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
+        // These findings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
+        var whatIf = Absence.In(preview.Plan) is { } absence ? _whatIf.ReadAsync(cluster, absence, cancellationToken) : null;
         var (drain, risks) = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
             ? await DrainPreview.CheckAsync(_services.Members, cluster.Spec, nodes, cancellationToken)
             : (null, []);
-        return preview with { Warnings = [.. preview.Warnings, .. drain?.Lines() ?? []], Risks = risks };
+        return preview with
+        {
+            Warnings = [.. preview.Warnings, .. drain?.Lines() ?? []],
+            Risks = risks,
+            WhatIf = whatIf is null ? null : await whatIf,
+        };
     }
 
     /// <summary>Stores a deployment. A panel process starts to run it within two seconds.</summary>

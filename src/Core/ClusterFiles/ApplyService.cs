@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 
@@ -74,6 +75,7 @@ public sealed class ApplyService(
         {
             HostWarnings = [.. planned.SelectMany(p => p.Warnings)],
             Risks = [.. planned.SelectMany(p => p.Risks).DistinctBy(r => r.Name)],
+            WhatIf = [.. planned.Select(p => p.Preview?.WhatIf).OfType<WhatIfReport>()],
             Warnings =
             [
                 .. waiting.Select(a => ApplyMessages.Replaces(a.By.Name, a.Changes.Skip(a.Done).Select(c => c.Title))),

@@ -23,6 +23,10 @@ public interface IClusterApi
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken cancellationToken);
 
+    /// <summary>Reads all nodes, PersistentVolumes and pods, in pages. That is too expensive to repeat without a user's request.</summary>
+    /// <exception cref="Hosts.HostException">A page could not be read, or all of them take too long.</exception>
+    Task<PodPlacement> ReadPlacementAsync(Cluster cluster, CancellationToken cancellationToken);
+
     /// <summary>Creates the binding of a personal kubeconfig.</summary>
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task BindAsync(Cluster cluster, Pki.PersonalKubeconfig kubeconfig, CancellationToken cancellationToken);

@@ -58,10 +58,16 @@ internal sealed class ClusterApi(
 
     public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken cancellationToken) =>
         SlotOf(cluster)
-            .ShareLabelsAsync(
+            .Labels.RunAsync(
                 () => RequestAsync(cluster, (connection, stop) => ListLabelsAsync(cluster.Spec, connection, stop), cancellationToken),
                 cancellationToken
             );
+
+    public async Task<PodPlacement> ReadPlacementAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        var reader = new PlacementReader(this, cluster, await ReadRedactorAsync(cluster.Spec, cancellationToken), time);
+        return await SlotOf(cluster).Placement.RunAsync(() => reader.ReadAsync(cancellationToken), cancellationToken);
+    }
 
     public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)
     {
@@ -141,7 +147,7 @@ internal sealed class ClusterApi(
         }
     }
 
-    private async Task<T> RequestAsync<T>(
+    internal async Task<T> RequestAsync<T>(
         Cluster cluster,
         Func<ClusterConnection, CancellationToken, Task<T>> request,
         CancellationToken cancellationToken
@@ -343,7 +349,7 @@ internal sealed class ClusterApi(
         }
     }
 
-    private static Message Reason(Exception e) =>
+    internal static Message Reason(Exception e) =>
         e switch
         {
             HostException or FormatException => e.Reason,

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Infrastructure.Clusters;
@@ -7,9 +8,6 @@ internal sealed class ClusterSlot : IAsyncDisposable
 {
     private readonly TimeSpan _idleTimeout;
     private readonly ITimer _expiry;
-    private readonly SemaphoreSlim _labelsGate = new(1);
-    private int _labelReads;
-    private Task<IReadOnlyDictionary<string, IReadOnlyList<string>>>? _labels;
 
     public ClusterSlot(TimeProvider time, TimeSpan idleTimeout)
     {
@@ -28,39 +26,10 @@ internal sealed class ClusterSlot : IAsyncDisposable
     /// <summary>The last error of each master, or null if it responded. Read and written inside <see cref="Gate"/> only.</summary>
     public Dictionary<string, string?> Errors { get; } = [];
 
-    /// <summary>
-    /// Reads the labels, or returns the result of a read that began after this call. Every viewer of a cluster can request them, and while
-    /// no master responds, each read logs in to all of them.
-    /// </summary>
-    public async Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ShareLabelsAsync(
-        Func<Task<IReadOnlyDictionary<string, IReadOnlyList<string>>>> read,
-        CancellationToken cancellationToken
-    )
-    {
-        var before = Volatile.Read(ref _labelReads);
-        await _labelsGate.WaitAsync(cancellationToken);
-        try
-        {
-            var labels = _labels;
-            if (labels is null || _labelReads == before)
-            {
-                Interlocked.Increment(ref _labelReads);
-                _labels = labels = read();
-            }
+    /// <summary>Shared, because each read logs in to all masters while none responds.</summary>
+    public SharedRead<IReadOnlyDictionary<string, IReadOnlyList<string>>> Labels { get; } = new();
 
-            return await labels;
-        }
-        finally
-        {
-            // The read was canceled with the request that began it.
-            if (cancellationToken.IsCancellationRequested)
-            {
-                _labels = null;
-            }
-
-            _labelsGate.Release();
-        }
-    }
+    public SharedRead<PodPlacement> Placement { get; } = new();
 
     /// <summary>Restarts the period after which the connection closes.</summary>
     public void Used() => _expiry.Change(_idleTimeout, Timeout.InfiniteTimeSpan);
@@ -91,7 +60,6 @@ internal sealed class ClusterSlot : IAsyncDisposable
             {
                 await CloseAsync();
                 Kubeconfig = null;
-                _labels = null;
             }
             finally
             {

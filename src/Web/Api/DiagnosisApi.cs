@@ -15,6 +15,8 @@ internal static class DiagnosisApi
         group.MapGet("/nodes/{name}/usage", UsageAsync).WithSummary("Read a node's CPU, memory, disks and units");
         group.MapGet("/nodes/{name}/conditions", ConditionsAsync).WithSummary("Read a node's conditions");
         group.MapGet("/nodes/{name}/pods", PodsAsync).WithSummary("Read a node's pods");
+        group.MapGet("/nodes/{name}/what-if", WhatIfAsync).WithSummary("Read what the loss of a node would cost");
+        group.MapGet("/node-requests", RequestsAsync).WithSummary("Read the requested and allocatable CPU and memory of all nodes");
         group
             .MapGet("/nodes/{name}/logs/{log}", NodeLogAsync)
             .WithSummary("Read the last lines of a node's unit or static pod, such as kubelet or etcd")
@@ -83,6 +85,25 @@ internal static class DiagnosisApi
         var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
         return (await diagnosis.ReadPodsAsync(cluster, node, stop)).Select(p => p.ToContract());
     }
+
+    private static async Task<WhatIfAnswer> WhatIfAsync(
+        Guid id,
+        string name,
+        ClusterService clusters,
+        WhatIfService whatIf,
+        CancellationToken stop
+    )
+    {
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
+        return (await whatIf.ReadLossAsync(cluster, node, stop)).ToContract();
+    }
+
+    private static async Task<IEnumerable<NodeRequestsAnswer>> RequestsAsync(
+        Guid id,
+        ClusterService clusters,
+        WhatIfService whatIf,
+        CancellationToken stop
+    ) => (await whatIf.ReadRequestsAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop)).Select(r => r.ToContract());
 
     private static async Task<LastLinesAnswer> NodeLogAsync(
         Guid id,

@@ -25,8 +25,8 @@ internal sealed class DoctorCommand(ClientCommands commands)
         commands.New(
             "doctor",
             "Print what is wrong with a cluster and what heals it; exit with 1 unless it is healthy",
-            [_bundle, commands.Flags.Cluster],
-            RunAsync,
+            [_bundle, WhatIfCommand.NewOption(), commands.Flags.Cluster],
+            WhatIfCommand.Or(RunAsync),
             "doctor",
             "doctor --bundle report.tar.gz"
         );

@@ -114,6 +114,8 @@ public sealed class ServiceAccessTests
         ["ClusterChangeService.PackageAsync"] = Role.Operator,
         ["ClusterChangeService.PreviewAsync"] = Role.Operator,
         ["ClusterChangeService.StartAsync"] = Role.Operator,
+        ["WhatIfService.ReadRequestsAsync"] = Role.Viewer,
+        ["WhatIfService.ReadLossAsync"] = Role.Viewer,
         ["DiagnosisService.ReadUsageAsync"] = Role.Viewer,
         ["DiagnosisService.ReadConditionsAsync"] = Role.Viewer,
         ["DiagnosisService.ReadPodsAsync"] = Role.Viewer,

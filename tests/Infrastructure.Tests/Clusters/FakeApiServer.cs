@@ -28,6 +28,9 @@ internal sealed class FakeApiServer : IAsyncDisposable
     /// <summary>The items of other lists, by the end of their path.</summary>
     public Dictionary<string, string> Lists { get; } = [];
 
+    /// <summary>Answers the requests for pods, by their query. Null to use <see cref="Lists"/>.</summary>
+    public Func<IQueryCollection, IResult>? Pods { get; set; }
+
     public int Status { get; set; } = 200;
 
     /// <summary>The last patch of a node.</summary>
@@ -67,11 +70,10 @@ internal sealed class FakeApiServer : IAsyncDisposable
             context.Response.ContentType = "application/json";
             await context.Response.WriteAsync(nodes, context.RequestAborted);
         });
-        app.MapGet("/{**path}", (string path) =>
-            server!.Lists.TryGetValue(path.Split('/')[^1], out var items)
-                ? Results.Text($$"""{"items":[{{items}}]}""", "application/json")
-                : Results.NotFound()
-        );
+        app.MapGet("/{**path}", (string path, HttpRequest request) => server!.Pods is { } pods && path == "api/v1/pods"
+                ? pods(request.Query)
+            : server.Lists.TryGetValue(path.Split('/')[^1], out var items) ? Results.Text($$"""{"items":[{{items}}]}""", "application/json")
+            : Results.NotFound());
         app.MapPatch("/api/v1/nodes/{name}", async context =>
         {
             using var body = new StreamReader(context.Request.Body);

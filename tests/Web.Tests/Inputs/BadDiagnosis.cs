@@ -5,6 +5,7 @@ internal static class BadDiagnosis
     public static IEnumerable<BadInput> Rows() =>
         [
             Get("nodes/h9/usage").Bad("usage: an unknown node", "name"),
+            Get("nodes/h9/what-if").Bad("what if: an unknown node", "name"),
             Get("nodes/left1/pods").Bad("pods: a node that has left", "name"),
             Get("nodes/worker1%3btrue/conditions").Bad("conditions: a semicolon", "name"),
             Get("nodes/worker1/logs/sshd").Bad("node's log: another unit", "log"),

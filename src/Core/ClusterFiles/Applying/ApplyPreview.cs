@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Preflight;
 
@@ -18,6 +19,9 @@ public sealed record ApplyPreview(FileComparison Comparison, PlanPreview? First)
 
     /// <summary>What has yet to be accepted.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
+
+    /// <summary>A report for each change that drains nodes, as far as the cluster's present state tells.</summary>
+    public IReadOnlyList<WhatIfReport> WhatIf { get; init; } = [];
 
     /// <summary>SHA-256 of the difference and of the first plan.</summary>
     public string Hash => HashOf(Comparison, First);

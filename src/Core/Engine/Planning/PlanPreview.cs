@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Clusters;
+
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>A plan that the user has not started yet.</summary>
@@ -10,6 +12,9 @@ public sealed record PlanPreview(Plan Plan, string Hash)
 
     /// <summary>What would stop its drains. Users must accept each; API clients can start the plan without that.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
+
+    /// <summary>What the absence of the drained nodes costs, or null without a drain. It needs no acceptance.</summary>
+    public WhatIfReport? WhatIf { get; init; }
 
     /// <summary>A sentence for each address that only the host itself claims. Users must confirm them, API clients get a warning.</summary>
     public IReadOnlyList<Message> ClaimedAddresses { get; init; } = [];

@@ -49,6 +49,9 @@ internal sealed class ApiClient(string serverName, int serverPort, HttpMessageHa
             UseCookies = false,
             AllowAutoRedirect = false,
 
+            // The API server compresses only long lists, which then fit through a slow SSH connection in time.
+            AutomaticDecompression = DecompressionMethods.GZip,
+
             // A handshake costs more than the requests of a reading. The API server itself closes a connection after 90 s without one.
             PooledConnectionIdleTimeout = ClusterApi.IdleTimeout,
             ConnectCallback = (_, cancellationToken) => ConnectAsync(localPort, cancellationToken),

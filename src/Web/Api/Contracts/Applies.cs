@@ -81,6 +81,7 @@ internal sealed record JoiningAnswer(string Name, Guid? HostId, string? Credenti
 /// <param name="Warnings">Warnings of preflight and of all changes.</param>
 /// <param name="WarningCodes">Send them as acceptedWarnings.</param>
 /// <param name="Risks">What stops a change until you send its name in accept.</param>
+/// <param name="WhatIf">For each change with a drain: what the absence of the nodes costs. The hash does not cover it.</param>
 internal sealed record ApplyPreviewAnswer(
     string Hash,
     Guid ClusterId,
@@ -88,7 +89,8 @@ internal sealed record ApplyPreviewAnswer(
     PlanAnswer? Plan,
     IReadOnlyList<string> Warnings,
     IReadOnlyList<string> WarningCodes,
-    IReadOnlyList<RiskAnswer> Risks
+    IReadOnlyList<RiskAnswer> Risks,
+    IReadOnlyList<WhatIfAnswer> WhatIf
 )
 {
     public static ApplyPreviewAnswer Of(ApplyPreview preview) =>
@@ -99,7 +101,8 @@ internal sealed record ApplyPreviewAnswer(
             preview.First is { } first ? PlanAnswer.Of(first, preview.Comparison.ClusterId) : null,
             [.. preview.Warnings.Select(w => w.English)],
             [.. preview.HostWarnings.Select(w => w.Code)],
-            [.. preview.Risks.Select(r => new RiskAnswer(r.Name, r.What.English))]
+            [.. preview.Risks.Select(r => new RiskAnswer(r.Name, r.What.English))],
+            [.. preview.WhatIf.Select(w => w.ToContract())]
         );
 }
 

@@ -109,6 +109,10 @@ internal static partial class ContractMapping
 
     public static partial Core.Hosts.CredentialKind ToCore(this CredentialKind kind);
 
+    public static partial NodeRequestsAnswer ToContract(this Core.Monitoring.NodeRequests requests);
+
+    public static partial WhatIfAnswer ToContract(this Core.Clusters.WhatIfReport report);
+
     public static partial EditsAnswer ToContract(this Core.Edits.HandEdits edits);
 
     public static partial PatchType ToContract(this Core.Clusters.PatchType type);

@@ -12,6 +12,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Difference">How the cluster's settings change, with + and - before lines that differ. Empty if they stay.</param>
 /// <param name="Restarts">What a change of settings restarts, in order.</param>
 /// <param name="Stages">Stages in order.</param>
+/// <param name="WhatIf">In a dry run with a drain: what the absence of the nodes costs. The hash does not cover it.</param>
 internal sealed record PlanAnswer(
     string Hash,
     Guid ClusterId,
@@ -21,7 +22,8 @@ internal sealed record PlanAnswer(
     string KubeadmDiff,
     string Difference,
     IReadOnlyList<string> Restarts,
-    IReadOnlyList<PlanAnswer.StageAnswer> Stages
+    IReadOnlyList<PlanAnswer.StageAnswer> Stages,
+    WhatIfAnswer? WhatIf
 )
 {
     public static PlanAnswer Of(Core.Engine.PlanPreview preview, Guid clusterId) =>
@@ -54,7 +56,8 @@ internal sealed record PlanAnswer(
                         )),
                     ]
                 )),
-            ]
+            ],
+            preview.WhatIf?.ToContract()
         );
 
     /// <summary>A stage.</summary>

@@ -85,7 +85,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
                 Difference = "",
             }
             : preview.Plan;
-        if (session.Approves(plan, preview.Warnings))
+        if (session.Approves(plan, preview.Warnings, whatIf: preview.WhatIf))
         {
             var approved = body with { ClusterId = preview.ClusterId, PlanHash = preview.Hash, AcceptedWarnings = preview.WarningCodes };
             await FollowAsync(await StartAsync(approved));

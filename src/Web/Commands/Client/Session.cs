@@ -42,7 +42,7 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
             }
         }
 
-        if (Approves(plan, plan.Warnings, name))
+        if (Approves(plan, plan.Warnings, name, plan.WhatIf is { } report ? [report] : []))
         {
             var approved = JsonSerializer.SerializeToNode(body, PanelClient.Json)!;
             approved["planHash"] = plan.Hash;
@@ -72,12 +72,17 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
     }
 
     /// <summary>Shows a plan, and takes the consent. False in a dry run.</summary>
-    public bool Approves(PlanAnswer? plan, IEnumerable<string> warnings, string? name = null)
+    public bool Approves(PlanAnswer? plan, IEnumerable<string> warnings, string? name = null, IEnumerable<WhatIfAnswer>? whatIf = null)
     {
         var isDry = Line.GetValue(Flags.DryRun);
         if (plan is not null)
         {
             Print(plan, isDry);
+        }
+
+        foreach (var report in whatIf ?? [])
+        {
+            WhatIfCommand.Print(report);
         }
 
         foreach (var warning in warnings)

@@ -4,6 +4,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
@@ -21,6 +22,12 @@ public sealed partial class NodesPage
     private HashSet<Guid> _selected = [];
     private Deployment? _running;
     private int _page;
+    private ILookup<string, NodeRequests>? _requests;
+    private Message? _requestsError;
+    private DateTimeOffset _requestsReadAt;
+
+    [Inject]
+    public required WhatIfService WhatIf { get; init; }
 
     [Inject]
     public required TimeProvider Time { get; init; }
@@ -55,6 +62,8 @@ public sealed partial class NodesPage
     private static IReadOnlyList<(string Column, string Text)> Columns =>
         [("name", T("Node")), ("role", T("Role")), ("state", T("State")), ("address", T("Address")), ("version", T("Version"))];
 
+    private bool IsReadingRequests => _requests is null && _requestsError is null;
+
     protected override void OnLoaded() =>
         (_query, _selected, _page) = (
             new(Q, Role, State, Sort),
@@ -71,6 +80,22 @@ public sealed partial class NodesPage
     }
 
     protected override Task OnLoadedAsync() => LoadAsync(soon: !Views.Of(Id).HasFreshHosts(Cluster.Spec, Time.GetUtcNow()));
+
+    protected override Task OnShownAsync() => ReadRequestsAsync();
+
+    // Not with the page's timer, because it lists all pods.
+    private async Task ReadRequestsAsync()
+    {
+        (_requests, _requestsError, _requestsReadAt) = (null, null, Time.GetUtcNow());
+        try
+        {
+            _requests = (await WhatIf.ReadRequestsAsync(Cluster, Leaving)).ToLookup(r => r.Node);
+        }
+        catch (HostException e)
+        {
+            _requestsError = e.Reason;
+        }
+    }
 
     private async Task LoadAsync(bool soon)
     {

@@ -1,0 +1,15 @@
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>Where a cluster's pods and local volumes are. DaemonSets and static pods do not count as workloads.</summary>
+/// <param name="Requests">The requests of each Node.</param>
+/// <param name="DnsNodes">The ready nodes with a ready pod of the cluster's DNS.</param>
+/// <param name="Workloads">Each workload with the nodes of its ready pods. If none is ready, with those of the others.</param>
+/// <param name="Volumes">Each local volume of a workload, with its node.</param>
+public sealed record PodPlacement(
+    IReadOnlyList<NodeRequests> Requests,
+    IReadOnlyList<string> DnsNodes,
+    IReadOnlyList<PlacedWorkload> Workloads,
+    IReadOnlyList<PlacedWorkload> Volumes
+);

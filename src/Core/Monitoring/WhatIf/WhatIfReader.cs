@@ -1,0 +1,56 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>Reads etcd from the masters and the pods from the API. A source that fails only makes its own findings unknown.</summary>
+internal sealed class WhatIfReader(IClusterApi api, HostsHealthService health)
+{
+    public async Task<WhatIfReport> ReadAsync(Cluster cluster, Absence absence, CancellationToken cancellationToken)
+    {
+        var quorum = ReadQuorumAsync(cluster.Spec, absence, cancellationToken);
+        var (dns, workloads, volumes) = await ReadPodsAsync(cluster, absence, cancellationToken);
+        return new(WhatIfJudge.Premise(absence), await quorum, dns, workloads, volumes);
+    }
+
+    private async Task<(WhatIfFinding Dns, WhatIfFinding Workloads, WhatIfFinding Volumes)> ReadPodsAsync(
+        Cluster cluster,
+        Absence absence,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var found = await api.ReadPlacementAsync(cluster, cancellationToken);
+            return (WhatIfJudge.Dns(absence, found.DnsNodes), WhatIfJudge.Workloads(absence, found), WhatIfJudge.Volumes(absence, found));
+        }
+        catch (HostException e)
+        {
+            return (
+                Unknown(WhatIfMessages.DnsUnknown(e.Reason)),
+                Unknown(WhatIfMessages.WorkloadsUnknown),
+                Unknown(WhatIfMessages.VolumesUnknown)
+            );
+        }
+    }
+
+    private async Task<WhatIfFinding> ReadQuorumAsync(ClusterSpec spec, Absence absence, CancellationToken cancellationToken)
+    {
+        if (absence is { Stopped: [], Removed: [] })
+        {
+            return new(WhatIfOutcome.Survives, WhatIfMessages.QuorumUnaffected);
+        }
+
+        try
+        {
+            return WhatIfJudge.Quorum(absence, spec, await health.ReadEtcdAsync(spec, cancellationToken));
+        }
+        catch (ConflictException)
+        {
+            // Its text refuses a change, but nothing is refused here.
+            return Unknown(WhatIfMessages.QuorumUnknown);
+        }
+    }
+
+    private static WhatIfFinding Unknown(Message text) => new(WhatIfOutcome.Unknown, text);
+}
