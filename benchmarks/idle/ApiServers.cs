@@ -61,6 +61,8 @@ internal sealed class ApiServers : IAsyncDisposable
             new { spec = new { renewTime = DateTimeOffset.UtcNow } }
         );
         app.MapPost("/api/v1/namespaces/default/pods", () => new { kind = "Pod" });
+        app.MapGet("/api/v1/pods", () => new { items = Array.Empty<object>() });
+        app.MapGet("/api/v1/namespaces/kube-system/pods", () => new { items = Array.Empty<object>() });
         app.MapGet("/readyz", () => "ok");
         app.MapGet("/health", () => new { health = "true" });
         app.MapGet("/apis/apps/v1/namespaces/kube-system/deployments", () => Workloads("coredns"));

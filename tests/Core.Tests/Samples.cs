@@ -144,7 +144,14 @@ internal static class Samples
     private static IEnumerable<Stage> RemedyStages(PlanInput input)
     {
         var plan = new PlanBuilder(input);
-        IStep[] steps = [new KeepNodeName(), new RepairContainerd(), new AcceptPodPackets(), new SetEtcdDataAside()];
+        IStep[] steps =
+        [
+            new KeepNodeName(),
+            new RepairContainerd(),
+            new AcceptPodPackets(),
+            new FreePodAddresses(),
+            new SetEtcdDataAside(),
+        ];
         Array.ForEach([.. steps, new RestartWithNewCertificates(), new AwaitControlPlane()], s => plan.Run(s).On(input.Spec.Members[0]));
         IStep[] ofAdopted =
         [

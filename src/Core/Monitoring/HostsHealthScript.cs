@@ -13,7 +13,7 @@ namespace ClusterPanel.Core.Monitoring;
 internal static class HostsHealthScript
 {
     /// <summary>Script for all members: systemd units, the panel's lines in the hosts file, and the load balancer of a worker.</summary>
-    public static string Node(ClusterSpec spec, ClusterMember member) =>
+    public static string Node(ClusterSpec spec, ClusterMember member, ClusterView? last = null) =>
         (spec.DataDirectory is { } data ? ShellScript.Text("data-disk-health", ("DIRECTORY", data)) + "\n" : "")
         + ShellScript.Text(
             "node-health",
@@ -25,6 +25,7 @@ internal static class HostsHealthScript
                 : spec.HasLoadBalancer(member) ? LoadBalancer
                 : ""
             ),
+            ("PODS", PodProbes.Script(spec, member, last)),
             ("CAUSES", NodeCauses.Script(spec, member)),
             ("PUT_ASIDE", HostDirectories.PutAside),
             ("READ_LINES", HostsFile.Read)
@@ -66,6 +67,7 @@ internal static class HostsHealthScript
             Exits = NodeCauses.Exits(spec, member, lines),
             OtherAddresses = NodeCauses.OtherAddresses(lines),
             LacksDns = lines["dns"].Any(),
+            Surroundings = PodProbes.Parse(spec, member, lines),
         };
     }
 

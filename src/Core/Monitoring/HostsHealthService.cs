@@ -66,6 +66,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             MayBeOff = [.. nodes.Where(n => n.Error is { MayBeOff: true }).Select(n => n.Member.HostId)],
             Exits = [.. readings.SelectMany(n => n.Exits)],
             WithoutDns = [.. readings.Where(n => n.LacksDns).Select(n => n.Drift.Node)],
+            Surroundings = [.. readings.Select(n => n.Surroundings)],
             ForeignEtcd = Foreign(spec, etcdResults, data),
             LastEtcd = last?.LastEtcd,
             Data = data,
@@ -173,6 +174,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             Exits = [.. reading.Exits.Select(e => e with { Words = redactor.Clean(e.Words) })],
             OtherAddresses = reading.OtherAddresses,
             LacksDns = reading.LacksDns,
+            Surroundings = PodProbes.Clean(reading.Surroundings, redactor),
         };
 
     private static EtcdMemberState Clean(ClusterSpec spec, EtcdMemberState state, Redactor redactor) =>

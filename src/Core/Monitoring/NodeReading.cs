@@ -20,6 +20,9 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>True if no name resolves through the Service of the cluster's DNS.</summary>
     public bool LacksDns { get; init; }
 
+    /// <summary>What it sees of the things that its pods depend on.</summary>
+    public PodSurroundings Surroundings { get; init; } = new(Drift.Node);
+
     /// <summary>When the reading began that asked for it.</summary>
     public DateTimeOffset BeganAt { get; init; }
 

@@ -4,6 +4,8 @@ for unit in @UNITS@; do
   echo "unit $unit $(systemctl is-active "$unit") $(systemctl is-enabled "$unit" 2>/dev/null)"
 done
 @OF_ITS_ROLE@
+@PODS@
 @CAUSES@
+wait
 [ -z "$(ls -A @PUT_ASIDE@ 2>/dev/null)" ] || echo "stopped for a removal"
 @READ_LINES@ | sed 's/^/hosts /'

@@ -25,6 +25,7 @@ public static class AddNodesPlan
         plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
         plan.Then().Join(added, members);
         plan.FreeDisks(added);
+        plan.ThenSpreadDns();
         return plan.Build(PlanMessages.AddNodes(added, input.Spec));
     }
 

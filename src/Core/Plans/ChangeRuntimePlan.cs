@@ -36,6 +36,7 @@ public static class ChangeRuntimePlan
         plan.Then().ListAllMasters();
         plan.Then().Run(new VerifyCluster()).On(input.Spec.ControlPlane.First()).OneByOne();
         plan.FreeDisks(input.Spec.Members);
+        plan.ThenSpreadDns();
         return plan.Build(RuntimeChangeMessages.Title(input.Spec.Name));
     }
 

@@ -111,6 +111,17 @@ internal static class CommonStages
     public static StageBuilder Label(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new SetNodeLabels()).On(nodes.Where(n => MasterWorkloads.LabelsOf(plan.Input.Spec, n).Count > 0));
 
+    /// <summary>
+    /// After a change that has added nodes, moved pods or rewritten CoreDNS. The change is complete without it. In an adopted cluster, pods
+    /// move only on request.
+    /// </summary>
+    public static StageBuilder ThenSpreadDns(this PlanBuilder plan) =>
+        plan.Then()
+            .Run(new SpreadDnsPods())
+            .On(plan.Input.Spec.ControlPlane.Take(1))
+            .Optional()
+            .When(SpreadDnsPods.Suits(plan.Input.Spec) && plan.Input.Spec is { Adopted: null, Members.Count: > 1 });
+
     /// <summary>Prevents etcd's restarts during alarms, if this version of Kubernetes causes them.</summary>
     public static StageBuilder KeepEtcdRunning(this PlanBuilder plan) =>
         plan.Run(new RelaxEtcdProbes()).OneByOne().When(plan.Input.Spec.Version.Release.RestartsEtcdOnAlarm);

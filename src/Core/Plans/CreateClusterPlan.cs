@@ -41,6 +41,7 @@ public static class CreateClusterPlan
         plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? new ImportImages().Key : null);
 
         plan.Then().KeepEtcdRunning().On(masters);
+        plan.ThenSpreadDns();
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
         // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
         plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, optional: true);

@@ -34,6 +34,7 @@ public static class MaintainNodesPlan
 
         plan.Then().Enter(work, limits).On(nodes.Workers()).StartsWave(wave);
         plan.Maintain(work).ForEach(stage => stage.On(nodes.Workers()).AtOnce(wave.AtOnce));
+        plan.ThenSpreadDns().When(work.Drain is not null || work.Restart is not null);
         return plan.Build(PlanMessages.MaintainNodes(nodes, work, input.Spec));
     }
 

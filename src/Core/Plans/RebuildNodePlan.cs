@@ -49,6 +49,7 @@ public static class RebuildNodePlan
         plan.Then().Join([node], others);
         plan.Run(new FinishRejoin()).On(node);
         plan.FreeDisks([node]);
+        plan.ThenSpreadDns();
         return plan.Build(RepairMessages.Rebuild(old.NodeName, input.Spec.Name));
     }
 }

@@ -18,6 +18,7 @@ public static class RemoveNodesPlan
     {
         var plan = new PlanBuilder(input);
         plan.Remove(leaving, drain);
+        plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RemoveNodes(leaving, input.Spec));
     }
 

@@ -11,6 +11,9 @@ public sealed record RepairNeeds(
     IReadOnlyList<ClusterMember> ExpiredKubelets
 )
 {
+    /// <summary>The nodes on which pods that are gone still hold addresses.</summary>
+    public IReadOnlyList<ClusterMember> LeakingAddresses { get; init; } = [];
+
     /// <summary>The nodes with a fault.</summary>
     public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];
 }

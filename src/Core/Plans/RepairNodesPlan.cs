@@ -21,6 +21,7 @@ public static class RepairNodesPlan
         plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));
         plan.Run(new OpenFirewall()).On(needs.With(NodeFaults.Firewall));
         plan.Run(new AcceptPodPackets()).On(needs.With(NodeFaults.Forwarding));
+        plan.Run(new FreePodAddresses()).On(needs.LeakingAddresses);
         plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))
             .On(needs.ExpiredKubelets)
             .Suffixed("-expired");
@@ -36,8 +37,10 @@ public static class RepairNodesPlan
         plan.Run(new IssueKubeletCertificates()).On(nodes);
         plan.WriteRegistries(nodes).OneByOne();
         plan.WriteProxy(nodes).OneByOne();
+        plan.Run(new VerifyKubeletPort()).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);
         plan.StoreEdits(edits, nodes[0]);
+        plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));
     }
 

@@ -69,6 +69,7 @@ public static class ReplaceMasterPlan
         }
 
         plan.FreeDisks([added]);
+        plan.ThenSpreadDns();
         return plan.Build(PlanMessages.ReplaceMaster(old, added, input.Spec));
     }
 }

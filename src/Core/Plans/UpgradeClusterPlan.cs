@@ -117,6 +117,7 @@ public static class UpgradeClusterPlan
         plan.Run(new VerifyNode()).On(all);
         plan.Run(new UnpinOldImages()).On(all).When(ImagePins.ExistIn(input.Spec));
         plan.Run(new VerifyUpgrade()).On(masters);
+        plan.ThenSpreadDns();
         plan.Then().FreeDisks(all);
         return plan.Stages();
     }

@@ -40,8 +40,17 @@ internal sealed class ClusterApi(
     public Task<ClusterState> ReadAsync(Cluster cluster, CancellationToken cancellationToken) =>
         RequestAsync(cluster, (connection, stop) => ListAsync(cluster.Spec, connection, stop), cancellationToken);
 
-    public Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken) =>
-        TryAsync(cluster, (client, stop) => SystemWorkloads.ReadAsync(cluster.Spec, client, stop), cancellationToken);
+    public async Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        var workloads = await TryAsync(cluster, (client, stop) => SystemWorkloads.ReadAsync(cluster.Spec, client, stop), cancellationToken);
+        if (workloads is null || workloads.All(w => w.Failure is null))
+        {
+            return workloads;
+        }
+
+        var redactor = await ReadRedactorAsync(cluster.Spec, cancellationToken);
+        return [.. workloads.Select(w => w with { Failure = w.Failure?.Clean(redactor) })];
+    }
 
     public async Task<ClusterWork?> ReadWorkAsync(Cluster cluster, CancellationToken cancellationToken)
     {
@@ -50,6 +59,20 @@ internal sealed class ClusterApi(
             async (client, stop) => await ClusterWorkReader.ReadAsync(client, time.GetUtcNow(), stop),
             cancellationToken
         );
+        // The simulator's pods have addresses, but no network.
+        if (work is not null && cluster.Spec is { IsSimulator: false } spec)
+        {
+            work = work with
+            {
+                Dns = await TryAsync(cluster, (client, stop) => DnsPlacementReader.ReadAsync(spec, client, stop), cancellationToken),
+                FailedSandboxes = await TryAsync(
+                    cluster,
+                    (client, stop) => FailedSandboxes.ReadAsync(spec, client, stop),
+                    cancellationToken
+                ),
+            };
+        }
+
         return work is { HasTexts: true } ? work.Clean(await ReadRedactorAsync(cluster.Spec, cancellationToken)) : work;
     }
 
@@ -135,7 +158,7 @@ internal sealed class ClusterApi(
             {
                 return await read(connection.Client, stop);
             }
-            catch (Exception e) when (e is HttpRequestException { StatusCode: not null } or JsonException)
+            catch (Exception e) when (e is HttpRequestException { StatusCode: not null } or JsonException or InvalidDataException)
             {
                 return null;
             }

@@ -4,7 +4,7 @@ using ClusterPanel.Core.Monitoring;
 
 namespace ClusterPanel.Infrastructure.Clusters;
 
-/// <summary>Reads how many pods of DNS, the pod network and kube-proxy are ready. It keeps no text of the response.</summary>
+/// <summary>Reads how many pods of DNS, the pod network and kube-proxy are ready, and why one is not.</summary>
 internal static class SystemWorkloads
 {
     // The API server then responds from its cache, and does not ask etcd.
@@ -21,16 +21,23 @@ internal static class SystemWorkloads
             List<SystemWorkload> workloads = [];
             foreach (var kind in (await ListAsync(client, stop)).Take(MaxWorkloads).GroupBy(p => p.Kind).OrderBy(k => k.Key))
             {
-                HashSet<string?> failing = [];
+                List<SystemPod> failing = [];
                 foreach (var pods in kind.Where(p => Count(p.Ready) < Count(p.Wanted)))
                 {
-                    failing.UnionWith(await FindFailingNodesAsync(client, pods, stop));
+                    failing.AddRange(await FindFailingAsync(client, pods, stop));
                 }
 
                 workloads.Add(
                     new(kind.Key, kind.Sum(p => Count(p.Wanted)), kind.Sum(p => Count(p.Ready)))
                     {
-                        FailingNodes = [.. spec.Members.Select(m => m.NodeName).Where(failing.Contains).Order(StringComparer.Ordinal)],
+                        FailingNodes =
+                        [
+                            .. spec
+                                .Members.Select(m => m.NodeName)
+                                .Intersect(failing.Select(p => p.Spec?.NodeName ?? ""))
+                                .Order(StringComparer.Ordinal),
+                        ],
+                        Failure = await SystemPod.ExplainAsync(failing, client, stop),
                     }
                 );
             }
@@ -69,7 +76,7 @@ internal static class SystemWorkloads
             ? SystemWorkloadKind.PodNetwork
         : null;
 
-    private static async Task<IEnumerable<string?>> FindFailingNodesAsync(ApiClient client, Pods pods, CancellationToken stop)
+    private static async Task<IEnumerable<SystemPod>> FindFailingAsync(ApiClient client, Pods pods, CancellationToken stop)
     {
         if (pods.Owner.Spec?.Selector?.MatchLabels is not { Count: > 0 } labels)
         {
@@ -78,13 +85,11 @@ internal static class SystemWorkloads
 
         var inNamespace = Uri.EscapeDataString($"metadata.namespace={pods.Owner.Metadata?.Namespace}");
         var labeled = Uri.EscapeDataString(string.Join(',', labels.Select(l => $"{l.Key}={l.Value}")));
-        var list = await client.GetAsync<ApiList<ApiPod>>(
+        var list = await client.GetAsync<ApiList<SystemPod>>(
             $"/api/v1/pods?fieldSelector={inNamespace}&labelSelector={labeled}&{Cached}",
             stop
         );
-        return (list.Items ?? [])
-            .Where(p => p.Status?.Conditions?.Any(c => c is { Type: "Ready", Status: "True" }) != true)
-            .Select(p => p.Spec?.NodeName);
+        return (list.Items ?? []).Where(p => !p.IsReady);
     }
 
     private sealed record Pods(SystemWorkloadKind Kind, ApiWorkload Owner, int? Wanted, int? Ready);

@@ -49,6 +49,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
                 + (finding.Code == "Health.HostDead" ? $" --powered-off {member?.Address}" : ""),
             Remedy.Clean => $"clean-host {node}",
             Remedy.RevertEdits => $"revert {string.Join(' ', edits.Select(e => e.Id).DefaultIfEmpty("ID"))}",
+            Remedy.SpreadDns => "spread-dns",
             Remedy.RecoverEtcd => "recover-etcd",
             Remedy.FreeSpace => "free-etcd",
             Remedy.Upgrade => $"upgrade --version {cluster.Version}",

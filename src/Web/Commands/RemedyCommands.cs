@@ -80,6 +80,7 @@ internal sealed class RemedyCommands(ClientCommands commands)
                 (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)) },
                 "clean-host worker1"
             ),
+            New("spread-dns", "Let the cluster's DNS survive the loss of a node", "dns/spread", [], (_, _) => new { }, "spread-dns"),
             New("free-etcd", "Free space in etcd's database, and disarm its alarm", "etcd/free-space", [], (_, _) => new { }, "free-etcd"),
             commands.New(
                 "recover-etcd",

@@ -48,6 +48,7 @@ public sealed class UpgradeClusterPlanTests
                 "verify-node",
                 "unpin-images",
                 "verify-upgrade",
+                "spread-dns",
                 "delete-staged-files",
             ],
             plan.Stages.Select(s => s.Key)
@@ -102,7 +103,7 @@ public sealed class UpgradeClusterPlanTests
         Assert.Equal(keys.Count, keys.Distinct().Count());
         Assert.All(keys, k => Assert.Matches("^[a-z0-9-]+$", k));
         Assert.Equal(["v1.21.2", "v1.22.17"], plan.Milestones!.Select(m => m.Spec.Version.ToString()));
-        Assert.Equal(["verify-upgrade", "2-verify-upgrade", "3-verify-upgrade"], plan.Parts().Select(p => p.Stages[^2].Key));
+        Assert.Equal(["verify-upgrade", "2-verify-upgrade", "3-verify-upgrade"], plan.Parts().Select(p => p.Stages[^3].Key));
         Assert.Equal(
             ["h1 h2 h3", "h2 h3 h1", "h3 h1 h2"],
             plan.Parts()

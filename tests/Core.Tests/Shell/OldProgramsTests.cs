@@ -14,7 +14,7 @@ public sealed partial class OldProgramsTests
         journalctl bnoqu no-pager since
         systemd-run p quiet unit
         ss alnptu
-        ip 46o
+        ip 46do
         iptables ACDSjmpw comment
         flock nsuwx
         umount cfil
@@ -40,7 +40,7 @@ public sealed partial class OldProgramsTests
         env iu
         head cnq
         ln fns
-        ls Adlrt
+        ls ALdlrt
         mkdir mp
         mktemp dp
         mv Tfn

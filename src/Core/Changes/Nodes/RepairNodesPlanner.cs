@@ -24,7 +24,10 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         var needs = new RepairNeeds(
             [.. reached.Select(r => (r.Member, r.Answer!.Drift.Faults))],
             [.. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet))]
-        );
+        )
+        {
+            LeakingAddresses = [.. reached.Where(r => r.Answer!.Surroundings.HasLeakedAddresses).Select(r => r.Member)],
+        };
         if (needs.With(NodeFaults.Address) is [var moved, ..])
         {
             throw new InvalidInputException("hosts", RepairMessages.AddressNeedsRebuild(moved.NodeName, moved.Address));

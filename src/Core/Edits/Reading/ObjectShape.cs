@@ -20,6 +20,11 @@ internal static class ObjectShape
             copy.Fields[Volumes] = List(TakeVolumes(container.Find("volumeMounts")?.Items ?? [], copy.Find("spec.volumes")?.Items ?? []));
         }
 
+        if (target == KubeadmAddOn.CoreDns.Targets.First())
+        {
+            DnsFailoverFields.RemoveFrom(copy);
+        }
+
         return copy;
     }
 

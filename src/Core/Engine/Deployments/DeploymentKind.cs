@@ -69,4 +69,7 @@ public enum DeploymentKind
 
     /// <summary>Moves all nodes from Docker to containerd.</summary>
     ChangeRuntime,
+
+    /// <summary>Lets the cluster's DNS survive the loss of a node.</summary>
+    SpreadDns,
 }

@@ -17,7 +17,12 @@ public static class DeploymentKinds
 
     /// <summary>True if it works on a cluster that has another tool's endpoint, units and load balancing.</summary>
     public static bool SuitsAdopted(this DeploymentKind kind) =>
-        kind is DeploymentKind.BackUp or DeploymentKind.Restore or DeploymentKind.RenewCertificates or DeploymentKind.TakeOverCluster;
+        kind
+            is DeploymentKind.BackUp
+                or DeploymentKind.Restore
+                or DeploymentKind.RenewCertificates
+                or DeploymentKind.TakeOverCluster
+                or DeploymentKind.SpreadDns;
 
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>
@@ -41,7 +46,7 @@ public static class DeploymentKinds
                 or DeploymentKind.ChangeRuntime;
 
     /// <summary>
-    /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind must only read them.
+    /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind leaves them alone.
     /// The cluster's record then stays as it is.
     /// </summary>
     public static bool SupersedesStopped(this DeploymentKind kind) =>

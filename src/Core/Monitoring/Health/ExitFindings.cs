@@ -33,9 +33,13 @@ internal sealed class ExitFindings(Readings readings)
     /// members responds.
     /// </summary>
     public bool IsEtcdSilent(MasterProbe probe) =>
-        probe is { Error: null, IsEtcdHealthy: null }
-        && (probe.LacksEtcd || readings.View.Health?.Etcd.Any(e => e.Member.Serves(probe.Master.Address) && !e.Member.Healthy) == true)
-        && readings.HasLasted($"etcd/silent/{probe.Master.HostId}", probe.BeganAt, EtcdDelay);
+        IsEtcdClosed(probe)
+        && !IsEtcdUndecided(probe)
+        && (probe.LacksEtcd || readings.View.Health?.Etcd.Any(e => e.Member.Serves(probe.Master.Address) && !e.Member.Healthy) == true);
+
+    /// <summary>True until the panel has watched such an etcd for longer than a restart takes.</summary>
+    public bool IsEtcdUndecided(MasterProbe probe) =>
+        IsEtcdClosed(probe) && !readings.HasLasted($"etcd/silent/{probe.Master.HostId}", probe.BeganAt, EtcdDelay);
 
     public Message Describe(ProgramExit exit) => EditOf(exit) is { } edit ? exit.Text + " " + CauseMessages.Edited(edit.Text) : exit.Text;
 
@@ -47,6 +51,8 @@ internal sealed class ExitFindings(Readings readings)
         : (exit.IsStaticPod && exit.Program != ChangedComponents.Etcd) || (exit.Words.Length == 0 && !hasLasted) ? Remedy.Diagnose
         : OfHost.Any(words => exit.Words.Contains(words, StringComparison.Ordinal)) ? Remedy.Diagnose
         : Remedy.Rebuild;
+
+    private static bool IsEtcdClosed(MasterProbe probe) => probe is { Error: null, IsEtcdHealthy: null };
 
     private HandEdit? EditOf(ProgramExit exit) =>
         readings.View.Edits?.All.FirstOrDefault(e =>

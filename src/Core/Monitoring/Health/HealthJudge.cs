@@ -113,6 +113,12 @@ public static class HealthJudge
             found.Add(unread);
         }
 
+        // A command without a panel prints the first report, which therefore waits until it knows whether a rebuild helps.
+        if (view.Report.ReadAt is null && masters.Probes.Where(masters.HasFailed).Any(new ExitFindings(readings).IsEtcdUndecided))
+        {
+            return null;
+        }
+
         // One bad reading suffices for an alarm, but its end needs all of them, also after a restart of the panel.
         var isComplete =
             view is { State: not null, Error: null, Health: not null }
@@ -161,11 +167,13 @@ public static class HealthJudge
         var failed = spec
             .Members.IntersectBy(found.Where(f => f.Level != HealthLevel.Healthy).Select(f => f.HostId), m => m.HostId)
             .ToList();
-        var network = new NetworkFindings(readings, failed.Concat(nodes.Restarting).Select(m => m.NodeName).ToHashSet());
+        var explained = failed.Concat(nodes.Restarting).Select(m => m.NodeName).ToHashSet();
+        var (network, pods) = (new NetworkFindings(readings, explained), new PodFindings(readings, explained));
         found.AddRange([
+            .. state is null ? [] : pods.All(),
             .. state is null ? [] : network.OfPods(state).Concat(network.OfOldCounts(state)),
             .. network.OfBalancers(masters.Probes),
-            .. state is null ? [] : WorkFindings.Of(readings, failed.Count > 0 || nodes.Restarting.Count > 0),
+            .. state is null ? [] : WorkFindings.Of(readings, explained.Count > 0, pods.HasLostTraffic),
         ]);
         return nodes.Restarting.Count == 0
             ? found

@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Steps;
+
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>Findings about the workers' load balancers, DNS and the pod network, unless a failed node explains them.</summary>
@@ -74,8 +76,24 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
                 : readings.HasLasted(key, seenAt, PodDelay);
             if (counts)
             {
-                yield return new(key, HealthLevel.Degraded, HealthMessages.PodsNotReady(workload)) { Remedy = Remedy.Diagnose };
+                yield return new(key, HealthLevel.Degraded, Message.Join(" ", Describe(workload))) { Remedy = Remedy.Diagnose };
             }
+        }
+    }
+
+    private IEnumerable<Message> Describe(SystemWorkload workload)
+    {
+        yield return HealthMessages.PodsNotReady(workload);
+        if (workload.Failure is not { } failure)
+        {
+            yield break;
+        }
+
+        yield return failure.HasExited ? CauseMessages.Exits(failure.Pod, failure.Words) : PodMessages.NotReady(failure.Pod, failure.Words);
+        var node = readings.View.Health?.Surroundings.FirstOrDefault(s => s.Node.NodeName == failure.Node);
+        if (workload.Kind == SystemWorkloadKind.Dns && failure.HasExited && node?.LoopbackResolver is var (file, address))
+        {
+            yield return PodMessages.DnsLoops(failure.Node, file, address);
         }
     }
 

@@ -66,6 +66,9 @@ internal sealed class Readings
         return IsAlarm(key) || seenAt - since >= time;
     }
 
+    /// <summary>The same, unless a deployment explains the trouble.</summary>
+    public bool Counts(string key, DateTimeOffset seenAt, TimeSpan time) => !IsFromDeployment(key, seenAt) && HasLasted(key, seenAt, time);
+
     /// <summary>True if the finding has lowered the health of the previous report.</summary>
     public bool IsAlarm(string key) => Before.Alarms.ContainsKey(key);
 

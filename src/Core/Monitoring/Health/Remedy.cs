@@ -45,4 +45,7 @@ public enum Remedy
 
     /// <summary>Revert an edit by hand.</summary>
     RevertEdits,
+
+    /// <summary>Spread the cluster's DNS over nodes.</summary>
+    SpreadDns,
 }

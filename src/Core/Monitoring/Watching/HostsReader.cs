@@ -56,7 +56,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
             connections.RunAsync(
                 member,
                 MonitoringMessages.ReadNodeState,
-                HostsHealthScript.Node(spec, member),
+                HostsHealthScript.Node(spec, member, views.Of(cluster.Id)),
                 result => HostsHealthService.ReadNode(spec, member, result) with { BeganAt = began },
                 stop
             );

@@ -8,4 +8,7 @@ public sealed record SystemWorkload(SystemWorkloadKind Kind, int Wanted, int Rea
 {
     /// <summary>Node names of the members with a pod that is not ready, sorted. A pod can also be missing, or have no node.</summary>
     public IReadOnlyList<string> FailingNodes { get; init; } = [];
+
+    /// <summary>Why one of the pods is not ready, or null.</summary>
+    public PodFailure? Failure { get; init; }
 }

@@ -18,7 +18,8 @@ internal static partial class WorkFindings
 
     /// <param name="readings">The readings.</param>
     /// <param name="hasFailedNodes">True if a node has failed or restarts, which explains what its pods no longer do.</param>
-    public static IEnumerable<HealthFinding> Of(Readings readings, bool hasFailedNodes)
+    /// <param name="hasLostTraffic">True if nodes cannot reach the pods of the DNS.</param>
+    public static IEnumerable<HealthFinding> Of(Readings readings, bool hasFailedNodes, bool hasLostTraffic)
     {
         var view = readings.View;
         if (view.Work is { } work)
@@ -32,12 +33,16 @@ internal static partial class WorkFindings
                 }
             }
 
-            if (work.WhyNotAdmitted is { } why && Counts(AdmissionKey, work.ReadAt, PodDelay))
+            if (work.WhyNotAdmitted is { } why && readings.Counts(AdmissionKey, work.ReadAt, PodDelay))
             {
                 yield return Degraded(AdmissionKey, CauseMessages.PodNotAdmitted(why));
             }
 
-            if (work.UnavailableApis is [var (api, reason), ..] && IsUnexplained(ApisKey) && Counts(ApisKey, work.ReadAt, PodDelay))
+            if (
+                work.UnavailableApis is [var (api, reason), ..]
+                && IsUnexplained(ApisKey)
+                && readings.Counts(ApisKey, work.ReadAt, PodDelay)
+            )
             {
                 yield return Degraded(ApisKey, CauseMessages.ApiUnavailable(api, reason));
             }
@@ -47,9 +52,9 @@ internal static partial class WorkFindings
         var workloads = view.State?.Workloads ?? [];
         var shouldResolve =
             workloads.Any(w => w is { Kind: SystemWorkloadKind.Dns, Ready: > 0 }) && workloads.All(w => w.Ready >= w.Wanted);
-        if (shouldResolve && view.Health?.WithoutDns is [var first, ..] nodes && IsUnexplained(DnsKey))
+        if (shouldResolve && !hasLostTraffic && view.Health?.WithoutDns is [var first, ..] nodes && IsUnexplained(DnsKey))
         {
-            if (Counts(DnsKey, readings.HostsSeenAt, Delay))
+            if (readings.Counts(DnsKey, readings.HostsSeenAt, Delay))
             {
                 yield return Degraded(DnsKey, CauseMessages.DnsSilent(HealthMessages.Names(nodes))) with
                 {
@@ -59,9 +64,6 @@ internal static partial class WorkFindings
         }
 
         bool IsUnexplained(string key) => !hasFailedNodes || readings.IsAlarm(key);
-
-        bool Counts(string key, DateTimeOffset seenAt, TimeSpan delay) =>
-            !readings.IsFromDeployment(key, seenAt) && readings.HasLasted(key, seenAt, delay);
     }
 
     private static HealthFinding Degraded(string key, Message text) => new(key, HealthLevel.Degraded, text) { Remedy = Remedy.Diagnose };

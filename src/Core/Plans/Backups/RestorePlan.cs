@@ -106,6 +106,7 @@ public static class RestorePlan
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
         plan.Run(new FinishRejoin()).On(renewed);
         plan.FreeDisks(bare);
+        plan.ThenSpreadDns();
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
 

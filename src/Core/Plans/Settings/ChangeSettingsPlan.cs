@@ -54,6 +54,7 @@ public static class ChangeSettingsPlan
         plan.Then()
             .Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before)))
             .On(change.After.ControlPlane.First());
+        plan.ThenSpreadDns().When(KubeadmAddOnStages.Targets(KubeadmAddOn.CoreDns, change).Count > 0);
 
         var pauses =
             (masters.Count < 3 && restarted.Contains(ChangedComponents.Etcd))

@@ -69,4 +69,12 @@ internal static class RepairMessages
     public static Message MeasureEtcdData(string path) => Texts.Get([path]);
 
     public static Message NoRoomForEtcd(string path, long neededMiB, long freeMiB) => Texts.Get([path, neededMiB, freeMiB]);
+
+    public static Message FreePodAddressesTitle => Texts.Get();
+
+    public static Message FreePodAddresses => Texts.Get();
+
+    public static Message VerifyKubeletPortTitle => Texts.Get();
+
+    public static Message KubeletResponse(string node) => Texts.Get([node]);
 }

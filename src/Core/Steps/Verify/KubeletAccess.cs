@@ -22,4 +22,8 @@ internal static class KubeletAccess
 
     /// <summary>Reads a line of the log of a master's own etcd. On masters, kubectl uses their own API server.</summary>
     public static string ReadLog(ClusterMember master) => KubeadmText.NodeScript("read-pod-log", master);
+
+    /// <summary>A script for a master that tries the way from its API server to kubelets, in background jobs.</summary>
+    public static string Probe(ClusterSpec spec, params IEnumerable<string> nodes) =>
+        ShellScript.Text("probe-kubelets", ("PORT", spec.ApiServerPort), ("NODES", string.Join(' ', nodes)));
 }

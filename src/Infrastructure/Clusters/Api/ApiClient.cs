@@ -68,6 +68,15 @@ internal sealed class ApiClient(string serverName, int serverPort, HttpMessageHa
         return await JsonSerializer.DeserializeAsync<T>(body, JsonSerializerOptions.Web, cancellationToken) ?? throw new JsonException();
     }
 
+    /// <exception cref="InvalidDataException">The response is too large.</exception>
+    public async Task<string> GetTextAsync(string path, CancellationToken cancellationToken)
+    {
+        using var body = new StreamReader(
+            new BoundedAnswer(await _http.GetStreamAsync(new Uri(path, UriKind.Relative), cancellationToken))
+        );
+        return await body.ReadToEndAsync(cancellationToken);
+    }
+
     /// <summary>Sends a change. A patch is a JSON merge patch (RFC 7386).</summary>
     /// <returns>False if the API server has answered with the harmless status.</returns>
     public async Task<bool> SendAsync(HttpMethod method, string path, string? json, HttpStatusCode? harmless, CancellationToken stop)

@@ -50,6 +50,7 @@ internal sealed class WatchedCluster(
     private (int Version, string Activity, bool KeepsWorkers)? _followed;
     private DateTimeOffset _shownAt;
     private DateTimeOffset _changedAt;
+    private volatile bool _isWorkOutdated;
     private volatile bool _hasEnded;
 
     // The record that belongs to the view's deployment. Without that deployment, a member that is about to join would be an alarm.
@@ -100,6 +101,7 @@ internal sealed class WatchedCluster(
         if (before is { } last && (last.Version, last.Activity) != (cluster.Version, activity))
         {
             _changedAt = time.GetUtcNow();
+            _isWorkOutdated = true;
             views.Ask(cluster.Id);
             Deployment.Request();
             Edits.Request();
@@ -181,11 +183,10 @@ internal sealed class WatchedCluster(
                     Workloads = before.State?.Workloads,
                     WorkloadsAt = before.State?.WorkloadsAt ?? DateTimeOffset.MinValue,
                 };
+            // A command without a panel prints the first report, so that one waits for this reading. Later, the Nodes do not wait for it.
+            await (before.State is null ? ReadWorkAsync(began, stop) : Task.CompletedTask);
             Set(v => v with { State = state, Error = null, NodesBeganAt = began });
-            if (!((began - before.Work?.ReadAt)?.Duration() < WorkInterval) && await api.ReadWorkAsync(cluster, stop) is { } done)
-            {
-                Set(v => v with { Work = done.After(v.Work) });
-            }
+            await (before.State is null ? Task.CompletedTask : ReadWorkAsync(began, stop));
         }
         catch (HostException e)
         {
@@ -210,6 +211,12 @@ internal sealed class WatchedCluster(
     {
         var (cluster, before) = (Cluster, View.Health);
         _hosts ??= new HostsReader(connections, views, contacts, () => Changed(Hosts), time);
+        if (work.IsLimited && IsReady)
+        {
+            // The API says which pods the hosts are to try, and a command may not see a second reading.
+            await views.OnceAsync(cluster.Id, v => v.NodesBeganAt != default, stop);
+        }
+
         var health = await _hosts.ReadAsync(cluster, stop);
         Set(v => v with { Health = health });
         if (before is not null && Faults(before) != Faults(health))
@@ -274,6 +281,16 @@ internal sealed class WatchedCluster(
 
         Set(v => v with { Deployment = current, PanelNode = panel.Server.Among(cluster.Spec.Members) });
         _judged = cluster;
+    }
+
+    private async Task ReadWorkAsync(DateTimeOffset now, CancellationToken stop)
+    {
+        var isFresh = !_isWorkOutdated && (now - View.Work?.ReadAt)?.Duration() < WorkInterval;
+        _isWorkOutdated = false;
+        if (!isFresh && await api.ReadWorkAsync(Cluster, stop) is { } done)
+        {
+            Set(v => v with { Work = done.After(v.Work) });
+        }
     }
 
     private static bool IsLeft(ClusterSpec spec, NodeState node) =>

@@ -50,4 +50,5 @@ internal enum Remedy
     Backups,
     Rebuild,
     RevertEdits,
+    SpreadDns,
 }

@@ -39,6 +39,7 @@ public sealed class MaintainNodesPlannerTests
                 "restart-host: h4 h5",
                 "verify-node: h4 h5",
                 "uncordon-node: h4 h5",
+                "spread-dns: h1",
             ],
             plan.Stages.Select(s => $"{s.Key}: {string.Join(' ', s.Hosts.Select(h => h.Member.HostName))}")
         );
@@ -54,7 +55,7 @@ public sealed class MaintainNodesPlannerTests
     {
         var plan = await _bench.PlanAsync(Of(Drain, 1, 4));
 
-        Assert.Equal(["enter-maintenance", "drain-node"], plan.Stages.Select(s => s.Key));
+        Assert.Equal(["enter-maintenance", "drain-node", "spread-dns"], plan.Stages.Select(s => s.Key));
         // Without its mark, a later maintenance or upgrade does not uncordon the node.
         Assert.Contains(
             "annotate --overwrite node h4 clusterpanel-cordoned-\n",

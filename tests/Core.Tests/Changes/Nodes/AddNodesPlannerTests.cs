@@ -53,7 +53,9 @@ public sealed class AddNodesPlannerTests
     {
         var plan = await _bench.PlanAsync(new AddNodes(Samples.ClusterId, [], [Samples.HostId(7)]));
 
-        Assert.Equal(["h7"], plan.Members().Select(m => m.HostName));
+        // Any master can run the other commands, which only use the API.
+        var touched = plan.Stages.SelectMany(s => s.Hosts).Where(h => h.Commands.Any(c => !c.OnControlPlane));
+        Assert.Equal(["h7"], touched.Select(h => h.Member.HostName).Distinct());
     }
 
     [Fact]

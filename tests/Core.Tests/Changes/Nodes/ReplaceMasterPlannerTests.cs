@@ -82,8 +82,9 @@ public sealed class ReplaceMasterPlannerTests
                 "etcd-probes",
                 "enter-load-balancer-lists",
                 "delete-staged-files",
+                "spread-dns",
             ],
-            plan.Stages.Select(s => s.Key).TakeLast(6)
+            plan.Stages.Select(s => s.Key).TakeLast(7)
         );
         Assert.Equal(plan.Stages.Count, plan.Stages.Select(s => s.Key).Distinct().Count());
         Assert.Equal(["h1", "h3", "h6"], plan.Spec.ControlPlane.Select(m => m.HostName));

@@ -79,6 +79,22 @@ public sealed class DamagedEtcdTests
         Assert.Equal(remedy, Judge());
     }
 
+    [Fact]
+    public void Judge_PanelHasJustStarted_OffersTheRebuildInItsFirstReport()
+    {
+        _cluster.Probe(2, ApiServerState.NotReady, etcd: false);
+        _cluster.View = _cluster.View with
+        {
+            Probes = [.. _cluster.View.Probes.Select(p => p.LacksEtcd ? p with { IsEtcdHealthy = null } : p)],
+            Report = HealthReport.NotRead,
+        };
+        _cluster.Is(HealthLevel.Unknown);
+
+        _cluster.Pass(30);
+
+        Assert.Equal(Remedy.Rebuild, Judge());
+    }
+
     private Remedy? Judge()
     {
         _cluster.View = _cluster.View with

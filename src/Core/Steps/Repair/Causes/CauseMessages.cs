@@ -51,4 +51,6 @@ internal static class CauseMessages
     public static Message Cause => Texts.Get();
 
     public static Message FirewallClosed(string name) => Texts.Get([name]);
+
+    public static Message SandboxImageMissing(string image) => Texts.Get([image]);
 }

@@ -94,6 +94,11 @@ internal static class NodeCauses
             );
         }
 
+        foreach (var image in lines["pause"].Take(1))
+        {
+            yield return (NodeFaults.Containerd, CauseMessages.SandboxImageMissing(Text(image)));
+        }
+
         foreach (var words in lines["sysctl"].Select(l => l.Split(' ', 2)).Where(w => w[0] is Forwarding or Bridges).Take(2))
         {
             var text = words[0] == Forwarding ? CauseMessages.ForwardingOff : CauseMessages.BridgesUnfiltered;

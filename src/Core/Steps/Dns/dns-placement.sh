@@ -1,0 +1,3 @@
+. environment.sh
+. dns-placement-functions.sh
+placement

@@ -1,0 +1,5 @@
+. environment.sh
+{
+  @PROBE@
+  wait
+} | sed 's/^kubelet [^ ]*$/no response/; s/^kubelet [^ ]* //'
