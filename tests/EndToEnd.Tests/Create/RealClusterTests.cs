@@ -29,11 +29,13 @@ public sealed partial class RealClusterTests
         await UseAndRevokeKubeconfigAsync(browser, scenario);
 
         var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
+        await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         await OwnersEdits.AreNoneAsync(scenario, id);
         await OwnersEdits.MakeAsync(scenario, ["h1"], "h2");
         await LivedIn.PlantAsync(scenario.Lab, "h1");
         await CreateRecoveryKeyAsync(browser);
         await BackUpAndRestoreAsync(browser, scenario, id);
+        await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         await OwnersEdits.AreThereAsync(scenario, ["h1"], "h2");
 
         // The lab has no next version of a user's own package.
@@ -42,6 +44,7 @@ public sealed partial class RealClusterTests
             await UpgradeAsync(browser, scenario, id);
         }
 
+        await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
         await LivedIn.HasSurvivedAsync(scenario.Lab, "h1");
         await CertificateFiles.AreLongAsync(scenario, ["h1"], ["h2"]);

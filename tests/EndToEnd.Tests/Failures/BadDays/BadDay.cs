@@ -19,14 +19,17 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
     /// <summary>A script that must succeed on the same hosts afterwards.</summary>
     public string Afterwards { get; init; } = ":";
 
-    /// <summary>True if a repair cannot help, and must say so.</summary>
-    public bool RefusesRepair { get; init; }
+    /// <summary>What a repair must fail with, if it cannot help.</summary>
+    public string? RepairSays { get; init; }
 
     public static string Expire =>
         File.ReadAllText(Path.Combine(Repository.Root, "tests/EndToEnd.Tests/Failures/BadDays/expire-certificates.sh"));
 
     public static IReadOnlyList<BadDay> All =>
         [
+            .. BadDaysOfPods.All,
+            WithoutNames("rancher/rancher#16151", "h3"),
+            WithoutNames("kubesphere/kubesphere#6118", "h1 h2 h3"),
             new(
                 "kubernetes-sigs/kubespray#747",
                 "h4",
@@ -112,7 +115,7 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 "Rebuild"
             )
             {
-                RefusesRepair = true,
+                RepairSays = "rebuild the node",
             },
             new(
                 "openshift/openshift-ansible#7967",
@@ -173,4 +176,23 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
             await lab.RunAsync(host, "bash -s", Expire);
         }
     }
+
+    // To add a name, somebody makes the certificate anew with bare kubeadm.
+    private static BadDay WithoutNames(string report, string masters) =>
+        new(
+            report,
+            masters,
+            $"""
+            rm /etc/kubernetes/pki/apiserver.crt /etc/kubernetes/pki/apiserver.key
+            kubeadm init phase certs apiserver --kubernetes-version $(kubeadm version -o short) \
+              --apiserver-cert-extra-sans public.lab.test \
+              --apiserver-advertise-address $(sed -n 's/.*--advertise-address=//p' {Manifests}/kube-apiserver.yaml)
+            crictl stop $(crictl ps -q --name '^kube-apiserver$')
+            """,
+            $"^{masters[..2]}: the certificate in .*/apiserver.crt is not valid for apiserver.cluster.local",
+            "RenewCertificates"
+        )
+        {
+            Afterwards = $"{Kubectl} get nodes; openssl x509 -in /etc/kubernetes/pki/apiserver.crt -text | grep public.lab.test",
+        };
 }

@@ -20,6 +20,7 @@ public sealed class BadDayTests
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
         await lab.InstallAsync("h4", null, "ufw");
+        await lab.ApplyAsync("h1", BadDaysOfPods.BrokenPods);
         List<string> mismatches = [];
         await doctor.IsHealthyAsync();
 
@@ -30,12 +31,17 @@ public sealed class BadDayTests
                 await OnAsync(day, day.Plant);
                 await doctor.NoteAsync($"found after {await doctor.FindsAsync(day.Finding, day.Remedy):0} s");
                 await ShootAsync(day);
-                if (day.RefusesRepair)
+                if (day.RepairSays is { } refusal)
                 {
                     var (code, output) = await doctor.RunAsync("repair", day.Hosts, "--yes");
-                    Assert.True(code == 1 && output.Contains("rebuild the node", StringComparison.Ordinal), output);
+                    Assert.True(code == 1 && output.Contains(refusal, StringComparison.Ordinal), output);
                 }
 
+                Assert.DoesNotContain(
+                    "--bundle",
+                    day.ByHand is null ? "" : (await doctor.RunAsync("doctor")).Output,
+                    StringComparison.Ordinal
+                );
                 await (day.ByHand is { } script ? OnAsync(day, script) : doctor.HealsAsync());
                 await OnAsync(day, day.Afterwards);
             });

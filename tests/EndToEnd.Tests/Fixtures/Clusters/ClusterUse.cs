@@ -4,6 +4,7 @@ namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 internal static class ClusterUse
 {
     public const string LabImage = "lab.local/hostgw:1.0";
+    public const string Dns = "k8s-app=kube-dns";
 
     private const string Serve = "mkdir /tmp/web && echo served > /tmp/web/index.html && exec busybox httpd -f -p 8080 -h /tmp/web";
 
@@ -41,6 +42,24 @@ internal static class ClusterUse
             Limit
         );
         await scenario.Lab.RunAsync(master, $"{kubectl} delete pod {string.Join(' ', nodes.Select(n => $"on-{n}"))}");
+    }
+
+    /// <summary>The node of each ready pod with a label.</summary>
+    public static async Task<string[]> NodesWithAsync(LabHosts lab, string master, string label)
+    {
+        const string Fields = """{.metadata.deletionTimestamp}{.status.conditions[?(@.type=="Ready")].status}={.spec.nodeName}""";
+        var pods = await lab.RunAsync(master, $"{Life.Kubectl} get pods -A -l {label} -o 'jsonpath={{range .items[*]}}{Fields} {{end}}'");
+        return [.. pods.Split(' ').Select(p => p.Split('=')).Where(p => p[0] == "True").Select(p => p[1])];
+    }
+
+    /// <summary>DNS runs on two nodes, and would leave a dead one soon.</summary>
+    public static async Task DnsIsSpreadAsync(LabHosts lab)
+    {
+        Assert.Equal(2, (await NodesWithAsync(lab, "h1", Dns)).Distinct().Count());
+        Assert.Equal(
+            "15 15",
+            await lab.RunAsync("h1", $"{Life.Kubectl} -n kube-system get deployment coredns -o jsonpath={{..tolerationSeconds}}")
+        );
     }
 
     /// <summary>A new Service responds on these hosts. The simulator has none.</summary>

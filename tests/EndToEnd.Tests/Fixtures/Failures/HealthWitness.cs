@@ -72,10 +72,14 @@ internal sealed class HealthWitness(Scenario scenario, Guid id, HttpClient api, 
     {
         await IsToldAsync("health.changed");
         await ExpectAsync($"only \"{text}\" with {remedy}", async () =>
-            (await ReadAsync())["findings"] is JsonArray and [{ } only]
+            // A test that restarts the pods of the DNS can leave them on one node.
+            (await ReadAsync())["findings"]!
+                .AsArray()
+                .Where(f => $"{f!["remedy"]}" != "SpreadDns")
+                .ToList()
+                is [{ } only]
             && $"{only["text"]}".StartsWith(text, StringComparison.Ordinal)
-            && $"{only["remedy"]}" == remedy
-        );
+            && $"{only["remedy"]}" == remedy);
         await ShowsAsync(browser, name);
         await ExpectAsync("the finding on the page", () => browser.Page.Locator(".finding", new() { HasText = text }).IsVisibleAsync());
     }
