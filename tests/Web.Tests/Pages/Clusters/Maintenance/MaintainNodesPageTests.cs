@@ -34,7 +34,7 @@ public sealed class MaintainNodesPageTests : WebTestContext
         var started = Assert.Single(await Deployments.ListAsync(cluster.Id, 10, Token), d => d.Kind == DeploymentKind.MaintainNodes);
         var plan = await Deployments.ReadPlanAsync(started.Id, Token);
         Assert.Equal(
-            ["enter-maintenance", "drain-node", "run-command", "restart-host", "verify-node", "uncordon-node"],
+            ["enter-maintenance", "drain-node", "run-command", "restart-host", "verify-node", "uncordon-node", "spread-dns"],
             plan.Stages.Select(s => s.Step)
         );
         Assert.True(plan.Start!.NeedsApproval);
