@@ -46,6 +46,8 @@ public sealed partial class RecursiveDeletionTests
         The lines are kubeadm's fixed names of single files.
           undo-kubeadm.sh: xargs rm -f
           write-master-files.sh: xargs rm -f
+        The lines are single files that are named for an address, in a folder whose name was checked.
+          free-pod-addresses.sh: xargs -0 rm -f
         """;
 
     [Fact]

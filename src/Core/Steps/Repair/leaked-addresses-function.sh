@@ -10,6 +10,7 @@ leaked_addresses() {
   # Every node has some, so kubelet would be using another runtime.
   [ "$sandboxes" ] || return 0
   for folder in /var/lib/cni/networks/*; do
+    case ${folder##*/} in *[!A-Za-z0-9_.-]*) continue ;; esac
     grep -qs "\"name\" *: *\"${folder##*/}\"" "$network" || continue
     sandboxes=$sandboxes find "$folder/" -maxdepth 1 -type f -regex '.*/[0-9.]*' ! -newermt "@$(($(date +%s) - $1))" \
       -exec awk 'FNR == 1 { sub(/\r/, ""); if (length($0) == 64 && !index(ENVIRON["sandboxes"], $0)) print FILENAME }' {} +

@@ -20,5 +20,8 @@ public sealed class DeploymentKindTests
     // A new kind that nobody has listed would count as one that only reads.
     [Fact]
     public void SupersedesStopped_EveryKindThatChangesNodes_IsTrue() =>
-        Assert.Equal([DeploymentKind.BackUp], Enum.GetValues<DeploymentKind>().Where(k => !k.SupersedesStopped()));
+        Assert.Equal(
+            [DeploymentKind.BackUp, DeploymentKind.SpreadDns],
+            Enum.GetValues<DeploymentKind>().Where(k => !k.SupersedesStopped())
+        );
 }
