@@ -96,6 +96,7 @@ internal static class HostSnapshot
         "net.netfilter.nf_conntrack_max",
         "net.netfilter.nf_conntrack_tcp_timeout_established",
         "net.netfilter.nf_conntrack_tcp_timeout_close_wait",
+        "net.netfilter.nf_conntrack_tcp_timeout_syn_sent",
         "net.ipv4.conf.all.route_localnet",
         "net.ipv4.conf.all.arp_ignore",
         "net.ipv4.conf.all.arp_announce",

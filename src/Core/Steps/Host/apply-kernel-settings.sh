@@ -10,11 +10,16 @@ cat > /etc/sysctl.d/zz-clusterpanel.conf <<'SYSCTL'
 SYSCTL
 # Only the kernel of RHEL 7 has this setting. Without it, volumes stay busy and their pods Terminating. Docker sets it, containerd does not.
 [ ! -e /proc/sys/fs/may_detach_mounts ] || echo 'fs.may_detach_mounts = 1' >> /etc/sysctl.d/zz-clusterpanel.conf
+# For 120 s, the kernel remembers which pod has not answered a connection to a Service, and sends new ones from the same port there too.
+# So requests would fail long after a dead node's pods have left their Services. The owner's own value stays.
+case $(cat /proc/sys/net/netfilter/nf_conntrack_tcp_timeout_syn_sent 2>/dev/null) in
+  120 | 10) echo 'net.netfilter.nf_conntrack_tcp_timeout_syn_sent = 10' >> /etc/sysctl.d/zz-clusterpanel.conf ;;
+esac
 # Its name in earlier versions of the panel.
 rm -f /etc/sysctl.d/99-clusterpanel.conf
 # Records that earlier versions of the panel created do not contain these settings.
 record=/var/lib/clusterpanel/before/sysctl
-for k in net.ipv4.conf.all.rp_filter fs.may_detach_mounts; do
+for k in net.ipv4.conf.all.rp_filter fs.may_detach_mounts net.netfilter.nf_conntrack_tcp_timeout_syn_sent; do
   p=/proc/sys/$(echo "$k" | tr . /)
   if [ -e "$record" ] && [ -e "$p" ] && ! grep -qF "$k = " "$record"; then echo "$k = $(cat "$p")" >> "$record"; fi
 done

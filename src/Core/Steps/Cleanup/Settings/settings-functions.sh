@@ -9,7 +9,7 @@ is_set_by_cluster() {
   case ${1##*.} in
     rp_filter | panic_on_oom | conn_reuse_mode) [ "$2" = 0 ] ;;
     arp_announce) [ "$2" = 2 ] ;;
-    panic) [ "$2" = 10 ] ;;
+    panic | *_syn_sent) [ "$2" = 10 ] ;;
     root_maxkeys) [ "$2" = 1000000 ] ;;
     root_maxbytes) [ "$2" = 25000000 ] ;;
     nf_conntrack_max) [ "$2" = 131072 ] || [ "$2" = $(($(nproc) * 32768)) ] ;;

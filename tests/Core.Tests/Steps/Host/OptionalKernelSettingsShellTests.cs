@@ -5,13 +5,13 @@ using ClusterPanel.Core.Tests.Shell;
 namespace ClusterPanel.Core.Tests.Steps;
 
 /// <summary>The settings of <see cref="ConfigureKernel"/> that only some hosts need, such as those with CentOS 7.</summary>
-public sealed class RedHatSettingsShellTests : IDisposable
+public sealed class OptionalKernelSettingsShellTests : IDisposable
 {
     private const string Record = "var/lib/clusterpanel/before/";
 
     private readonly Sandbox _box = new();
 
-    public RedHatSettingsShellTests()
+    public OptionalKernelSettingsShellTests()
     {
         _box.Folder.Program("modprobe", "exit 0\n");
         _box.Folder.Program("sysctl", "cat \"$3\"\n");
@@ -40,6 +40,22 @@ public sealed class RedHatSettingsShellTests : IDisposable
 
         Assert.Equal("fs.may_detach_mounts = 0\n", _box.Folder.Read(Record + "sysctl"));
         Assert.True(HostSnapshot.Lists.Single(l => l.List == "sysctl").IsOurs("fs.may_detach_mounts = 0"));
+    }
+
+    [Theory]
+    [InlineData(120, false, true)]
+    [InlineData(10, true, true)]
+    [InlineData(30, true, false)]
+    public async Task Apply_TimeoutOfUnansweredConnections_IsShortenedUnlessItIsTheOwners(int seconds, bool isRight, bool isWritten)
+    {
+        const string Name = "net.netfilter.nf_conntrack_tcp_timeout_syn_sent";
+        _box.Folder.Write($"proc/sys/{Name.Replace('.', '/')}", $"{seconds}\n");
+        Assert.Equal(isRight ? "right\n" : $"{Name} is not 10\n", await CheckAsync());
+
+        Assert.Equal(isWritten, (await ApplyAsync()).Contains($"\n{Name} = 10\n", StringComparison.Ordinal));
+
+        Assert.Equal($"{Name} = {seconds}\n", _box.Folder.Read(Record + "sysctl"));
+        Assert.True(HostSnapshot.Lists.Single(l => l.List == "sysctl").IsOurs($"{Name} = {seconds}"));
     }
 
     [Fact]
