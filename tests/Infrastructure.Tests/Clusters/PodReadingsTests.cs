@@ -15,6 +15,16 @@ public sealed class PodReadingsTests : IDisposable
     public void Dispose() => _bench.Dispose();
 
     [Theory]
+    [InlineData(376, " abcdef.0123456789abcdef")]
+    [InlineData(377, "")]
+    public void Quote_TooLong_NeverEndsWithAPartOfASecret(int before, string end)
+    {
+        var start = new string('x', before);
+
+        Assert.Equal(start + end, ApiText.Line($"{start} abcdef.0123456789abcdef is refused"));
+    }
+
+    [Theory]
     [InlineData("", "", 1, true)]
     [InlineData("'cni.projectcalico.org/podIP':''", ",'containers':[{'resources':{'limits':{'memory':'128Mi'}}}]", 1, true)]
     [InlineData("", "", 3, false)]
