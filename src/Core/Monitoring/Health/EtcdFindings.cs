@@ -69,9 +69,7 @@ internal static class EtcdFindings
 
     /// <summary>A finding if no master lists the members, or null. It is only a note while all probes find etcd healthy.</summary>
     public static HealthFinding? Unread(Readings readings) =>
-        readings.View.Health is { EtcdError: { } error } hosts
-        && !readings.IsFromDeployment(UnreadKey, hosts.BeganAt)
-        && readings.HasLasted(UnreadKey, hosts.BeganAt, UnreadDelay)
+        readings.View.Health is { EtcdError: { } error } hosts && readings.Counts(UnreadKey, hosts.BeganAt, UnreadDelay)
             ? new(
                 UnreadKey,
                 readings.View.Probes.All(p => p.IsEtcdHealthy == true) ? HealthLevel.Healthy : HealthLevel.Unknown,
