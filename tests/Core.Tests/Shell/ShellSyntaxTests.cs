@@ -25,10 +25,8 @@ public sealed class ShellSyntaxTests : IDisposable
     [InlineData("shellcheck")]
     public async Task Texts_OfAllCommands_AreValid(string program)
     {
-        // Many hosts get texts that differ only in the digits of names, addresses and versions.
-        var texts = ShellTexts.All.DistinctBy(t => string.Concat(t.Value.Where(c => !char.IsAsciiDigit(c))));
-
-        var problems = await CheckAsync(program, texts);
+        // Many hosts get the same texts.
+        var problems = await CheckAsync(program, ShellTexts.All.DistinctBy(t => t.Value));
 
         Assert.True(problems.Length == 0, problems);
     }

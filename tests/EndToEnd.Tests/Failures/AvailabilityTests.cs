@@ -84,8 +84,7 @@ public sealed class AvailabilityTests
         requests.AddRange(await application.RequestsAsync(from, LabApplication.Now - from + 10));
         Assert.NotEqual("h1", Assert.Single(await ClusterUse.NodesWithAsync(lab, "h1", ClusterUse.Dns)));
         Assert.DoesNotContain("spread-dns", (await cluster.User.RunAsync("doctor")).Output, StringComparison.Ordinal);
-        // kube-proxy forgets the connections to a pod that leaves, also that of a query under way. Three pods have left.
-        Assert.InRange(requests.Count(r => !r.IsOk), 0, 3);
+        Assert.DoesNotContain(requests, r => !r.IsOk);
     }
 
     // Returns the figures of the losses that have missed an aim.
