@@ -1,10 +1,12 @@
 # The panel in a container, for `docker compose up` in a clone. ./package makes the same image without a container engine.
 # Context: the repository. build/pin-images writes the images' digests.
 FROM ubuntu:26.04@sha256:da6fc2be547864451aa253836dd926da33623312df4a9a243e35dc877c378a78 AS build
-RUN apt-get update && apt-get install -y --no-install-recommends dotnet-sdk-10.0 && rm -rf /var/lib/apt/lists/*
+RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates dotnet-sdk-10.0 && rm -rf /var/lib/apt/lists/*
 WORKDIR /source
 COPY . .
-RUN build/balancer --yes
+# The programs for hosts are made of Debian's packages.
+ARG DEBIAN_MIRROR=
+RUN export CLUSTERPANEL_LAB_MIRROR="$DEBIAN_MIRROR" && build/balancer --yes && build/tools --yes
 RUN case $(dpkg --print-architecture) in amd64) runtime=x64 ;; *) runtime=arm64 ;; esac && \
     dotnet publish src/Web -c Release --nologo -v quiet -p:RestoreLockedMode=true -p:RunAnalyzers=false -p:PackageRuntime=linux-$runtime \
     -o /panel

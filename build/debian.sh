@@ -6,23 +6,32 @@
 # shellcheck disable=SC2034 # for container-image and one-file
 panel_libraries=(libc6 libgcc-s1 libssl3 libstdc++6 libgssapi-krb5-2 libkrb5-3 libk5crypto3 libkrb5support0 libcom-err2 libkeyutils1)
 
-# extract_debian SUITE ARCH WORK ROOT NAME…: extracts packages with their security updates to ROOT. WORK is a new directory for its files.
-extract_debian() {
-  local suite=$1 architecture=$2 work=$3 root=$4 mirror source package
-  shift 4
-  mkdir -p "$work"/{lists,cache/archives}/partial "$work/packages" "$root"
+# download_debian SUITE ARCH WORK COMMAND…: runs a command of apt-get that downloads packages, with their security updates, to
+# WORK/packages. WORK is a new directory.
+download_debian() {
+  local suite=$1 architecture=$2 work=$3 mirror source
+  shift 3
+  mkdir -p "$work"/{lists,packages}/partial "$work/cache"
   touch "$work/status"
-  mirror=$(debian_mirror) || { echo "no Debian mirror in apt's sources; set CLUSTERPANEL_LAB_MIRROR" >&2; exit 1; }
+  mirror=$(debian_mirror)
   # Mirrors have the security updates beside the releases.
   for source in "${mirror%/} $suite" "${mirror%/}-security $suite-security"; do
     echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $source main"
   done > "$work/sources.list"
   debian() {
     apt-get -qq -o APT::Architecture="$architecture" -o APT::Architectures="$architecture" -o APT::Sandbox::User=root \
-      -o Acquire::Languages=none -o Dir::Etc::SourceList="$work/sources.list" -o Dir::Etc::SourceParts=- \
-      -o Dir::State::Status="$work/status" -o Dir::State::Lists="$work/lists" -o Dir::Cache="$work/cache" "$@"
+      -o Acquire::Languages=none -o Dir::Etc::SourceList="$work/sources.list" -o Dir::Etc::SourceParts=- -o Debug::NoLocking=1 \
+      -o Dir::State::Status="$work/status" -o Dir::State::Lists="$work/lists" -o Dir::Cache="$work/cache" \
+      -o Dir::Cache::Archives="$work/packages" "$@"
   }
   debian update
-  (cd "$work/packages" && debian download "$@")
-  for package in "$work"/packages/*.deb; do dpkg-deb --extract "$package" "$root"; done
+  (cd "$work/packages" && debian "$@")
+}
+
+# extract_debian SUITE ARCH WORK ROOT NAME…: extracts these packages to ROOT, without those that they depend on.
+extract_debian() {
+  local package
+  download_debian "$1" "$2" "$3" download "${@:5}"
+  mkdir -p "$4"
+  for package in "$3"/packages/*.deb; do dpkg-deb --extract "$package" "$4"; done
 }

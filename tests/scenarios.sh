@@ -27,6 +27,7 @@ part_installed() {
   done
 }
 part_one-file() {
+  if need_packages yes qemu-user &> /dev/null; then one "programs for arm64" tests/package/arm64; else skipped "arm64: needs qemu-user"; fi
   one "one file" tests/package/one-file "$CLUSTERPANEL_SIMULATOR_PACKAGE"
   if use_micromamba; then one "old libc" tests/package/old-libc; else skipped "old libc: install micromamba"; fi
 }

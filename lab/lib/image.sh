@@ -42,7 +42,7 @@ image() {
 
 image_build() {
   local root=$IMAGE.new log=$LAB_DIR/image.log began=$SECONDS mirror debootstrap
-  mirror=$(debian_mirror) || die "no Debian mirror in apt's sources; set CLUSTERPANEL_LAB_MIRROR"
+  mirror=$(debian_mirror)
   debootstrap=$(deb_tool debootstrap debootstrap)
   echo "building the image (about 75 s) …"
   rm -rf --one-file-system "$root"

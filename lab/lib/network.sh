@@ -29,11 +29,15 @@ bridge_up() {
   ip link add "$ID" address "$(mac 0 1)" type bridge 2> /dev/null || [ -d "/sys/class/net/$ID" ] # another call has just created it
   ip addr replace "$(net).1/24" dev "$ID"
   ip link set "$ID" up
+  # Docker drops what the machine forwards, and with br_netfilter that includes the packets between hosts.
+  [[ $(iptables -w -S FORWARD 2> /dev/null) != '-P FORWARD DROP'* ]] || bridge_rule -C 2> /dev/null || bridge_rule -I
 }
+bridge_rule() { iptables -w "$1" FORWARD -i "$ID" -o "$ID" -j ACCEPT; }
 bridge_down() { # unless a host or a guest is still connected
   if [ -d "/sys/class/net/$ID" ]; then
     [ -z "$(ls "/sys/class/net/$ID/brif")" ] || return 0
     ip link del "$ID"
+    bridge_rule -D 2> /dev/null || :
   fi
   [ -n "$(ls "$HOSTS" 2> /dev/null)" ] || rm -f "$LAB_DIR/net"
 }

@@ -8,7 +8,7 @@ install_packages() { # HOST [--from RELEASE] PACKAGE…: with all that they need
   release=$(sed -n 's/^VERSION_CODENAME=//p' "$(cat "$HOSTS/$host/image")/usr/lib/os-release")
   if [ "${1:-}" = --from ]; then release=${2:?--from takes a release}; shift 2; fi
   [ $# -gt 0 ] || die "install NAME [--from RELEASE] PACKAGE…"
-  mirror=$(debian_mirror) || die "no Debian mirror in apt's sources; set CLUSTERPANEL_LAB_MIRROR"
+  mirror=$(debian_mirror)
   work=$(mktemp -d "$LAB_DIR/packages.XXXXXX")
   # shellcheck disable=SC2064  # the path is known now
   trap "rm -rf '$work'" EXIT

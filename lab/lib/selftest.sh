@@ -10,8 +10,6 @@ obstacle() {
   mkdir "$trial"/{lower,upper,work}
   if [ "$(uname -m)" != x86_64 ]; then
     echo "needs amd64, for lab hosts"
-  elif ! debian_mirror > /dev/null; then
-    echo "needs a Debian mirror, for lab hosts: set CLUSTERPANEL_LAB_MIRROR"
   elif ! unshare --mount --net --pid --fork ip link add trial type bridge; then
     echo "needs the right to create namespaces and bridges, for lab hosts"
   elif ! unshare --mount mount -t overlay overlay -o "lowerdir=$trial/lower,upperdir=$trial/upper,workdir=$trial/work" "$trial"; then
@@ -47,10 +45,23 @@ differ() { [ -n "$1" ] && [ "$1" != "$2" ]; }
 same() { [ -n "$1" ] && [ "$1" = "$2" ]; }
 says() { local wanted=$1; shift; grep -q -- "$wanted" <<< "$("$@")"; } # PATTERN COMMAND…
 
+# In a network namespace, which stands for a machine with Docker.
+selftest_forwarding() {
+  # shellcheck disable=SC2016  # to be expanded in there
+  unshare --net --mount bash -ec '. "$0/common.sh"; . "$0/network.sh"
+    mount -t sysfs sysfs /sys; mount -t tmpfs tmpfs /run
+    iptables -P FORWARD DROP
+    bridge_up; net_up h1; net_up h2
+    ip netns exec "$ID-h1" timeout 5 bash -c ": < /dev/tcp/$(addr h2)/1" 2>&1 | grep -q refused
+    unplug h1; unplug h2; bridge_down
+    [ "$(iptables -S FORWARD)" = "-P FORWARD DROP" ]' "${SELF%/*}/lib"
+}
+
 selftest_checks() {
   local before lab_id
   lab_id=lab$(printf %s "$CLUSTERPANEL_LAB_DIR" | cksum | cut -d' ' -f1 | tail -c 5)
   check "hosts that start at once all get CPUs" selftest_cpus "$lab_id"
+  check "hosts reach each other on a machine that forwards nothing" selftest_forwarding
   check "two hosts up" "$SELF" up 2 --net "$NET"
   check "up again changes nothing" "$SELF" up 2
 

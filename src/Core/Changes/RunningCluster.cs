@@ -22,9 +22,12 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
             throw new ConflictException(ChangesMessages.ClusterRecreated(cluster, running.ControlPlaneEndpoint));
         }
 
+        var takenOver = cluster.Spec.TakenOver is { } taken ? taken with { KubeadmLacksPodSubnet = running.PodSubnet.Length == 0 } : null;
+        var pods = takenOver is { KubeadmLacksPodSubnet: true } ? cluster.Spec.PodSubnet : running.PodSubnet;
+
         // Commands for every host contain these values.
         if (
-            !Ipv4Networks.TryParse(running.PodSubnet, out _)
+            !Ipv4Networks.TryParse(pods, out _)
             || !Ipv4Networks.TryParse(running.ServiceSubnet, out _)
             || !DnsName.IsDomain(running.DnsDomain)
         )
@@ -35,7 +38,8 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
         return cluster.Spec with
         {
             Version = running.Version,
-            PodSubnet = running.PodSubnet,
+            TakenOver = takenOver,
+            PodSubnet = pods,
             ServiceSubnet = running.ServiceSubnet,
             DnsDomain = running.DnsDomain,
         };

@@ -31,6 +31,7 @@ internal static class EarlierCommands
     private static PlannedCommand[] Placeholders(string step) =>
         step switch
         {
+            "claim-host" => [Read("tools", "echo right"), Change("install-tools")],
             "clean-host" => [Change("start-runtimes"), Read("kept")],
             "container-runtime" => [Change("restart-runtime")],
             "load-balancer" => [Read("program", "echo right"), Change("start-program")],

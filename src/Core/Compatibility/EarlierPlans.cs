@@ -61,13 +61,14 @@ public static class EarlierPlans
             [
                 .. plan
                     .Stages.Select(s => plan.Format > 0 ? s : Convert(plan, s))
-                    .Select(s => s.Step == "clean-host" ? ConvertCleaning(plan, s) : s),
+                    .Select(s => s.Step is "claim-host" or "clean-host" ? Complete(plan, s) : s),
             ],
         };
 
-    private static Stage ConvertCleaning(Plan plan, Stage stage)
+    // These steps have got commands since format 1.
+    private static Stage Complete(Plan plan, Stage stage)
     {
-        PlannedCommand[] guard = plan.Format < 3 ? [GuardedCleanHost.Check] : [];
+        PlannedCommand[] guard = plan.Format < 3 && stage.Step == "clean-host" ? [GuardedCleanHost.Check] : [];
         return stage with
         {
             Step = guard is [] ? stage.Step : GuardedCleanHost.StepKey,

@@ -55,7 +55,7 @@ public static class InitConfiguration
             imageRepository: "{repository}"
             networking:
               dnsDomain: "{spec.DnsDomain}"
-              podSubnet: "{spec.PodSubnet}"
+              podSubnet: "{(spec.TakenOver is { KubeadmLacksPodSubnet: true } ? "" : spec.PodSubnet)}"
               serviceSubnet: "{spec.ServiceSubnet}"
             apiServer:
               certSANs:

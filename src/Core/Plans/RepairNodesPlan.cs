@@ -16,6 +16,9 @@ public static class RepairNodesPlan
         var plan = new PlanBuilder(input);
         // This step comes first because it refuses hosts that never joined. They have no record of their original state.
         plan.Run(new StartNodeServices()).On(nodes);
+
+        // Most repairs do without them, and a full disk must not prevent those.
+        plan.Run(new InstallTools()).On(nodes).Optional();
         plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
         plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
         plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));

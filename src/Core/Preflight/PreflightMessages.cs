@@ -332,4 +332,8 @@ internal static class PreflightMessages
     public static Message Address(string address) => Texts.Get([address]);
 
     public static Message NotChecked => Texts.Get();
+
+    public static Message FapolicydBlocks => Texts.Get();
+
+    public static Message AppArmorDeniesSignals => Texts.Get();
 }

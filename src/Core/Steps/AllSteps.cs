@@ -12,6 +12,7 @@ public static class AllSteps
     public static StepCatalog Catalog { get; } =
         new([
             new ClaimHost(),
+            new InstallTools(),
             new ConfigureKernel(),
             new DisableSwap(),
             new OpenFirewall(),

@@ -12,16 +12,17 @@ internal sealed class AdoptCommand(ClientCommands commands)
     private readonly Option<string[]> _nodes = Flags.New<string[]>("--node", "HOST", "Workers that the panel does not find by itself");
     private readonly Option<bool> _dryRun = Flags.Switch("--dry-run", "Only print the report");
     private readonly Option<string> _virtualIp = Flags.New<string>("--vip", "ADDRESS", "The workers' virtual IP [default: a free one]");
+    private readonly Option<string> _pods = Flags.New<string>("--podcidr", "CIDR", "The pod network's range, if kubeadm does not know it");
 
     public Command CreateTakeOver() =>
         commands.New(
             "take-over",
             "Take over an adopted cluster, so that every change works",
-            [_virtualIp, _flags.Cluster, .. _flags.OfChanges],
+            [_virtualIp, _pods, _flags.Cluster, .. _flags.OfChanges],
             async session =>
                 await session.ChangeAsync(
                     $"/clusters/{(await session.ClusterAsync()).Id}/take-over",
-                    new { virtualIp = session.Line.GetValue(_virtualIp) }
+                    new { virtualIp = session.Line.GetValue(_virtualIp), podSubnet = session.Line.GetValue(_pods) }
                 ),
             "take-over --dry-run"
         );
@@ -59,6 +60,7 @@ internal sealed class AdoptCommand(ClientCommands commands)
             report.Nodes.Select(n => new object?[] { n.NodeName, n.Role == NodeRole.Worker ? "worker" : "master", n.Address })
         );
         PrintList("Risks", report.Risks, "yellow");
+        PrintList("Before a take-over", report.BeforeTakeOver ?? [], null);
         PrintList("Before an upgrade", report.BeforeUpgrade, null);
         PrintList("Why the panel cannot adopt it", report.Obstacles, "red");
 

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Tests.LoadBalancing;
 /// <summary>Workers keep the script that they got, and no released one may show as configuration drift.</summary>
 public sealed class KnownScriptsTests
 {
-    private const string Current = "74814d21220ee51d6f4bf59e415f8185737a65c4328ac6dbbff4578ff7ecb40b";
+    private const string Current = "55da190f6fc9abdb7830035bf799616610468c5d1fdd4e8f24b98e3fb784427c";
 
     // If this fails, add the previous hash to EarlierBalancerScripts and to the rows below.
     [Fact]
@@ -16,6 +16,7 @@ public sealed class KnownScriptsTests
 
     [Theory]
     [InlineData(Current, "asked for status")]
+    [InlineData("74814d21220ee51d6f4bf59e415f8185737a65c4328ac6dbbff4578ff7ecb40b", "asked for status")]
     [InlineData("899d84dade55585ec9f2c53a3baa3203c047bf02281a10821a71fb9eae65d7a9", "asked for status")]
     [InlineData("0000000000000000000000000000000000000000000000000000000000000000", "script other")]
     public async Task Health_WorkerWithAScript_RunsOnlyAKnownOne(string hash, string expected)

@@ -23,6 +23,7 @@ public sealed class PreflightCheckTests
         var result = Judge(new ModulesCheck(), Samples.Facts(1) with { MissingModules = ["overlay", "br_netfilter"] }, NodeRole.Worker);
 
         Assert.Equal((Verdict.Failed, "overlay, br_netfilter"), (result.Verdict, result.Measured));
+        Assert.Contains("kernel-modules-extra-6.1.0-18-amd64 on RHEL", result.Fix?.English, StringComparison.Ordinal);
         Assert.Contains("kernel 6.1.0-18-amd64 has no module overlay, br_netfilter.", result.Fix?.English, StringComparison.Ordinal);
     }
 
@@ -85,6 +86,17 @@ public sealed class PreflightCheckTests
         var result = Judge(new SecurityModuleCheck(), facts, NodeRole.Worker);
 
         Assert.Equal((expected, module), (result.Verdict, result.Measured));
+    }
+
+    [Theory]
+    [InlineData("fapolicyd", "Rocky Linux 9.4", "5.14.0", "disable --now fapolicyd")]
+    [InlineData("AppArmor", "Ubuntu 26.04 LTS", "7.0.0-14-generic", "deny signals")]
+    [InlineData("AppArmor", "Ubuntu 24.04 LTS", "6.8.0-31-generic", "^$")]
+    public void SecurityModule_ThatHindersContainers_HasItsAdvice(string module, string system, string kernel, string advice)
+    {
+        var facts = Samples.Facts(1) with { Guards = [module], Commands = ["apparmor_parser"], OperatingSystem = system, Kernel = kernel };
+
+        Assert.Matches(advice, Judge(new SecurityModuleCheck(), facts, NodeRole.Worker).Fix?.English ?? "");
     }
 
     [Fact]

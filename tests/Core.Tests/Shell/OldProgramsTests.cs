@@ -25,8 +25,8 @@ public sealed partial class OldProgramsTests
         sysctl enpqw
         pgrep Paflnox ns nslist
         grep ABCEFHLacefhilmnoqrsvwx
-        sed Eeinru
-        tar COTcfhprtvxz exclude no-same-owner strip-components wildcards
+        sed Eeinru follow-symlinks
+        tar CJOTcfhprtvxz exclude no-same-owner strip-components wildcards
         xargs 0IPnr
         base64 dw
         chmod R reference

@@ -28,6 +28,15 @@ public sealed class MissingToolTests
         rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*
         """;
 
+    // Only a panel that was built without the tools offers it, but every panel accepts it.
+    private static readonly string Fix = ShellScript.Text(
+        typeof(HostFix).Assembly,
+        "install-debs",
+        ("NAME", "conntrack"),
+        ("COMMANDS", "conntrack"),
+        ("PACKAGES", "conntrack")
+    );
+
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
@@ -43,7 +52,7 @@ public sealed class MissingToolTests
 
         await scenario.Lab.RunAsync("h1", "echo 'deb [trusted=yes] file:/srv/repository ./' > /etc/apt/sources.list");
         await FixAsync();
-        Assert.Equal(Verdict.Ok, (await JudgeAsync()).Verdict);
+        Assert.Equal("all installed", (await JudgeAsync()).Measured.English);
         await scenario.Backend.Fixes.UndoAsync(hosts[0].Id, Check, None);
         Assert.Equal(before, await scenario.Lab.RunAsync("h1", Installed));
 
@@ -55,8 +64,11 @@ public sealed class MissingToolTests
             $"{Installed} | grep '^ii  library ' && ! command -v conntrack && [ ! -e /var/lib/clusterpanel ]"
         );
 
-        async Task FixAsync() =>
-            await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, (await JudgeAsync()).Commands[0].Script, null, None);
+        async Task FixAsync()
+        {
+            Assert.Equal("from the panel: conntrack", (await JudgeAsync()).Measured.English);
+            await scenario.Backend.Fixes.FixAsync(hosts[0].Id, Check, Fix, null, None);
+        }
 
         async Task<Finding> JudgeAsync()
         {

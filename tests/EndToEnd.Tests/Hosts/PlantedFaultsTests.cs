@@ -39,7 +39,6 @@ public sealed class PlantedFaultsTests
         new("ufw", "h3", "firewall", "ufw"),
         new("missing-program", "h3", "tools", "ss"),
         new("no-forwarding", "h3", "ssh-forwarding", "forbidden"),
-        new("no-load-balancer", "h3", "load-balancer", "none"),
         new("read-only-mount", "h3", "files", "/usr/local"),
         new("firewalld", "h4", "firewall", "firewalld"),
         new("strict-filter", "h4", "pod-traffic", "rp_filter = 1"),

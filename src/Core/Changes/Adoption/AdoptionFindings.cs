@@ -1,7 +1,10 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.LoadBalancing;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -16,6 +19,7 @@ internal static class AdoptionFindings
             cluster.Members,
             cluster.Missing,
             [.. Risks(cluster, now)],
+            [.. BeforeTakeOver(cluster)],
             [.. BeforeUpgrade(cluster)],
             [.. AdoptionObstacles.Of(cluster)]
         );
@@ -33,6 +37,7 @@ internal static class AdoptionFindings
             AdoptionMessages.LoadBalancing,
             cluster.All("balancer") is [_, ..] programs ? List([.. programs, .. cluster.All("virtual-ip")])
             : cluster.EndpointIsMaster ? AdoptionMessages.NoBalancing
+            : cluster.NamedMaster is { } master ? AdoptionMessages.NameOfMaster(cluster.Endpoint!.Host, master)
             : AdoptionMessages.BalancedElsewhere
         );
         yield return (AdoptionMessages.PodNetwork, List([.. first.Values["network"].Take(1), .. first.Values["pods"]]));
@@ -94,10 +99,41 @@ internal static class AdoptionFindings
             yield return AdoptionMessages.PackagesNotHeld(free);
         }
 
+        foreach (var tool in cluster.All("lacks").Intersect(HostTools.OfPanel))
+        {
+            yield return ToolMessages.OnlyWithTakeOver(cluster.Where(n => n.Values["lacks"].Contains(tool)), tool);
+        }
+
         if (cluster.Where(n => n["timer"] is not null) is [_, ..] timed)
         {
             yield return AdoptionMessages.RenewalTimer(timed);
         }
+    }
+
+    private static IEnumerable<Message> BeforeTakeOver(FoundCluster cluster)
+    {
+        if (cluster.First["pods"] is null)
+        {
+            yield return TakeOverMessages.PodCidrMissing;
+        }
+
+        (IReadOnlyList<string> Nodes, Func<IEnumerable<string>, Message> Text)[] needs =
+        [
+            (cluster.Where(n => n["kubelet-state"] != "active"), TakeOverMessages.NodesNotReady),
+            (cluster.Missing, TakeOverMessages.NodesWithoutHost),
+            (cluster.Where(n => n["programs"] is null), TakeOverMessages.ProgramsMissing),
+        ];
+        foreach (var (nodes, text) in needs.Where(n => n.Nodes.Count > 0))
+        {
+            yield return text(nodes);
+        }
+
+        foreach (var worker in cluster.Where(n => !n.IsMaster && !CanBalance(n.Host.Facts!.With(HostTools.OfPanel))))
+        {
+            yield return ChangesMessages.NftablesUnavailable(worker);
+        }
+
+        static bool CanBalance(HostFacts facts) => Enum.GetValues<LoadBalancerKind>().Any(kind => facts.CanServe(kind, null));
     }
 
     private static IEnumerable<Message> BeforeUpgrade(FoundCluster cluster)

@@ -104,4 +104,6 @@ internal static class AdoptionMessages
     public static Message Removed(int minor, IEnumerable<string> names) => Texts.Get([minor, names]);
 
     public static Message PanelDataInTheWay(IEnumerable<string> nodes) => Texts.Get([nodes]);
+
+    public static Message NameOfMaster(string name, string address) => Texts.Get([name, address]);
 }

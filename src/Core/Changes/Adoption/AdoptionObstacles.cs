@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Packages;
 
@@ -23,7 +24,7 @@ internal static class AdoptionObstacles
         yield return (cluster.Where(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
         yield return (cluster.Where(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
         yield return (cluster.Where(n => n["panel-data"] is not null), AdoptionMessages.PanelDataInTheWay);
-        foreach (var lacking in cluster.All("lacks"))
+        foreach (var lacking in cluster.All("lacks").Except(HostTools.OfPanel))
         {
             yield return (cluster.Where(n => n.Values["lacks"].Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
         }

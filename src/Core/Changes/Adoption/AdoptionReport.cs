@@ -7,6 +7,7 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="Nodes">The nodes that were read, masters first.</param>
 /// <param name="Missing">Addresses of other nodes, whose hosts the panel lacks or cannot read.</param>
 /// <param name="Risks">What endangers the cluster today.</param>
+/// <param name="BeforeTakeOver">What a take-over needs first.</param>
 /// <param name="BeforeUpgrade">What must change before or during its upgrades.</param>
 /// <param name="Obstacles">Why the panel cannot adopt it. Empty if it can.</param>
 public sealed record AdoptionReport(
@@ -14,6 +15,7 @@ public sealed record AdoptionReport(
     IReadOnlyList<ClusterMember> Nodes,
     IReadOnlyList<string> Missing,
     IReadOnlyList<Message> Risks,
+    IReadOnlyList<Message> BeforeTakeOver,
     IReadOnlyList<Message> BeforeUpgrade,
     IReadOnlyList<Message> Obstacles
 );

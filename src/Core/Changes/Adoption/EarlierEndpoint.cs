@@ -16,6 +16,12 @@ internal static class EarlierEndpoint
 
         return balancers switch
         {
+            null when before.TakenOver.NamedMaster is { } master && had.Contains(master) =>
+            [
+                has.Contains(master)
+                    ? TakeOverMessages.NamePointsTo(endpoint, master)
+                    : TakeOverMessages.NamedMasterLeaves(endpoint, master),
+            ],
             null => had.Except(has).Contains(endpoint.Split(':')[0]) ? [TakeOverMessages.EndpointLeaves(endpoint)] : [],
             [] => [TakeOverMessages.UpdateOwnBalancer(endpoint)],
             _ => [TakeOverMessages.UpdateOwnBalancer(endpoint) + " " + TakeOverMessages.CopyOwnBalancer(balancers)],

@@ -61,6 +61,14 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
     /// <summary>True if clients know the cluster by a master's own address, as they do without <c>controlPlaneEndpoint</c>.</summary>
     public bool EndpointIsMaster => Masters.Any(m => m["master"] == Endpoint?.Host);
 
+    /// <summary>The master's address to which the endpoint's name leads on all nodes, or null.</summary>
+    public string? NamedMaster =>
+        !EndpointIsMaster
+        && All("resolves").Select(r => r.Split(' ')).Where(r => r[0] == Endpoint?.Host).ToList() is [[_, var address]]
+        && Masters.Any(m => m["master"] == address)
+            ? address
+            : null;
+
     /// <summary>The distinct values of a key on all nodes.</summary>
     public IReadOnlyList<string> All(string key) => [.. Nodes.SelectMany(n => n.Values[key]).Distinct()];
 

@@ -4,6 +4,7 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
@@ -25,10 +26,6 @@ internal sealed class TakeOverPlanner(PlannerServices services)
 
         var found = await ReadNodesAsync(cluster, cancellationToken);
         var configuration = await services.Running.ReadConfigurationAsync(cluster, cancellationToken);
-        if (!Ipv4Networks.TryParse(configuration.PodSubnet, out _))
-        {
-            throw new ConflictException(TakeOverMessages.PodCidrMissing);
-        }
 
         // A take-over that has stopped has already changed the endpoint on some nodes, and ended lvscare on others.
         var adopted = found.Spec(cluster.Name) with
@@ -36,9 +33,10 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             Adopted = cluster.Spec.Adopted,
             VirtualIp = cluster.Spec.VirtualIp,
             ExtraSans = cluster.Spec.ExtraSans,
-            PodSubnet = configuration.PodSubnet,
+            PodSubnet = PodSubnet(configuration.PodSubnet, found, change.PodSubnet),
         };
         var spec = TakenOverSpec.Of(adopted, found, change.VirtualIp);
+        spec = spec with { TakenOver = spec.TakenOver! with { KubeadmLacksPodSubnet = configuration.PodSubnet.Length == 0 } };
         var edits = await (await services.ReadEditsAsync(cluster.Id, spec, cancellationToken)).ForTakeOverAsync(cancellationToken);
         spec = ClusterSpecBuilder.WithLoadBalancers(edits.Spec, [.. found.Nodes.Select(n => n.Host)]);
         var labels = await services.Running.ReadLabelsAsync(cluster, cancellationToken);
@@ -53,6 +51,21 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             Warning = ChangesMessages.Together([.. Warnings(spec, found), edits.Notice]),
         };
     }
+
+    private static string PodSubnet(string ofKubeadm, FoundCluster found, string? entered) =>
+        (entered ?? ofKubeadm) switch
+        {
+            _ when ofKubeadm.Length == 0 && found.First["pods"] is { } flag => throw new ConflictException(
+                TakeOverMessages.PodCidrOnlyInFlag(flag)
+            ),
+            var other when ofKubeadm.Length > 0 && other != ofKubeadm => throw new InvalidInputException(
+                "podSubnet",
+                TakeOverMessages.PodCidrKnown(ofKubeadm)
+            ),
+            "" => throw new ConflictException(TakeOverMessages.PodCidrMissing),
+            var range when Ipv4Networks.TryParse(range, out _) => range,
+            _ => throw new InvalidInputException("podSubnet", PreflightMessages.SubnetInvalid(PreflightMessages.PodCidr)),
+        };
 
     private static IEnumerable<Message> Warnings(ClusterSpec spec, FoundCluster found)
     {

@@ -26,6 +26,7 @@ internal static class TakenOverSpec
         // The nodes' hosts files can serve a name that they already use, but neither another port nor an address.
         var keepsName = !Ipv4Networks.IsIPv4(host) && host.Contains('.') && endpoint == $"{host}:{adopted.ApiServerPort}";
         var isMaster = adopted.ControlPlane.Any(m => m.Address == host || m.NodeName == host);
+        var named = hasLvscare || found.Endpoint?.Host != host ? null : found.NamedMaster;
         var spec = adopted with
         {
             Adopted = null,
@@ -35,7 +36,10 @@ internal static class TakenOverSpec
         return spec with
         {
             VirtualIp = hasLvscare ? adopted.VirtualIp : ChooseVirtualIp(spec, found, virtualIp),
-            TakenOver = new(maker, endpoint, hasLvscare || isMaster ? null : found.All("balancer")),
+            TakenOver = new(maker, endpoint, hasLvscare || isMaster || named is not null ? null : found.All("balancer"))
+            {
+                NamedMaster = named,
+            },
         };
     }
 

@@ -23,6 +23,8 @@ done
 say cgroup-driver "$(kubelet_flag cgroup-driver)"
 say cgroup-driver "$(value cgroupDriver /var/lib/kubelet/config.yaml)"
 say domain "$(value clusterDomain /var/lib/kubelet/config.yaml)"
+server=$(value server kubelet.conf | sed 's|.*//||; s/:.*//')
+for address in $(timeout 3 getent ahostsv4 "$server" | cut -d ' ' -f 1 | sort -u); do say resolves "$server $address"; done
 [ ! -L pki ] || say linked /etc/kubernetes/pki
 . panel-data-function.sh
 ! has_panel_data || say panel-data there
@@ -63,7 +65,7 @@ say etcd "$(tag etcd)"
 for file in admin.conf pki/ca.key pki/sa.key pki/front-proxy-ca.key pki/etcd/ca.key; do
   [ -s $file ] || say lacks /etc/kubernetes/$file
 done
-for program in curl kubectl; do command -v $program > /dev/null || say lacks $program; done
+for program in curl kubectl tar; do command -v $program > /dev/null || say lacks $program; done
 for program in kube-apiserver kube-controller-manager kube-scheduler; do
   sed -n "s/^ *- [\"']\{0,1\}--\([a-z0-9-]*\).*/flag \1/p" manifests/$program.yaml 2> /dev/null
   flag feature-gates $program | tr , '\n' | sed -n 's/^\([A-Za-z0-9]*\)=.*/gate \1/p'

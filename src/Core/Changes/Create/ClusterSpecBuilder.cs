@@ -9,6 +9,7 @@ using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -275,7 +276,7 @@ public static class ClusterSpecBuilder
         List<FieldError> errors
     )
     {
-        var facts = worker.Facts!;
+        var facts = worker.Facts!.With(HostTools.OfPanel);
         var kind = facts.Choose(request, package);
         if (!facts.CanServe(kind, package))
         {
@@ -298,8 +299,9 @@ public static class ClusterSpecBuilder
             (request.Settings.LoadBalancer, kind) switch
             {
                 ({ }, _) => ChangesMessages.LoadBalancerRequested,
+                (_, LoadBalancerKind.Ipvs) when worker.Facts!.Commands.Contains("ipvsadm") => ChangesMessages.IpvsadmInstalled,
                 (_, LoadBalancerKind.Ipvs) => facts.Commands.Contains("ipvsadm")
-                    ? ChangesMessages.IpvsadmInstalled
+                    ? ToolMessages.IpvsadmFromPanel
                     : ChangesMessages.IpvsadmInPackage,
                 _ when request.Settings.KubeProxyMode == KubeProxyMode.Nftables => ChangesMessages.KubeProxyUsesNftables,
                 _ when facts.HasIpvs => ChangesMessages.IpvsadmMissing,

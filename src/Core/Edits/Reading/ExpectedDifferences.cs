@@ -64,10 +64,13 @@ internal static partial class ExpectedDifferences
                 path is "" or "/etc/resolv.conf" or "/run/systemd/resolve/resolv.conf"
             ),
             "containerRuntimeEndpoint" => d.ActualMeaning.Length == 0
-                || d.ActualMeaning == ContainerRuntimes.Of(spec).Socket(files.Version),
+                || InRun(d.ActualMeaning) == InRun(ContainerRuntimes.Of(spec).Socket(files.Version)),
             "failCgroupV1" => true,
             _ => IsZero(d) && (d.Path is ["logging", ..] || (d.Expected ?? d.Actual)?.Value == "0s"),
         };
+
+    // kubeadm's default socket is in /var/run, which is a link.
+    private static string InRun(string socket) => socket.Replace("/var/run/", "/run/", StringComparison.Ordinal);
 
     // kubeadm writes the fields that are not set, and each version has others.
     private static bool IsZero(Difference d) =>

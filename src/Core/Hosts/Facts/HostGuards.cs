@@ -16,8 +16,11 @@ internal static class HostGuards
     /// <summary>The name of AppArmor in the host's list.</summary>
     public const string AppArmor = "AppArmor";
 
+    /// <summary>The name of RHEL's daemon that lets only trusted programs run.</summary>
+    public const string Fapolicyd = "fapolicyd";
+
     /// <summary>True for a name that the host's list may contain.</summary>
-    public static bool IsOne(string name) => IsFirewall(name) || name is "SELinux" or "SELinux at boot" or AppArmor;
+    public static bool IsOne(string name) => IsFirewall(name) || name is "SELinux" or "SELinux at boot" or AppArmor or Fapolicyd;
 
     /// <summary>True for the name of a firewall manager.</summary>
     public static bool IsFirewall(string name) => name is "firewalld" or "firewalld at boot" or "ufw";

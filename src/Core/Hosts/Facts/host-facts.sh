@@ -175,6 +175,9 @@ guards
 if [ -d /sys/kernel/security/apparmor ] && read -r enabled < /sys/module/apparmor/parameters/enabled && [ "$enabled" = Y ]; then
   echo "guard AppArmor"
 fi
+if [ -d /etc/fapolicyd ] && { systemctl is-active -q fapolicyd || systemctl is-enabled -q fapolicyd; } 2>/dev/null; then
+  echo "guard fapolicyd"
+fi
 if [ -s /var/lib/clusterpanel/lease ]; then
   read -r panel cluster _ writer _ < /var/lib/clusterpanel/lease
   echo "owner $panel $cluster $writer"

@@ -22,6 +22,8 @@ public static class TakeOverPlan
         var spec = input.Spec;
         var (all, masters, workers) = (spec.Members, spec.Members.Masters(), spec.Members.Workers());
         var plan = new PlanBuilder(input);
+        // The backup needs them.
+        plan.Run(new InstallTools()).On(all);
         plan.For(new(input.ClusterId, found.Adopted, null)).BackUp(new(BackupOrigin.BeforeTakeOver, found.Adopted), masters[0]);
         plan.Run(new RecordNode()).On(all);
         plan.Run(new HoldSystemPackages()).On(all);

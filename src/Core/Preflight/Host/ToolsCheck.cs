@@ -2,6 +2,7 @@ using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -59,6 +60,11 @@ internal sealed record ToolsCheck() : PreflightCheck("tools")
             return Found("iptables, nft")
                 .Warns(PreflightMessages.RulesWouldStay)
                 .Offers(DistributionPackages.Install(subject.Facts, ["iptables"]));
+        }
+
+        if (missing.Count == 0 && subject.Facts.Commands.Except(subject.Host.Facts?.Commands ?? []).ToList() is [_, ..] fromPanel)
+        {
+            return Found(ToolMessages.FromPanel(fromPanel));
         }
 
         return missing.Count == 0

@@ -28,11 +28,11 @@ internal sealed record LoadBalancerCheck() : PreflightCheck("load-balancer")
     public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
         Enum.GetValues<LoadBalancerKind>().SelectMany(kind => Install(facts, kind));
 
-    // For the load balancer that the host would get with both commands. Only nft can tell whether the kernel has nftables.
+    // For the load balancer that the host would get with both commands.
     private static IReadOnlyList<HostFix> Offer(PreflightSubject subject)
     {
         var facts = subject.Facts;
-        var complete = facts with { Commands = ["ipvsadm", "nft"], HasNftables = facts.HasNftables || !facts.Commands.Contains("nft") };
+        var complete = facts.With(["ipvsadm", "nft"]);
         var kind = complete.Choose(subject.Request, subject.Package);
         return complete.CanServe(kind, subject.Package) ? Install(facts, kind) : [];
     }

@@ -40,6 +40,7 @@ internal sealed class ClaimHost : IStep
                 )
             ),
             PlanTakeOver,
+            .. InstallTools.Planned,
             .. HostSnapshot.PlanRestore,
             Claim.Plan(HostStepMessages.RecordHost, HostSnapshot.Make, minutes: 2),
             HostSnapshot.PlanSave(HostStepMessages.ReadRecord),
@@ -75,6 +76,9 @@ internal sealed class ClaimHost : IStep
             await context.SayAsync(HostStepMessages.HostTakenOver(user, mark));
             await context.TakeOverAsync(TakeOver);
         }
+
+        // The record needs them: it lists the host's packet rules, and travels as an archive.
+        await InstallTools.EnsureAsync(context);
 
         // A second record would contain the panel's changes as the original state.
         var isRecorded = await context.Snapshot.ExistsAsync();

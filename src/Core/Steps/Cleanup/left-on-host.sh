@@ -43,7 +43,7 @@ left() {
     if has_original "$f"; then echo "$f differs from the original"; else echo "$f"; fi
   done
   if grep -q -e '^# clusterpanel begin' -e '^# clusterpanel end' -e '^#clusterpanel# ' /etc/hosts; then echo "lines in /etc/hosts"; fi
-  if grep -q '^#clusterpanel# ' /etc/fstab 2>/dev/null; then echo "lines in /etc/fstab"; fi
+  grep -ls '^#clusterpanel# ' /etc/fstab /etc/sysctl.conf | sed 's/^/lines in /'
   swaps_to_restore | sed 's/.*/swap & is off/'
   while read -r u; do [ "$(systemctl is-enabled "$u")" != masked ] || echo "unit $u is masked"; done < "$before/masked-swap"
   # An active one also counts as enabled at boot, because the record can contain both, from different deployments.

@@ -6,7 +6,7 @@ fi
 empty_own() {
   for name in admin-login certificates command-starts containerd-needs-restart copied-images.tar docker-was-disabled fix fixes \
     found-kubelet kubelet kubelet-flags package proxy-needs-restart put-aside record recovery registries resolver restart restore run \
-    runtime-settings settings snapshots state.now verify-backup before installed kubeadm spared writing data-directory \
+    runtime-settings settings snapshots state.now sysctl-conf verify-backup before installed kubeadm spared writing data-directory \
     lease.taken-over lease lock; do
     for own in "$1/$name"*; do case ${own##*/} in "$name" | "$name.new") is_mount "$own" || delete "$own" ;; esac; done
   done
@@ -14,6 +14,8 @@ empty_own() {
 }
 # A part of the record must not pass for all of it.
 rm -f "$before/done"
+# Only now, because cleaning and its verification need them.
+. remove-tools.sh
 data=$(cat /var/lib/clusterpanel/data-directory 2> /dev/null) || :
 if [ "$data" ]; then
   # First, because the folder below has a mark too, by which another attempt finds the rest.

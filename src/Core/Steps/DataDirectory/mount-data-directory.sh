@@ -16,6 +16,10 @@ cd /var/lib/clusterpanel
 if [ . -ef "$data/clusterpanel" ]; then is_moved=yes; else is_moved='' && cp -a . "$data/clusterpanel"; fi
 sync
 sh /usr/local/lib/clusterpanel/mount-data
+# New files inherit the SELinux label of their folder, and systemd may not read kubelet's flags with that of another disk.
+if command -v restorecon > /dev/null; then
+  for folder in $folders; do restorecon "$folder" || echo "$folder keeps its SELinux label" >&2; done
+fi
 systemctl start clusterpanel-data
 # This is still the folder below the mount. If the disk is ever lost, cleaning must use the panel's copy of the record, not this old one.
 [ "$is_moved" ] || rm -rf ./before

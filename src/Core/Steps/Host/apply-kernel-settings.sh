@@ -23,6 +23,12 @@ for k in net.ipv4.conf.all.rp_filter fs.may_detach_mounts net.netfilter.nf_connt
   p=/proc/sys/$(echo "$k" | tr . /)
   if [ -e "$record" ] && [ -e "$p" ] && ! grep -qF "$k = " "$record"; then echo "$k = $(cat "$p")" >> "$record"; fi
 done
+. against-forwarding.sh
+if has_lines_against_forwarding; then
+  # Cleaning must not take this edit for a newer decision of the owner.
+  [ "$(find -H /etc/sysctl.conf -cnewer ${record%/*}/done 2> /dev/null)" ] || cksum < /etc/sysctl.conf > /var/lib/clusterpanel/sysctl-conf
+  sed -Ei --follow-symlinks "s/$against_forwarding/#clusterpanel# &/" /etc/sysctl.conf
+fi
 sysctl -q -p /etc/sysctl.d/zz-clusterpanel.conf
 # NetworkManager can remove the routes of a pod network. "+=" keeps the devices that the owner has excluded.
 if [ -d /etc/NetworkManager/conf.d ]; then

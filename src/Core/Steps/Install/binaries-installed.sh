@@ -5,6 +5,8 @@ cd @BIN@ || exit 1
 for f in *; do
   ## Sealos's installer, and the script that its unit runs before kubelet.
   case "$f" in sealos | kubelet-pre-start.sh) continue ;; esac
+  ## The package's copy would come first, and can lack its libraries.
+  [ ! -e "/usr/local/lib/clusterpanel-tools/bin/$f" ] || continue
   cmp -s "$f" "/usr/bin/$f" || { echo "/usr/bin/$f differs from the package's"; exit 0; }
 done
 [ -z "$(missing_plugins)" ] || { echo "CNI plugins of the package are missing in /opt/cni/bin"; exit 0; }

@@ -9,6 +9,8 @@ cd @BIN@
 for f in *; do
   ## Sealos's installer, and the script that its unit runs before kubelet.
   case "$f" in sealos | kubelet-pre-start.sh) continue ;; esac
+  ## The package's copy would come first, and can lack its libraries.
+  [ ! -e "/usr/local/lib/clusterpanel-tools/bin/$f" ] || continue
   install_program "$f" /usr/bin/
 done
 plugins=$(missing_plugins)

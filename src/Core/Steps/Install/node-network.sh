@@ -1,11 +1,13 @@
 #!/bin/sh
 # Prepares the node's network before kubelet starts. Part of ClusterPanel; do not edit.
 . environment.sh
+device() { ip -o -4 addr show | awk '{ split($4, p, "/"); if (p[1] == "@ADDRESS@") { print $2; exit } }'; }
 # The kernel looks for a route before kube-proxy's rules redirect a connection to a Service. Without a default route there is none.
 if ! ip route get @SERVICE@ >/dev/null 2>&1; then
-  device=$(ip -o -4 addr show | awk '{ split($4, p, "/"); if (p[1] == "@ADDRESS@") { print $2; exit } }')
-  ip route replace @SERVICES@ dev "$device" src @ADDRESS@
+  ip route replace @SERVICES@ dev "$(device)" src @ADDRESS@
 fi
+# The gateway of Calico's pods. The kernel answers their ARP requests only for an address to which it has a route.
+ip route get 169.254.1.1 >/dev/null 2>&1 || ip route replace 169.254.1.1 dev "$(device)" src @ADDRESS@
 # Before 1.38, kubeadm gives all nodes the first master's path to the nameservers for pods. Only hosts with systemd-resolved have its file.
 settings=/var/lib/kubelet/config.yaml
 resolver=$(sed -n 's/^resolvConf: *//p' "$settings" 2>/dev/null | tr -d "\"'")

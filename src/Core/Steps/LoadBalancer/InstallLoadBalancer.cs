@@ -46,7 +46,7 @@ internal sealed class InstallLoadBalancer : IStep
                 ),
                 input: HostStepMessages.CaCertificateInput
             ),
-            .. BalancerProgram.Exists ? ProgramCommands : [],
+            .. BundledPrograms.Balancer.IsInPanel ? ProgramCommands : [],
             PlanVipCheck(input.Spec),
         ];
 
@@ -99,7 +99,7 @@ internal sealed class InstallLoadBalancer : IStep
         if (
             context.HasCommand(HasProgram)
             && await context.WhyNotAsync(HasProgram) is { } architecture
-            && BalancerProgram.For(architecture) is { } program
+            && BundledPrograms.Balancer.For(architecture) is { } program
         )
         {
             await context.ChangeAsync(StartProgram, input: program);

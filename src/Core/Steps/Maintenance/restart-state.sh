@@ -17,16 +17,19 @@ if timeout 60 needs-restarting -r 2>/dev/null | grep -q 'Reboot is required'; th
 fi
 # Without such a file, a newer kernel of the same kind says the same. After the numbers of its version, its name has "-amd64",
 # "-cloud-amd64" or ".x86_64".
-kind() { sed 's/^[0-9.]*\(+[a-z0-9]*\)\{0,1\}\(-[0-9.]*\)\{0,1\}//; s/^el[0-9_]*//; s/^fc[0-9]*//'; }
+version='^([0-9.]*([+][a-z0-9+]*)?(-[0-9.]*)?)'
+kind() { sed -E "s/$version//; s/^el[0-9_]*//; s/^fc[0-9]*//"; }
+# By its name, 4.18.0-553.el8 would come after its update 4.18.0-553.22.1.el8.
+with_numbers() { echo "$(echo "$1" | sed -E "s/$version.*/\1/; s/[^0-9]+/./g; s/[.]\$//") $1"; }
 running=$(uname -r)
 own=$(echo "$running" | kind)
 newest=$(
   {
-    echo "$running"
     for k in /boot/vmlinuz-*; do
       k=${k#/boot/vmlinuz-}
-      [ "$(echo "$k" | kind)" != "$own" ] || echo "$k"
+      [ "$(echo "$k" | kind)" != "$own" ] || with_numbers "$k"
     done
-  } | sort -V | tail -n 1
+    with_numbers "$running"
+  } | sort -sV -k 1,1 | sed -n '$s/.* //p'
 )
 if [ "$newest" = "$running" ]; then echo "not needed"; else echo "needed: kernel $newest is installed, but $running runs"; fi

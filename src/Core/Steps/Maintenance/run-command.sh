@@ -15,6 +15,12 @@ if [ "$(wc -l < "$starts")" -gt 2 ]; then
   echo "the host restarted twice while the command ran. Let the panel restart hosts, not the command" >&2
   exit 1
 fi
+# After apt, Ubuntu's needrestart restarts every service with outdated libraries, and so also the one that runs this script.
+if [ -d /etc/needrestart/conf.d ]; then
+  trap 'rm -f /etc/needrestart/conf.d/clusterpanel.conf' EXIT
+  trap 'exit 1' TERM
+  echo "\$nrconf{override_rc}{qr(^$unit)} = 0;" > /etc/needrestart/conf.d/clusterpanel.conf
+fi
 command=$PWD/command.sh
 cd /
 export HOME=/root DEBIAN_FRONTEND=noninteractive

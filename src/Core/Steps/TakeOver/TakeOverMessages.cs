@@ -94,4 +94,12 @@ internal static class TakeOverMessages
     public static Message EndpointLeaves(string endpoint) => Texts.Get([endpoint]);
 
     public static Message AwaitProxyTitle => Texts.Get();
+
+    public static Message NamePointsTo(string endpoint, string master) => Texts.Get([endpoint, master]);
+
+    public static Message NamedMasterLeaves(string endpoint, string master) => Texts.Get([endpoint, master]);
+
+    public static Message PodCidrKnown(string range) => Texts.Get([range]);
+
+    public static Message PodCidrOnlyInFlag(string range) => Texts.Get([range]);
 }

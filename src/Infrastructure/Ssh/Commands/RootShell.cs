@@ -131,7 +131,8 @@ internal static class RootShell
             RootAccess.SudoWithPassword => sudoPassword + "\n",
             _ => "",
         };
-        return Encoding.UTF8.GetBytes($"{password}{Begin}\n{ShellText.WithoutProxy}\n{text}{(text.EndsWith('\n') ? "" : "\n")}{End}\n");
+        const string Environment = $"{ShellText.WithoutProxy}\n{ShellText.WithTools}";
+        return Encoding.UTF8.GetBytes($"{password}{Begin}\n{Environment}\n{text}{(text.EndsWith('\n') ? "" : "\n")}{End}\n");
     }
 
     /// <summary>Quotes text for a POSIX shell.</summary>

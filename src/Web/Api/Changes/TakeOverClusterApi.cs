@@ -6,11 +6,13 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <summary>The take-over of an adopted cluster.</summary>
 /// <param name="PlanHash">hash from the dry run. Required unless dryRun=true.</param>
 /// <param name="VirtualIp">The workers' virtual IP. Default: lvscare's, or one outside the cluster's networks.</param>
-internal sealed record TakingOver(string? PlanHash, string? VirtualIp) : IChangeBody;
+/// <param name="PodSubnet">The range that the pod network uses. Required if kubeadm init ran without a Pod CIDR.</param>
+internal sealed record TakingOver(string? PlanHash, string? VirtualIp, string? PodSubnet = null) : IChangeBody;
 
 internal sealed class TakeOverClusterApi() : ChangeApi<TakingOver>("/take-over", "Take over an adopted cluster, so that every change works")
 {
     protected override NeedsRole Needs => new(Core.Access.Role.Administrator);
 
-    protected override ClusterChange Change(Cluster cluster, TakingOver body) => new TakeOverCluster(cluster.Id, body.VirtualIp);
+    protected override ClusterChange Change(Cluster cluster, TakingOver body) =>
+        new TakeOverCluster(cluster.Id, body.VirtualIp, body.PodSubnet);
 }

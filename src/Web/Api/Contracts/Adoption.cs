@@ -15,6 +15,7 @@ internal sealed record AdoptionHostsBody(Guid? HostId, IReadOnlyList<string>? Ad
 /// <param name="Nodes">The nodes that were read, masters first. Send the IDs of their hosts to adopt the cluster.</param>
 /// <param name="Missing">Addresses of other nodes, whose hosts the panel lacks or cannot read.</param>
 /// <param name="Risks">What endangers the cluster today.</param>
+/// <param name="BeforeTakeOver">What a take-over needs first.</param>
 /// <param name="BeforeUpgrade">What must change before or during its upgrades.</param>
 /// <param name="Obstacles">Why the panel cannot adopt it. Empty if it can.</param>
 internal sealed record AdoptionAnswer(
@@ -22,6 +23,7 @@ internal sealed record AdoptionAnswer(
     IReadOnlyList<ClusterMember> Nodes,
     IReadOnlyList<string> Missing,
     IReadOnlyList<string> Risks,
+    IReadOnlyList<string> BeforeTakeOver,
     IReadOnlyList<string> BeforeUpgrade,
     IReadOnlyList<string> Obstacles
 )
@@ -32,6 +34,7 @@ internal sealed record AdoptionAnswer(
             [.. report.Nodes.Select(n => n.ToContract())],
             report.Missing,
             [.. report.Risks.Select(m => m.English)],
+            [.. report.BeforeTakeOver.Select(m => m.English)],
             [.. report.BeforeUpgrade.Select(m => m.English)],
             [.. report.Obstacles.Select(m => m.English)]
         );

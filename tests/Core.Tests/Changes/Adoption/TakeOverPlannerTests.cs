@@ -40,7 +40,7 @@ public sealed class TakeOverPlannerTests : IDisposable
         Assert.Equal(("apiserver.cluster.local:6443", "10.112.97.2"), (plan.Spec.ControlPlaneEndpoint, plan.Spec.VirtualIp));
         Assert.Equal((null, new("kubeadm", "10.0.0.11:6443", null)), (plan.Spec.Adopted, plan.Spec.TakenOver));
         Assert.NotNull(plan.Spec.Workers.Single().LoadBalancer);
-        Assert.Equal(["save-backup", "verify-backup", "record-node"], plan.Stages.Take(3).Select(s => s.Step));
+        Assert.Equal(["install-tools", "save-backup", "verify-backup", "record-node"], plan.Stages.Take(4).Select(s => s.Step));
         Assert.DoesNotContain(plan.Stages.SelectMany(s => s.Hosts).SelectMany(h => h.Commands), c => c.Key == "restart-kube-apiserver");
         Assert.False(plan.MayBeSkipped(plan.Spec.Workers.Single(), _ => true));
     }
@@ -108,6 +108,38 @@ public sealed class TakeOverPlannerTests : IDisposable
         Assert.Equal($"TakeOver.{code}", (await Assert.ThrowsAsync<ConflictException>(() => PlanAsync())).Reason.Code);
     }
 
+    [Fact]
+    public async Task Plan_KubeadmHasNoPodCidr_TakesTheOwnersAndKeepsItFromKubeadm()
+    {
+        _bench.Api.Running = _bench.Api.Running! with { PodSubnet = "" };
+
+        var spec = (await PlanAsync(pods: "192.168.0.0/16")).Spec;
+
+        Assert.Equal("192.168.0.0/16", spec.PodSubnet);
+        Assert.DoesNotContain("192.168", Core.Kubeadm.InitConfiguration.Text(spec, spec.Members[0], ""), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "a;reboot")]
+    [InlineData("100.64.0.0/10", "192.168.0.0/16")]
+    public async Task Plan_UnusablePodCidr_NamesTheField(string ofKubeadm, string entered)
+    {
+        _bench.Api.Running = _bench.Api.Running! with { PodSubnet = ofKubeadm };
+
+        Assert.Equal("podSubnet", (await Assert.ThrowsAsync<InvalidInputException>(() => PlanAsync(pods: entered))).Errors[0].Field);
+    }
+
+    [Theory]
+    [InlineData(1, "TakeOver.NamedMasterLeaves")]
+    [InlineData(2, "TakeOver.NamePointsTo")]
+    public void Warnings_EndpointIsANameOfOneMaster_SayWhereItPoints(int leaving, string code)
+    {
+        var before = Samples.Spec() with { TakenOver = new("kubeadm", "k8s.test:6443", null) { NamedMaster = "10.0.0.11" } };
+        var after = before with { Members = [.. before.Members.Where(m => m.HostId != Samples.HostId(leaving))] };
+
+        Assert.Equal(code, Assert.Single(EarlierEndpoint.Warnings(before, after)).Code);
+    }
+
     [Theory]
     [InlineData("10.96.0.9")]
     [InlineData("10.0.0.200")]
@@ -133,5 +165,6 @@ public sealed class TakeOverPlannerTests : IDisposable
 
     public void Dispose() => _nodes.Dispose();
 
-    private Task<Plan> PlanAsync(string? virtualIp = null) => _bench.PlanAsync(new TakeOverCluster(Samples.ClusterId, virtualIp));
+    private Task<Plan> PlanAsync(string? virtualIp = null, string? pods = null) =>
+        _bench.PlanAsync(new TakeOverCluster(Samples.ClusterId, virtualIp, pods));
 }

@@ -115,6 +115,31 @@ public sealed class ToolsCheckTests
         Assert.Equal((Verdict.Ok, "from the package: curl"), (rest.Verdict, rest.Measured));
     }
 
+    [Theory]
+    [InlineData("v1.18.0", "3.10.0", true, "IPVS")]
+    [InlineData("v1.18.0", "3.10.0", false, "none")]
+    [InlineData("v1.34.0", "6.1.0", false, "nftables")]
+    public void Tools_BareWorker_ComeFromThePanel(string version, string kernel, bool hasIpvs, string balancer)
+    {
+        var host = Samples.Host(1);
+        host.Facts = Samples.Facts(1) with
+        {
+            Commands = [.. Samples.Facts(1).Commands.Except(HostTools.All)],
+            Kernel = kernel,
+            HasIpvs = hasIpvs,
+            HasNftables = false,
+        };
+        var subject = new PreflightSubject(host, host.Facts.With(HostTools.All), NodeRole.Worker, Samples.Package(version), new(), []);
+
+        var result = new ToolsCheck().Judge(subject);
+
+        Assert.Equal(
+            (Verdict.Ok, "from the panel: conntrack, curl, iptables, ipvsadm, nft, tar"),
+            (result.Verdict, result.Measured.English)
+        );
+        Assert.Equal(balancer, new LoadBalancerCheck().Judge(subject).Measured.English);
+    }
+
     [Fact]
     public void Tools_EveryRequiredOne_IsChecked()
     {

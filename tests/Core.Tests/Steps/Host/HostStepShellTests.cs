@@ -164,6 +164,7 @@ public sealed class HostStepShellTests : IDisposable
             $"""
             case "$*" in
               'route get 10.96.0.1') exit {exitCode} ;;
+              'route get '*) ;;
               *addr*) printf '%s\n' '2: eth0 inet 10.0.2.15/24 scope global' '3: eth1 inet 10.0.0.11/24 scope global' ;;
               *) echo "$*" >> {_box.Folder.Path}/calls ;;
             esac

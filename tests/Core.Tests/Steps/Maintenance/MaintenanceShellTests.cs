@@ -176,6 +176,11 @@ public sealed class MaintenanceShellTests : IDisposable
     [InlineData("5.15.0-91-generic", "5.15.0-91-generic 5.15.0-101-generic", true)]
     [InlineData("5.14.0-427.13.1.el9_4.x86_64", "5.14.0-427.13.1.el9_4.x86_64 5.14.0-503.11.1.el9_5.x86_64", true)]
     [InlineData("5.14.0-427.13.1.el9_4.x86_64", "0-rescue-1b2c 5.14.0-427.13.1.el9_4.x86_64", false)]
+    [InlineData("4.18.0-553.el8_10.x86_64", "4.18.0-553.22.1.el8_10.x86_64", true)]
+    [InlineData("3.10.0-1160.119.1.el7.x86_64", "3.10.0-1160.el7.x86_64 3.10.0-1160.119.1.el7.x86_64", false)]
+    [InlineData("5.14.0-427.el9.aarch64", "5.14.0-503.el9.aarch64+64k", false)]
+    [InlineData("6.12.43+deb13-amd64", "6.12.74+deb13+1-amd64", true)]
+    [InlineData("6.12.74+deb13+1-amd64", "6.12.74+deb13-amd64 6.12.80+deb13-cloud-amd64", false)]
     [InlineData("5.10.0-custom", "", false)]
     public async Task RestartState_InstalledKernels_AsksForANewerOneOfTheSameKind(string running, string installed, bool needed)
     {

@@ -83,6 +83,18 @@ internal sealed class LabHosts : IAsyncDisposable
             TimeSpan.FromMinutes(5)
         );
 
+    /// <summary>Makes a host resemble a stock server: bare, rhel or ubuntu.</summary>
+    public Task FlavorAsync(string host, string flavor) => Shell.RunAsync(_tool, ["flavor", host, flavor], TimeSpan.FromMinutes(10));
+
+    /// <summary>A host's rules of nftables and iptables, read with this machine's programs, because a bare host has none.</summary>
+    public async Task<string> PacketRulesAsync(string host)
+    {
+        var status = await Shell.RunAsync(_tool, ["status"], TimeSpan.FromMinutes(1));
+        var pid = status.Split('\n').Select(l => l.Split(' ', '=')).Single(words => words[0] == host)[4];
+        const string Read = "nft -s list ruleset; iptables-legacy-save | sed -n '/^-A/p'";
+        return await Shell.RunAsync("nsenter", ["-t", pid, "-n", "sh", "-ec", Read], TimeSpan.FromMinutes(1));
+    }
+
     /// <summary>True if a shell script inside a host succeeds.</summary>
     public async Task<bool> TryAsync(string host, string script) =>
         (await Shell.TryAsync(_tool, ["exec", host, "sh", "-c", script], TimeSpan.FromMinutes(2))).Code == 0;

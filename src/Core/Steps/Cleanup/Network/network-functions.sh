@@ -15,7 +15,7 @@ our_addresses() {
     if echo "$device" | grep -qE "$pod_links" && ! was "address $device $address"; then echo "$device $address"; fi
   done
 }
-# Routes to pods use an interface of the pod network, lead to a node, or are Calico's. The panel adds the other two.
+# Routes to pods use an interface of the pod network, lead to a node, or are Calico's. The panel adds the others.
 our_routes() {
   {
     ip route show root @PODS@ | awk -v all=@PODS@ -v nodes=' @NODES@ ' -v bird="$(pgrep -x bird | head -n 1)" \
@@ -25,7 +25,7 @@ our_routes() {
       { is_to_node = field["via"] && index(nodes, " " field["via"] " ") && $1 != all && field["proto"] !~ /static|dhcp/ }
       is_calico || is_to_node || (field["dev"] && index(links, " " field["dev"] " "))'
     ip route show @VIP@
-    ip route show @SERVICES@ | grep -v -e ' via ' -e ' proto ' | grep ' src ' || :
+    { ip route show @SERVICES@; ip route show 169.254.1.1; } | grep -v -e ' via ' -e ' proto ' | grep ' src ' || :
   } 2>/dev/null | sed 's/ *$//' | while read -r r; do was "route -4 $r" || echo "${r% linkdown}"; done
 }
 # Routes to the virtual IP that the load balancer's route has replaced.

@@ -20,6 +20,7 @@ if grep -q '^#clusterpanel# ' /etc/fstab 2>/dev/null; then
   sed 's/^#clusterpanel# //' /etc/fstab > "$work/fstab"
   give_back /etc/fstab "$work/fstab" fstab
 fi
+! grep -qs '^#clusterpanel# ' /etc/sysctl.conf || sed -i --follow-symlinks 's/^#clusterpanel# //' /etc/sysctl.conf
 # An interrupted command can have left these files.
 rm -f "$(readlink -f /etc/hosts).clusterpanel" "$(readlink -f /etc/fstab).clusterpanel"
 systemctl daemon-reload

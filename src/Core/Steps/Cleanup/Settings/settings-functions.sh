@@ -23,6 +23,9 @@ is_set_by_cluster() {
 # Prints "FILE VALUE" for each sysctl that still has the cluster's value. It gets that of a newer file, or else the recorded one.
 sysctls_to_restore() {
   newer=$(for conf in /usr/lib/sysctl.d/*.conf /run/sysctl.d/*.conf /etc/sysctl.d/*.conf /etc/sysctl.conf; do
+    if [ -e /var/lib/clusterpanel/sysctl-conf ] && cksum 2> /dev/null < "$conf" | cmp -s - /var/lib/clusterpanel/sysctl-conf; then
+      continue
+    fi
     if ! is_kept "$conf" || ! is_as_left "$conf"; then find -H "$conf" -cnewer "$before/done" -exec awk 1 {} + 2> /dev/null || :; fi
   done | tr -d ' \t\r' | tr / .)
   listed sysctl | awk '{ file = $1; gsub(/[.]/, "/", file); print "/proc/sys/" file, $0 }' | while read -r sysctl key _ recorded; do

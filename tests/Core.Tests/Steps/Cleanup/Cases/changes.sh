@@ -65,12 +65,34 @@ Clean_UnchangedFixes_AreUndone() {
 Clean_Sysctls_GoBackUnlessTheOwnerHasSetThem() {
   keys=(/proc/sys/net/ipv4/{ip_forward,conf/all/{arp_announce,route_localnet}})
   echo 0 | tee "${keys[@]}"
+  echo net.ipv4.ip_forward=0 > /etc/sysctl.conf
+  program sysctl :
   join
   joined_long_ago
+  run kernel-settings.apply-settings
   echo 1 | tee "${keys[@]}"
   echo 'net.ipv4.ip_forward = 1' > /etc/sysctl.d/90-vpn.conf
   clean
   [ "$(cat "${keys[@]}" | xargs)" = '1 1 0' ]
+}
+
+Clean_SysctlConfAgainstForwarding_GetsItsLinesBackAndKeepsLaterOnes() {
+  printf '%s\n' 'net.ipv4.ip_forward=0' 'vm.swappiness = 0' ' -net/bridge/bridge-nf-call-iptables = 0' | tee /tmp/own > /etc/sysctl.conf
+  program sysctl :
+  join
+  run kernel-settings.apply-settings
+  [ "$(grep -v '^#' /etc/sysctl.conf)" = 'vm.swappiness = 0' ]
+  echo 'vm.max_map_count = 262144' | tee -a /tmp/own >> /etc/sysctl.conf
+  clean
+  cmp /tmp/own /etc/sysctl.conf
+}
+
+DataDirectory_WithSelinux_LabelsItsFoldersOnceTheyAreMounted() {
+  program restorecon 'mountpoint -q "$1" && echo "$1" >> /tmp/labeled'
+  mkdir -p /data
+  run claim-host.claim
+  run data-directory.mount
+  grep -x /var/lib/kubelet /tmp/labeled
 }
 
 runtime_stays() {

@@ -25,6 +25,26 @@ Clean_TakenOverHostWithItsLanInThePodCidr_KeepsItsAddressAndRoutes() {
   network | diff /tmp/before -
 }
 
+NodeNetwork_WithoutADefaultRoute_LetsCalicosPodsReachTheirHostUntilCleaning() {
+  add_link eth0 10.0.0.11/24
+  ip link set lo up
+  network > /tmp/before
+  join
+  needs ip netns add pod
+  ip link add cali0123456789a up type veth peer name eth0 netns pod
+  echo 1 | tee /proc/sys/net/ipv4/conf/cali0123456789a/{proxy_arp,forwarding}
+  echo 0 > /proc/sys/net/ipv4/neigh/cali0123456789a/proxy_delay
+  printf '%s\n' 'link set lo up' 'link set eth0 up' 'address add 100.64.0.2/32 dev eth0' 'route add 169.254.1.1 dev eth0' \
+    'route add default via 169.254.1.1' | nsenter --net=/run/netns/pod ip -batch -
+  ip route add 100.64.0.2 dev cali0123456789a
+  host_answers() { [[ $(nsenter --net=/run/netns/pod bash -c ': < /dev/tcp/10.0.0.11/1' 2>&1) = *refused* ]]; }
+  not host_answers
+  run node-network
+  host_answers
+  clean
+  network | diff /tmp/before -
+}
+
 Clean_VpnAddedAfterTheJoin_KeepsItsAddressRoutesAndForwarding() {
   add_link eth0 10.0.0.11/24
   echo 0 > /proc/sys/net/ipv4/ip_forward

@@ -1,0 +1,18 @@
+namespace ClusterPanel.Core.Hosts;
+
+/// <summary>Programs that nodes need and minimal installations lack. The panel brings Debian's builds of them.</summary>
+internal static class HostTools
+{
+    public static IReadOnlyList<string> All { get; } = ["conntrack", "curl", "iptables", "ipvsadm", "nft", "tar"];
+
+    /// <summary>Empty if the panel was built without them.</summary>
+    public static IReadOnlyList<string> OfPanel => BundledPrograms.Tools.IsInPanel ? All : [];
+
+    /// <summary>The facts of a host once it has these programs. Without nft, nobody can tell that its kernel lacks nftables.</summary>
+    public static HostFacts With(this HostFacts facts, IReadOnlyList<string> tools) =>
+        facts with
+        {
+            Commands = [.. facts.Commands.Union(tools)],
+            HasNftables = facts.HasNftables || tools.Except(facts.Commands).Contains("nft"),
+        };
+}
