@@ -27,7 +27,7 @@ need_packages() {
   $sudo env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends "${missing[@]}"
 }
 
-# debian_mirror: the Debian mirror that apt on this machine uses, not one with security updates only. Otherwise Debian's own.
+# debian_mirror: the Debian mirror that apt on this machine uses, not one with security updates only. Otherwise debootstrap's default.
 debian_mirror() {
   local mirror=${CLUSTERPANEL_LAB_MIRROR:-}
   [ -n "$mirror" ] || mirror=$(cat /etc/apt/sources.list.d/*.sources 2> /dev/null | grep -v '^#' | awk '
@@ -38,7 +38,8 @@ debian_mirror() {
     }')
   [ -n "$mirror" ] || mirror=$(cat /etc/apt/sources.list /etc/apt/sources.list.d/*.list 2> /dev/null | awk '
     /^deb / && !/security/ { for (i = 2; i <= NF; i++) if ($i ~ /^[a-z+]+:/) { print $i; exit } }')
-  case $mirror in "" | *ubuntu*) mirror=http://deb.debian.org/debian ;; esac
+  case $mirror in "" | *ubuntu*) mirror=$(sed -n 's/^DEF_MIRROR="\(.*\)"$/\1/p' /usr/sbin/debootstrap 2> /dev/null) || : ;; esac
+  [ -n "$mirror" ] || { echo "apt's sources have no Debian mirror. Install debootstrap, or set CLUSTERPANEL_LAB_MIRROR." >&2; return 1; }
   echo "$mirror"
 }
 

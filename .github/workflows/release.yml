@@ -22,7 +22,7 @@ jobs:
           global-json-file: global.json
       - run: build/release-notes "$GITHUB_REF_NAME" > "$RUNNER_TEMP/notes.md"
       - env:
-          CLUSTERPANEL_LAB_MIRROR: ${{ vars.DEBIAN_MIRROR || 'http://deb.debian.org/debian' }}
+          CLUSTERPANEL_LAB_MIRROR: ${{ vars.DEBIAN_MIRROR }}
         run: sudo -E env "PATH=$PATH" ./package --yes
       - env:
           GH_TOKEN: ${{ github.token }}

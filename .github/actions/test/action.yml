@@ -24,7 +24,7 @@ runs:
       env:
         NUGET_PACKAGES: ${{ runner.temp }}/cache/nuget
         CLUSTERPANEL_LAB_CACHE: ${{ runner.temp }}/cache/lab
-        CLUSTERPANEL_LAB_MIRROR: ${{ inputs.mirror || 'http://deb.debian.org/debian' }}
+        CLUSTERPANEL_LAB_MIRROR: ${{ inputs.mirror }}
       run: sudo -E env "PATH=$PATH" .ci/run ${{ inputs.options }}
     - if: always()
       shell: bash
