@@ -52,7 +52,8 @@ public sealed class MissingToolTests
 
         await scenario.Lab.RunAsync("h1", "echo 'deb [trusted=yes] file:/srv/repository ./' > /etc/apt/sources.list");
         await FixAsync();
-        Assert.Equal("all installed", (await JudgeAsync()).Measured.English);
+        var finding = await JudgeAsync();
+        Assert.Equal((Verdict.Ok, "all installed"), (finding.Verdict, finding.Measured.English));
         await scenario.Backend.Fixes.UndoAsync(hosts[0].Id, Check, None);
         Assert.Equal(before, await scenario.Lab.RunAsync("h1", Installed));
 

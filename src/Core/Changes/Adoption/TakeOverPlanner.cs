@@ -52,20 +52,28 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         };
     }
 
-    private static string PodSubnet(string ofKubeadm, FoundCluster found, string? entered) =>
-        (entered ?? ofKubeadm) switch
+    private static string PodSubnet(string ofKubeadm, FoundCluster found, string? entered)
+    {
+        if (ofKubeadm.Length == 0 && found.First["pods"] is { } flag)
         {
-            _ when ofKubeadm.Length == 0 && found.First["pods"] is { } flag => throw new ConflictException(
-                TakeOverMessages.PodCidrOnlyInFlag(flag)
-            ),
-            var other when ofKubeadm.Length > 0 && other != ofKubeadm => throw new InvalidInputException(
-                "podSubnet",
-                TakeOverMessages.PodCidrKnown(ofKubeadm)
-            ),
-            "" => throw new ConflictException(TakeOverMessages.PodCidrMissing),
-            var range when Ipv4Networks.TryParse(range, out _) => range,
-            _ => throw new InvalidInputException("podSubnet", PreflightMessages.SubnetInvalid(PreflightMessages.PodCidr)),
-        };
+            throw new ConflictException(TakeOverMessages.PodCidrOnlyInFlag(flag));
+        }
+
+        var range = entered ?? ofKubeadm;
+        if (ofKubeadm.Length > 0 && range != ofKubeadm)
+        {
+            throw new InvalidInputException("podSubnet", TakeOverMessages.PodCidrKnown(ofKubeadm));
+        }
+
+        if (range.Length == 0)
+        {
+            throw new ConflictException(TakeOverMessages.PodCidrMissing);
+        }
+
+        return Ipv4Networks.TryParse(range, out _)
+            ? range
+            : throw new InvalidInputException("podSubnet", PreflightMessages.SubnetInvalid(PreflightMessages.PodCidr));
+    }
 
     private static IEnumerable<Message> Warnings(ClusterSpec spec, FoundCluster found)
     {
