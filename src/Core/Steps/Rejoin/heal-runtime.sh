@@ -36,6 +36,8 @@ works() {
   return 1
 }
 use_defaults() {
+  # systemd keeps starting one that fails. Without its settings, Docker would add its own network and block forwarding.
+  systemctl is-active -q @RUNTIME@ || systemctl stop @RUNTIME@ || :
   for own in $setting_files "$drop_ins"/*.conf; do
     case $own in */clusterpanel-proxy.conf) continue ;; "$drop_ins"/*) ;; *) ! is_as_left "$own" || continue ;; esac
     [ -e "$own" ] || continue
