@@ -1,5 +1,7 @@
 # Restores files that existed before, and removes the others. What somebody has changed since is no longer the panel's.
-listed kept | while IFS= read -r f; do
+# firewalld watches its files, and writes a policy anew if its service goes first.
+policies='^/etc/firewalld/policies/'
+{ listed kept | grep $policies || :; listed kept | grep -v $policies || :; } | while IFS= read -r f; do
   rm -f "${f%/*}/.${f##*/}.clusterpanel"
   if is_original "$f"; then continue; fi
   if has_lost_original "$f"; then

@@ -87,6 +87,18 @@ Clean_SysctlConfAgainstForwarding_GetsItsLinesBackAndKeepsLaterOnes() {
   cmp /tmp/own /etc/sysctl.conf
 }
 
+Clean_FirewalldRewritesPoliciesOfADeletedService_LeavesNone() {
+  program firewall-cmd 'echo --get-policies'
+  program systemctl 'case $* in is-*firewalld) ;; is-*) exit 3 ;; esac'
+  join
+  run firewall.open-firewall
+  policy=/etc/firewalld/policies/clusterpanel-in.xml
+  ls $policy
+  program rm "case \$* in */services/clusterpanel.xml) [ ! -e $policy ] || echo >> $policy ;; esac; exec /bin/rm \"\$@\""
+  clean
+  gone $policy
+}
+
 DataDirectory_WithSelinux_LabelsItsFoldersOnceTheyAreMounted() {
   program restorecon 'mountpoint -q "$1" && echo "$1" >> /tmp/labeled'
   mkdir -p /data
