@@ -1,7 +1,6 @@
 . tools-functions.sh
 . delete-functions.sh
 . restart-runtime-function.sh
-umask 022
 delete $private.new $private.old
 trap 'delete $private.new' EXIT
 mkdir -p $private.new/bin
@@ -49,6 +48,5 @@ systemctl daemon-reload
 if [ -e $private/bin/iptables ] && [ ! -e /etc/kubernetes/kubelet.conf ] && systemctl is-active -q containerd; then
   restart_runtime containerd
 fi
-sync
 echo "${checksum%% *}" > $private/checksum
 echo "from the panel: ${missing:-none}"
