@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ClusterPanel.Core.Clusters;
 
 /// <summary>
@@ -6,4 +8,9 @@ namespace ClusterPanel.Core.Clusters;
 /// </summary>
 /// <param name="Maker">Name of that tool.</param>
 /// <param name="Endpoint">Host and port of the API server in the administrator's kubeconfig.</param>
-public sealed record AdoptedCluster(string Maker, string Endpoint);
+public sealed record AdoptedCluster(string Maker, string Endpoint)
+{
+    /// <summary>The address of the one master to which the endpoint's name pointed at the adoption, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? NamedMaster { get; init; }
+}

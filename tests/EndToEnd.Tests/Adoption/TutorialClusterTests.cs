@@ -42,27 +42,37 @@ public sealed class TutorialClusterTests
         var plan = await cluster.SucceedsAsync("join", "--master", hosts[2].Address, "--pkg-url", package, "--dry-run");
         Assert.Contains($"pointed only to the master {hosts[0].Address}", plan, StringComparison.Ordinal);
 
-        // The lab's pod network hands out no addresses itself.
-        var range = scenario.UntilHostAsync(
+        await JoinAsync("h3", "100.64.9.0/24", "join", "--node", hosts[2].Address, "--yes");
+        await lab.RunAsync(
             "h1",
-            $"{Life.Kubectl} patch node h3 -p 'spec: {{podCIDR: 100.64.9.0/24}}'",
-            ForeignCluster.Limit
+            $"""
+            k="{Life.Kubectl} -n kube-system" others=-lkubernetes.io/hostname!=h3
+            $k cordon $others; $k delete pods -l {ClusterUse.Dns}; $k rollout status deployment/coredns; $k uncordon $others
+            """
         );
-        await cluster.SucceedsAsync("join", "--node", hosts[2].Address, "--yes");
-        await range;
-        await lab.RunAsync("h3", "crictl images | grep mirror.lab.test/google_containers/coredns");
+        Assert.Equal(["h3", "h3"], await ClusterUse.NodesWithAsync(lab, "h1", ClusterUse.Dns));
         await scenario.DoAsync(
-            new UpgradeCluster(cluster.User.Id, [(await UpgradeLab.RegisterAsync(scenario, next)).Id]),
+            new UpgradeCluster(cluster.User.Id, [(await UpgradeLab.RegisterAsync(scenario, next)).Id])
+            {
+                Accepted = ["image-repository:mirror.lab.test/google_containers"],
+            },
             ForeignCluster.Limit
         );
         await OwnersEdits.AreNoneAsync(scenario, cluster.User.Id);
         Assert.DoesNotContain("allocate-node-cidrs", await lab.RunAsync("h1", "pgrep -ax kube-controller"), StringComparison.Ordinal);
 
-        await ShapeAsync("h1", "without-pod-cidr", "undo");
-        await cluster.SucceedsAsync("rebuild", "h2", "--yes");
+        await JoinAsync("h2", "100.64.8.0/24", "rebuild", "h2", "--yes");
         Assert.Equal("200", await lab.RunAsync("h1", $"{Life.Kubectl} get node h2 -o 'jsonpath={{..capacity.pods}}'"));
         await cluster.SucceedsAsync("clean", "--node", hosts[1].Address, "--yes");
         await cluster.HasSurvivedAsync();
+
+        // The lab's pod network hands out no addresses itself. A Node accepts a range only while it has none.
+        async Task JoinAsync(string node, string range, params string[] command)
+        {
+            var patch = $"{Life.Kubectl} patch node {node} -p 'spec: {{podCIDR: {range}}}'";
+            await lab.RunAsync("h1", $"systemd-run -q sh -c \"until {patch}; do sleep 3; done\"");
+            await cluster.SucceedsAsync(command);
+        }
 
         Task ShapeAsync(string host, string shape, string action) =>
             Shell.RunAsync(

@@ -99,9 +99,12 @@ internal static class AdoptionFindings
             yield return AdoptionMessages.PackagesNotHeld(free);
         }
 
-        foreach (var tool in cluster.All("lacks").Intersect(HostTools.OfPanel))
+        foreach (var tool in cluster.All("lacks").Intersect(AdoptionObstacles.MayBeMissing))
         {
-            yield return ToolMessages.OnlyWithTakeOver(cluster.Where(n => n.Values["lacks"].Contains(tool)), tool);
+            var nodes = cluster.Where(n => n.Values["lacks"].Contains(tool));
+            yield return HostTools.OfPanel.Contains(tool)
+                ? ToolMessages.OnlyWithTakeOver(nodes, tool)
+                : AdoptionMessages.Lacks(nodes, tool);
         }
 
         if (cluster.Where(n => n["timer"] is not null) is [_, ..] timed)
@@ -112,9 +115,13 @@ internal static class AdoptionFindings
 
     private static IEnumerable<Message> BeforeTakeOver(FoundCluster cluster)
     {
-        if (cluster.First["pods"] is null)
+        if (cluster.First["pods"] is not { } range)
         {
             yield return TakeOverMessages.PodCidrMissing;
+        }
+        else if (cluster.All("kubeadm-pods") is ["none"])
+        {
+            yield return TakeOverMessages.PodCidrOnlyInFlag(range);
         }
 
         (IReadOnlyList<string> Nodes, Func<IEnumerable<string>, Message> Text)[] needs =

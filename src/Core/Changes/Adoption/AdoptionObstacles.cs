@@ -9,6 +9,9 @@ internal static class AdoptionObstacles
 {
     private const int OldestMinor = 16;
 
+    /// <summary>Programs whose absence is only a risk: a take-over brings them, and health needs no tar.</summary>
+    public static IReadOnlyList<string> MayBeMissing => [.. HostTools.OfPanel, "tar"];
+
     public static IEnumerable<Message> Of(FoundCluster cluster) =>
         cluster.Where(n => n.Values["maker"].Contains("ClusterPanel")) is [_, ..] managed
             ? OfLayout(cluster).Prepend(AdoptionMessages.ManagedByPanel(managed))
@@ -24,7 +27,7 @@ internal static class AdoptionObstacles
         yield return (cluster.Where(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
         yield return (cluster.Where(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
         yield return (cluster.Where(n => n["panel-data"] is not null), AdoptionMessages.PanelDataInTheWay);
-        foreach (var lacking in cluster.All("lacks").Except(HostTools.OfPanel))
+        foreach (var lacking in cluster.All("lacks").Except(MayBeMissing))
         {
             yield return (cluster.Where(n => n.Values["lacks"].Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
         }

@@ -80,7 +80,7 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
         new()
         {
             Name = name,
-            Adopted = new(Maker, FormattableString.Invariant($"{Endpoint!.Host}:{Endpoint.Port}")),
+            Adopted = new(Maker, FormattableString.Invariant($"{Endpoint!.Host}:{Endpoint.Port}")) { NamedMaster = NamedMaster },
             PackageId = Guid.Empty,
             CniManifest = "",
             Version = Version!,

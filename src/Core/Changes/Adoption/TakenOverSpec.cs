@@ -26,7 +26,8 @@ internal static class TakenOverSpec
         // The nodes' hosts files can serve a name that they already use, but neither another port nor an address.
         var keepsName = !Ipv4Networks.IsIPv4(host) && host.Contains('.') && endpoint == $"{host}:{adopted.ApiServerPort}";
         var isMaster = adopted.ControlPlane.Any(m => m.Address == host || m.NodeName == host);
-        var named = hasLvscare || found.Endpoint?.Host != host ? null : found.NamedMaster;
+        // A take-over that has stopped has already changed the name, or where it leads.
+        var named = hasLvscare ? null : adopted.Adopted.NamedMaster ?? (found.Endpoint?.Host == host ? found.NamedMaster : null);
         var spec = adopted with
         {
             Adopted = null,

@@ -77,6 +77,10 @@ ask() {
 }
 if nodes=$(ask get nodes -o 'jsonpath={.items[*].status.addresses[?(@.type=="InternalIP")].address}'); then
   say api responds
+  case $(ask -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' | tr -d "\"' ") in
+    *podSubnet:[0-9a-f]*) ;;
+    *networking:*) say kubeadm-pods none ;;
+  esac
   for node in $nodes; do say peer "$node"; done
   for node in $(ask -n kube-system get pods -l component=kube-apiserver -o 'jsonpath={.items[*].status.hostIP}'); do
     say master-peer "$node"

@@ -103,6 +103,36 @@ public sealed class AdoptionServiceTests : IDisposable
         Assert.Empty(_clusters.Clusters);
     }
 
+    [Theory]
+    [InlineData("", "", "TakeOver.PodCidrMissing")]
+    [InlineData("10.244.0.0/16", "", "TakeOver.PodCidrOnlyInFlag")]
+    [InlineData("10.244.0.0/16", "10.244.0.0/16", null)]
+    public async Task Read_PodCidr_StandsBeforeATakeOverUnlessKubeadmKnowsIt(string flag, string ofKubeadm, string? code)
+    {
+        _nodes["h1"].Folder.Write("etc/kubernetes/manifests/kube-controller-manager.yaml", $"    - --cluster-cidr={flag}\n");
+        _nodes["h1"].Folder.Program("kubectl", $"case $* in *configmap*) echo 'networking: {{podSubnet: \"{ofKubeadm}\"}}' ;; esac");
+
+        var needs = (await ReadAsync()).BeforeTakeOver;
+
+        Assert.Equal(code, needs.SingleOrDefault(n => n.English.Contains("Pod CIDR", StringComparison.Ordinal))?.Code);
+    }
+
+    [Fact]
+    public async Task Read_MasterWithoutTar_IsOnlyARisk()
+    {
+        var respond = _sessions.Respond;
+        _sessions.Respond = async (host, command, stop) =>
+        {
+            var output = (await respond(host, command, stop)).Output;
+            return FakeSessions.Ok(output.Replace("\nport ", "\nlacks tar\nport ", StringComparison.Ordinal));
+        };
+
+        var report = await ReadAsync();
+
+        Assert.Empty(report.Obstacles);
+        Assert.Contains(report.Risks, r => r.English.StartsWith("tar is missing", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Read_OnlyAWorkerIsNamed_AsksForAMaster()
     {

@@ -73,6 +73,14 @@ public sealed class TakeOverPlannerTests : IDisposable
     }
 
     [Fact]
+    public async Task Plan_NodesNoLongerUseTheEarlierName_RemembersItsMaster()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Adopted = new("kubeadm", "k8s.test:6443") { NamedMaster = "10.0.0.11" } };
+
+        Assert.Equal(new("kubeadm", "k8s.test:6443", null) { NamedMaster = "10.0.0.11" }, (await PlanAsync()).Spec.TakenOver);
+    }
+
+    [Fact]
     public async Task Plan_OwnerHasJoinedANodeSince_TakesItOverToo()
     {
         _bench.Cluster.Spec = _bench.Cluster.Spec with { Members = [.. _bench.Cluster.Spec.ControlPlane] };
