@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -70,6 +71,37 @@ public sealed class LivedInTests
     [Fact]
     public async Task DamagedDocker_Rebuild_SetsAsideOnlyWhatDoesNotWork() =>
         await HealAsync(await RealPackage.WithDockerAsync("1.17"), "docker", "daemon.json", "volumes/metadata.db");
+
+    // kubelet 1.23 is the first that speaks the only API of containerd 2.
+    [Fact]
+    public async Task UndoneUpgrade_ContainerdIsTooNewForTheOldKubelet_ReplacesItAndSaysSo()
+    {
+        var (package, next) = (await RealPackage.OfAsync("1.22"), await RealPackage.OfAsync("1.23"));
+        await using var scenario = await Scenario.BeginAsync(1);
+        using var api = await scenario.ApiAsync();
+        var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
+        var user = new Doctor(scenario, api, await UpgradeLab.CreateAsync(scenario, hosts, 1, package));
+        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
+        await scenario.DoAsync(new UpgradeCluster(user.Id, [(await UpgradeLab.RegisterAsync(scenario, next)).Id]), Limit);
+        await Shell.RunAsync(
+            "sh",
+            [
+                "-c",
+                "tar -xzOf \"$0\" kube/containerd | \"$1\" exec h1 tar -C / -xz usr/local/bin/containerd",
+                await RealPackage.OfAsync("1.34", "--containerd-2"),
+                Path.Combine(Repository.Root, "lab", "hosts"),
+            ],
+            Limit
+        );
+        await lab.RunAsync("h1", "systemctl restart containerd; containerd --version | grep ' 2[.]'; ctr namespaces create of-owner");
+
+        var backup = (await scenario.Backend.Backups.ListAsync(user.Id, None)).MaxBy(b => b.TakenAt)!;
+        var output = await user.SucceedsAsync("backups", "restore", $"{backup.Id}", "--yes");
+
+        var place = Regex.Match(output, @"Set aside on h1:.*? (\S+/var/lib/containerd) \(").Groups[1];
+        await lab.RunAsync("h1", $"containerd --version | grep ' 1[.]7'; grep of-owner '{place}/io.containerd.metadata.v1.bolt/meta.db'");
+        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1"]);
+    }
 
     private static async Task HealAsync(string package, string runtime, string settings, string database)
     {

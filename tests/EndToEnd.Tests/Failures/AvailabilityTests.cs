@@ -1,3 +1,6 @@
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -45,6 +48,41 @@ public sealed class AvailabilityTests
 
         await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         Assert.Empty(missed);
+    }
+
+    [Fact]
+    public async Task OneServer_GrownDrainedAndDamaged_SpreadsDnsAndIsOfferedARebuild()
+    {
+        var package = await RealPackage.OfAsync("1.34");
+        await using var scenario = await Scenario.BeginAsync(3);
+        using var api = await scenario.ApiAsync();
+        var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
+        var user = new Doctor(scenario, api, Guid.Empty);
+
+        await user.SucceedsAsync("init", "--master", hosts[0].Address, "--pkg-url", package, "--workloads-on-masters", "--yes");
+        await user.SucceedsAsync("join", "--master", hosts[1].Address, "--master", hosts[2].Address, "--yes");
+        await WorkloadsOnMasters.AssertMastersAsync(scenario, takePods: true);
+        await ClusterUse.DnsIsSpreadAsync(lab);
+
+        var id = (await api.GetFromJsonAsync<JsonNode>("api/v1/clusters", CancellationToken.None))!["items"]![0]!["id"]!.GetValue<Guid>();
+        var withDns = await ClusterUse.NodesWithAsync(lab, "h1", ClusterUse.Dns);
+        await scenario.DoAsync(
+            new MaintainNodes(id, [hosts.Single(h => h.Name == withDns[0]).Id], new(new(), new("true"), null)),
+            3 * Limit
+        );
+        await ClusterUse.DnsIsSpreadAsync(lab);
+
+        user = new(scenario, api, id);
+        await user.IsHealthyAsync();
+        await lab.RunAsync("h2", BadDay.All.Single(d => d.Report == "kubernetes/kubernetes#88574").Plant);
+        await user.NoteAsync("etcd is damaged");
+        await Poll.UntilAsync(
+            async () => (await user.RunAsync("doctor")).Output.Contains("clusterpanel rebuild h2", StringComparison.Ordinal),
+            "doctor offers a rebuild",
+            TimeSpan.FromSeconds(75)
+        );
+        await user.HealsAsync();
+        await user.IsHealthyAsync();
     }
 
     [Fact]

@@ -49,27 +49,20 @@ internal static class WorkloadsOnMasters
         await ApplyAsync(user, "true");
         await AssertMastersAsync(scenario, takePods: true);
 
-        await SucceedsAsync(user, "rebuild", "h3", "--yes");
+        await user.SucceedsAsync("rebuild", "h3", "--yes");
         await AssertMastersAsync(scenario, takePods: true);
     }
 
     private static async Task<string> ApplyAsync(Doctor user, string value)
     {
         var file = Path.Combine(Repository.Output, $"workloads-on-masters-{value}.yaml");
-        var text = Regex.Replace(await SucceedsAsync(user, "export"), @"(?<=workloadsOnMasters: )\w+", value);
+        var text = Regex.Replace(await user.SucceedsAsync("export"), @"(?<=workloadsOnMasters: )\w+", value);
         await File.WriteAllTextAsync(file, text, CancellationToken.None);
-        return await SucceedsAsync(user, "apply", "-f", file, "--yes");
-    }
-
-    private static async Task<string> SucceedsAsync(Doctor user, params string[] arguments)
-    {
-        var (code, output) = await user.RunAsync(arguments);
-        Assert.True(code == 0, output);
-        return output;
+        return await user.SucceedsAsync("apply", "-f", file, "--yes");
     }
 
     // Taints such as not-ready come and go, so only kubeadm's count.
-    private static async Task AssertMastersAsync(Scenario scenario, bool takePods)
+    public static async Task AssertMastersAsync(Scenario scenario, bool takePods)
     {
         foreach (var node in (string[])["h1", "h2", "h3"])
         {

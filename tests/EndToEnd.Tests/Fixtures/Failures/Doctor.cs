@@ -44,6 +44,13 @@ internal sealed class Doctor(Scenario scenario, HttpClient api, Guid id)
         Assert.True(code == 0, output);
     }
 
+    public async Task<string> SucceedsAsync(params string[] arguments)
+    {
+        var (code, output) = await RunAsync(arguments);
+        Assert.True(code == 0, output);
+        return output;
+    }
+
     public async Task<(int Code, string Output)> RunAsync(params string[] arguments)
     {
         string[] login =
