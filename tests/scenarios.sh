@@ -9,6 +9,7 @@ daily=(RealCluster CreateCluster)
 last_start=34
 
 part_container() { one container tests/container/run; }
+part_dockerfile() { one Dockerfile tests/container/dockerfile; }
 part_contract() { CONTRACT_DIR=$lab/contract one contract lab/contract/run "$CLUSTERPANEL_SIMULATOR_PACKAGE"; }
 part_real-contract() { # The same tests with a real package ensure that the simulator behaves like Kubernetes.
   has_real || { skipped "contract with a real package: install micromamba"; return; }
@@ -64,7 +65,7 @@ scripted() {
   ! wanted container || echo container
   ! wanted contract || echo contract
   [ "$full" = no ] || ! wanted package || echo upgrade
-  [ "$full" = no ] || ! wanted container || echo compose
+  [ "$full" = no ] || ! wanted container || printf '%s\n' compose dockerfile
 }
 of_shard() { sed -n "${shard%/*}~${shard#*/}p"; }
 in_turn() { # Sorts its input: first the parts whose files have changed on the last day with commits, and each commit in another order.
