@@ -23,5 +23,5 @@ install_packages() { # HOST [--from RELEASE] PACKAGE…: with all that they need
   # shellcheck disable=SC2016  # the host's variables
   (cd "$work/cache/archives" && tar -cf - -- *.deb) |
     "$SELF" exec "$host" sh -ec 'd=$(mktemp -d); tar -C "$d" -xf -; export DEBIAN_FRONTEND=noninteractive
-      dpkg --unpack --force-depends "$d"/*.deb; dpkg --configure -a; rm -r "$d"'
+      dpkg --unpack --auto-deconfigure --force-depends "$d"/*.deb; dpkg --configure -a; rm -r "$d"'
 }

@@ -13,6 +13,7 @@ public sealed class ClassicExampleTests
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.WithDockerAsync("1.17");
         await using var scenario = await Scenario.BeginAsync(7);
+        await scenario.Lab.FlavorAsync("h5", "bare");
         await using var browser = await scenario.BrowseAsync();
         var before = await SnapshotsAsync();
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
@@ -39,6 +40,7 @@ public sealed class ClassicExampleTests
         await browser.ConfirmAsync("classic", "Reset cluster");
         await browser.FinishedAsync();
         Assert.Empty(before.Zip(await SnapshotsAsync()).SelectMany(host => HostSnapshot.Compare(host.First, host.Second)));
+        Assert.Equal("", await scenario.Lab.PacketRulesAsync("h5"));
         browser.AssertClean();
 
         Task<IReadOnlyList<string>[]> SnapshotsAsync() =>

@@ -13,6 +13,7 @@ public sealed partial class RealClusterTests
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
         var package = await RealPackage.AnyAsync("1.33");
         await using var scenario = await Scenario.BeginAsync(2, ownKeys: true);
+        await scenario.Lab.FlavorAsync("h2", "bare");
         await using var browser = await scenario.BrowseAsync();
 
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);

@@ -162,6 +162,30 @@ public sealed class GuestTests
     }
 
     [Fact]
+    public async Task Create_BareWorker_ServesByIpvsWithThePanelsPrograms()
+    {
+        const string Tools = "/usr/local/lib/clusterpanel-tools";
+        Assert.SkipWhen(LabGuest.Missing is not null, LabGuest.Missing ?? "");
+        await using var scenario = await Scenario.BeginAsync(1);
+        await using var guest = await LabGuest.UpAsync("g1", "--mem", "1G");
+        await guest.MakeBareAsync();
+        await guest.RunAsync("chpasswd", scenario.Passwords);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync(), new NewHost(guest.Name, guest.Address));
+        var vip = "10.103.97.2:6443";
+
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, Scenario.Simulator!);
+        await guest.RebootAsync();
+
+        await UntilAsync(guest, $"{Tools}/bin/curl -sf --max-time 5 --cacert /etc/clusterpanel/ca.crt https://{vip}/readyz");
+        Assert.Equal(
+            $"-A -t {vip} -s rr\n-a -t {vip} -r {hosts[0].Address}:6443 -m -w 1\n",
+            await guest.RunAsync($"{Tools}/bin/ipvsadm -Sn")
+        );
+        await scenario.DoAsync(new ResetCluster(id, []), TimeSpan.FromMinutes(10));
+        Assert.Equal("", await guest.RunAsync($"grep -s TCP /proc/net/ip_vs; ls -d {Tools}* || :"));
+    }
+
+    [Fact]
     public async Task KubeProxyInIpvsMode_RealKubernetes_DoesNotChangeTheVip()
     {
         Assert.SkipWhen(LabGuest.Missing is not null, LabGuest.Missing ?? "");

@@ -43,6 +43,8 @@ public sealed class StockServersTests
 
         var user = new Doctor(scenario, api, await UpgradeLab.CreateAsync(scenario, hosts, 3, package));
         await RestartAllAsync();
+        await Task.WhenAll(names[..3].Select(h => scenario.UntilHostAsync(h, $"{Life.Kubectl} get --raw /readyz", Limit)));
+        await ClusterUse.PodsRunAsync(scenario, "h1", names);
         await user.IsHealthyAsync();
         await scenario.DoAsync(new MaintainNodes(user.Id, [.. hosts.Take(3).Select(h => h.Id)], new(new(), new(Update), null)), Limit);
         await scenario.Backend.Backups.CreateRecoveryKeyAsync(CancellationToken.None);

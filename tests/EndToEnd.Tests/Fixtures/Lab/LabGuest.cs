@@ -42,6 +42,9 @@ internal sealed class LabGuest : IAsyncDisposable
     public async Task<bool> TryAsync(string script) =>
         (await Shell.TryAsync(Tool, ["ssh", Name, script], TimeSpan.FromMinutes(5))).Code == 0;
 
+    /// <summary>Removes the programs and the route that minimal installations lack.</summary>
+    public Task MakeBareAsync() => Shell.RunAsync(Tool, ["bare", Name], TimeSpan.FromMinutes(5));
+
     public Task RebootAsync() => Shell.RunAsync(Tool, ["reboot", Name], TimeSpan.FromMinutes(5));
 
     /// <summary>Restarts a worker of the cluster, and waits until the virtual IP serves it and its kubelet has renewed the Lease.</summary>

@@ -107,6 +107,28 @@ public sealed class SshLoginTests(SshLab lab)
     }
 
     [Fact]
+    public async Task Open_ServerRefusesEd25519AsInFipsMode_AdvisesAKeyThatWorks()
+    {
+        lab.Require();
+        using var server = await lab.StartServerAsync(
+            "PubkeyAcceptedAlgorithms ecdsa-sha2-nistp256",
+            $"AuthorizedKeysFile {lab.Keys}/host_ed25519.pub {lab.Keys}/host_ecdsa.pub"
+        );
+        using var sessions = lab.Sessions();
+
+        var e = await Assert.ThrowsAsync<HostAuthenticationException>(() => LogInAsync("ed25519"));
+        await LogInAsync("ecdsa");
+
+        Assert.Contains("ssh-keygen -t ecdsa", e.Message, StringComparison.Ordinal);
+
+        Task LogInAsync(string type)
+        {
+            var secrets = new CredentialSecrets { PrivateKey = File.ReadAllText($"{lab.Keys}/host_{type}") };
+            return sessions.OpenAsync(server.Host(lab.Credentials.Add("root", CredentialKind.PrivateKey, secrets), lab.HostKey()), Token);
+        }
+    }
+
+    [Fact]
     public async Task Open_PasswordsForbidden_SaysSo()
     {
         lab.RequireUser("ALL");
