@@ -9,14 +9,15 @@ panel_libraries=(libc6 libgcc-s1 libssl3 libstdc++6 libgssapi-krb5-2 libkrb5-3 l
 # download_debian SUITE ARCH WORK COMMAND…: runs a command of apt-get that downloads packages, with their security updates, to
 # WORK/packages. WORK is a new directory.
 download_debian() {
-  local suite=$1 architecture=$2 work=$3 mirror source
+  local suite=$1 architecture=$2 work=$3 mirror source kind=deb
   shift 3
+  [ "$1" != source ] || kind=deb-src
   mkdir -p "$work"/{lists,packages}/partial "$work/cache"
   touch "$work/status"
   mirror=$(debian_mirror)
   # Mirrors have the security updates beside the releases.
   for source in "${mirror%/} $suite" "${mirror%/}-security $suite-security"; do
-    echo "deb [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $source main"
+    echo "$kind [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $source main"
   done > "$work/sources.list"
   debian() {
     apt-get -qq -o APT::Architecture="$architecture" -o APT::Architectures="$architecture" -o APT::Sandbox::User=root \
@@ -34,4 +35,10 @@ extract_debian() {
   download_debian "$1" "$2" "$3" download "${@:5}"
   mkdir -p "$4"
   for package in "$3"/packages/*.deb; do dpkg-deb --extract "$package" "$4"; done
+}
+
+# download_debian_source SUITE WORK NAME: extracts the source of a package, with Debian's patches, to WORK/tree. Needs dpkg-dev.
+download_debian_source() {
+  download_debian "$1" "$(dpkg --print-architecture)" "$2" source --download-only "$3"
+  dpkg-source -q --no-check --extract "$2"/packages/*.dsc "$2/tree"
 }
