@@ -23,6 +23,8 @@ internal static class Samples
     /// <summary>A version whose packages contain Docker.</summary>
     public const string DockerVersion = "v1.18.3";
 
+    public const string FloatingIp = "10.0.0.100";
+
     public static readonly Guid PanelId = new("aaaaaaaa-0000-4000-8000-000000000001");
     public static readonly Guid ClusterId = new("bbbbbbbb-0000-4000-8000-000000000002");
     public static readonly Guid DeploymentId = new("cccccccc-0000-4000-8000-000000000003");
@@ -172,12 +174,15 @@ internal static class Samples
         var odd = input.Spec with
         {
             DataDirectory = "/data",
+            FloatingIp = FloatingIp,
             ImageProxy = new("http://proxy.example:3128") { NoProxy = [".example.org"] },
         };
         var optional = plan.For(new(ClusterId, odd, input.Package));
         optional.Run(new MountDataDirectory()).On(odd.Members[0]);
         optional.Run(new CheckRoomForEtcd()).On(odd.Members[0]);
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
+        IStep[] ofFloatingIp = [new CheckFloatingIp(), new InstallFloatingIp(), new MoveFloatingIp(), new RemoveFloatingIp()];
+        Array.ForEach(ofFloatingIp, s => optional.Run(s).On(odd.Members[0]));
         return plan.Stages();
     }
 

@@ -28,6 +28,10 @@ public record ClusterSettings
     /// <summary>Additional API server names (SANs).</summary>
     public IReadOnlyList<string> ExtraSans { get; init; } = [];
 
+    /// <summary>An address in the masters' subnet that a ready master holds for clients outside the cluster, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? FloatingIp { get; init; }
+
     /// <summary>
     /// Interface for pod traffic between nodes: a name or a regular expression. Null selects the one with the node's address.
     /// </summary>
@@ -95,6 +99,9 @@ public record ClusterSettings
     /// <summary>A directory on another disk of each node, for images and the data of kubelet, etcd and the panel. Null for none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? DataDirectory { get; init; }
+
+    /// <summary>The names and addresses that users have chosen for clients outside the cluster.</summary>
+    public IReadOnlyList<string> OutsideNames() => FloatingIp is null ? ExtraSans : [.. ExtraSans, FloatingIp];
 
     /// <summary>Splits a text field into names, which line breaks, blanks or commas separate.</summary>
     public static IReadOnlyList<string> SplitSans(string? text) =>

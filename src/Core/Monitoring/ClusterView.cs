@@ -63,6 +63,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     public bool HasFreshHosts(ClusterSpec spec, DateTimeOffset now) =>
         Health?.ReadAt >= now - TimeSpan.FromSeconds(Math.Max(10, spec.Members.Count));
 
+    /// <summary>The masters that held the floating IP at their last probe.</summary>
+    public IReadOnlyList<ClusterMember> FloatingIpHolders => [.. Probes.Where(p => p.HoldsFloatingIp).Select(p => p.Master)];
+
     /// <summary>The last probe of a master, or null.</summary>
     public MasterProbe? ProbeOf(ClusterMember master) => Probes.FirstOrDefault(p => p.Master.HostId == master.HostId);
 

@@ -3,6 +3,7 @@ using ClusterPanel.Core.Compatibility;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
+using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
@@ -21,7 +22,8 @@ internal static class HostsHealthScript
             ("UNITS", string.Join(' ', Units(spec, member))),
             (
                 "OF_ITS_ROLE",
-                member.Role == NodeRole.ControlPlane ? ApiServer
+                spec.SharesFloatingIp(member) ? ApiServer + "\n" + ShellScript.Text("floating-ip-health")
+                : member.Role == NodeRole.ControlPlane ? ApiServer
                 : spec.HasLoadBalancer(member) ? LoadBalancer
                 : ""
             ),
@@ -67,6 +69,7 @@ internal static class HostsHealthScript
             Exits = NodeCauses.Exits(spec, member, lines),
             OtherAddresses = NodeCauses.OtherAddresses(lines),
             LacksDns = lines["dns"].Any(),
+            FloatingIpPeers = lines["peers"].FirstOrDefault()?.Split(' ').Where(Ipv4Networks.IsIPv4).ToHashSet(),
             Surroundings = PodProbes.Parse(spec, member, lines),
         };
     }
@@ -168,5 +171,6 @@ internal static class HostsHealthScript
             "kubelet.service",
             .. spec.Adopted is null ? [HostsFile.PathUnit] : Array.Empty<string>(),
             .. spec.HasLoadBalancer(member) ? [ApiLoadBalancer.Unit] : Array.Empty<string>(),
+            .. spec.SharesFloatingIp(member) ? [Keepalived.Unit] : Array.Empty<string>(),
         ];
 }

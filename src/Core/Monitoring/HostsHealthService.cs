@@ -174,6 +174,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             Exits = [.. reading.Exits.Select(e => e with { Words = redactor.Clean(e.Words) })],
             OtherAddresses = reading.OtherAddresses,
             LacksDns = reading.LacksDns,
+            FloatingIpPeers = reading.FloatingIpPeers,
             Surroundings = PodProbes.Clean(reading.Surroundings, redactor),
         };
 

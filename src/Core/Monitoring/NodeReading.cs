@@ -17,6 +17,9 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>The addresses of a host that has lost the one of its node. Otherwise empty.</summary>
     public IReadOnlyList<string> OtherAddresses { get; init; } = [];
 
+    /// <summary>The addresses with which a master shares the floating IP, or null.</summary>
+    public IReadOnlySet<string>? FloatingIpPeers { get; init; }
+
     /// <summary>True if no name resolves through the Service of the cluster's DNS.</summary>
     public bool LacksDns { get; init; }
 
@@ -26,12 +29,13 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>When the reading began that asked for it.</summary>
     public DateTimeOffset BeganAt { get; init; }
 
-    /// <summary>The drift including the load balancer's list, which depends on the masters that exist.</summary>
-    public NodeDrift DriftWithList(ClusterSpec spec, IReadOnlyList<ClusterMember> masters) =>
-        HasList && !Balancer!.IsRight(spec, masters)
-            ? Drift with
-            {
-                What = [.. Drift.What, MonitoringMessages.BalancerMastersDiffer(Balancer, masters)],
-            }
-            : Drift;
+    /// <summary>The drift including the node's list of masters, which depends on those that exist.</summary>
+    public NodeDrift DriftWithList(ClusterSpec spec, IReadOnlyList<ClusterMember> masters)
+    {
+        var difference =
+            HasList && !Balancer!.IsRight(spec, masters) ? MonitoringMessages.BalancerMastersDiffer(Balancer, masters)
+            : FloatingIpPeers?.IsSupersetOf(Keepalived.PeersOf(Drift.Node, masters)) == false ? FloatingIpMessages.PeersDiffer
+            : null;
+        return difference is null ? Drift : Drift with { What = [.. Drift.What, difference] };
+    }
 }

@@ -113,7 +113,7 @@ public static class MasterCertificates
     public static IEnumerable<string> Sans(ClusterSpec spec) =>
         new[] { spec.ApiServerName, "127.0.0.1", spec.VirtualIp }
             .Concat(spec.ControlPlane.Select(m => m.Address))
-            .Concat(spec.ExtraSans)
+            .Concat(spec.OutsideNames())
             // An adopted cluster may have no virtual IP.
             .Where(name => name.Length > 0)
             .Distinct(StringComparer.Ordinal);

@@ -37,7 +37,7 @@ internal static class RequiredNames
             ? spec
                 .ExtraSans.Prepend(adopted.Endpoint.Split(':')[0])
                 .Where(n => n is not ("localhost" or "127.0.0.1") && !spec.ControlPlane.Any(m => n == m.Address || n == m.NodeName))
-            : [spec.ApiServerName, spec.VirtualIp, .. spec.ExtraSans];
+            : [spec.ApiServerName, spec.VirtualIp, .. spec.OutsideNames()];
 
     private static IEnumerable<string> OfService(ClusterSpec spec)
     {

@@ -49,6 +49,7 @@ public static class AddNodesPlan
             plan.Run(new VerifyNode()).On(masters).Named("verify-masters");
             plan.Then().KeepEtcdRunning().On(masters);
             plan.Then().UpdateLoadBalancers(PlanMessages.ListAddedMasters).On(members.Workers()).Named("enter-load-balancer-lists");
+            plan.ThenAddToFloatingIp(masters);
         }
     }
 

@@ -131,12 +131,16 @@ internal static class CommonStages
     public static StageBuilder UpdateLoadBalancers(this PlanBuilder plan, Message title) =>
         plan.Run(new InstallLoadBalancer()).On(plan.Input.Spec.Workers).Titled(title).Optional().When(plan.Input.Spec.Adopted is null);
 
-    /// <summary>Lets the load balancers skip a master until <see cref="ListAllMasters"/>, unless it is the only one.</summary>
-    public static StageBuilder Unlist(this PlanBuilder plan, ClusterMember master)
+    /// <summary>
+    /// Lets the load balancers skip a master until <see cref="ListAllMasters"/>, and moves the floating IP, unless it is the only master.
+    /// </summary>
+    public static StageBuilder Unlist(this PlanBuilder plan, ClusterMember master, string? key = null, bool when = true)
     {
         var others = plan.Input.Spec with { Members = [.. plan.Input.Spec.Members.Except([master])] };
+        (key, when) = (key ?? $"lists-without-{master.HostName}", when && others.ControlPlane.Any());
         var stage = plan.For(new PlanInput(plan.Input.ClusterId, others, null)).UpdateLoadBalancers(PlanMessages.UnlistMaster(master));
-        return stage.Named($"lists-without-{master.HostName}").UndoneBy(ListsWithAll).When(others.ControlPlane.Any());
+        plan.MoveFloatingIpFrom(new[] { master }.Masters()).Named($"floating-ip-{key}").When(when);
+        return stage.Named(key).UndoneBy(ListsWithAll).When(when);
     }
 
     public static StageBuilder ListAllMasters(this PlanBuilder plan) =>

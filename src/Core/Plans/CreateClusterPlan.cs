@@ -14,6 +14,7 @@ public static class CreateClusterPlan
         var (masters, workers) = (all.Masters(), all.Workers());
         var plan = new PlanBuilder(input);
         plan.Run(new ClaimHost()).On(all);
+        plan.Run(new CheckFloatingIp()).On(masters).When(input.Spec.FloatingIp is not null);
 
         // The first master has the panel's network to itself, and the others get the package during its kubeadm init.
         var send = plan.Then().Prepare([.. masters, .. workers]);
@@ -41,6 +42,7 @@ public static class CreateClusterPlan
         plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? new ImportImages().Key : null);
 
         plan.Then().KeepEtcdRunning().On(masters);
+        plan.ThenAddToFloatingIp(masters);
         plan.ThenSpreadDns();
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
         // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.

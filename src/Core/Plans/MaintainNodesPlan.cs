@@ -26,7 +26,7 @@ public static class MaintainNodesPlan
         {
             // Between two masters, the load balancers use all of them, because the deployment can pause there for days.
             var turn = $"-{index + 1}";
-            plan.Then(mayPause: true).Unlist(master).Named($"lists-without{turn}").UndoneBy($"lists-with{turn}").When(!work.OnlyDrains);
+            plan.Then(mayPause: true).Unlist(master, $"lists-without{turn}", when: !work.OnlyDrains).UndoneBy($"lists-with{turn}");
             plan.Then().Enter(work, limits with { MaxUnavailable = null }).On(master).OneByOne().Suffixed(turn);
             plan.Maintain(work).ForEach(stage => stage.On(master).OneByOne().Suffixed(turn));
             plan.Then().ListAllMasters().Named($"lists-with{turn}").When(!work.OnlyDrains);

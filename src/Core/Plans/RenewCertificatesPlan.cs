@@ -71,12 +71,17 @@ public static class RenewCertificatesPlan
     /// <param name="before">The previous additional names.</param>
     public static Plan BuildForNames(PlanInput input, IReadOnlyList<string> before)
     {
-        var masters = input.Spec.Members.Masters();
         var plan = new PlanBuilder(input);
+        plan.ChangeNames(before);
+        return plan.Build(PlanMessages.ChangeApiServerNames(input.Spec));
+    }
+
+    internal static void ChangeNames(this PlanBuilder plan, IReadOnlyList<string> before)
+    {
+        var masters = plan.Input.Spec.Members.Masters();
         plan.Run(new UpdateApiServerNames(), before).On(masters[0]).OneByOne();
         plan.Then().Renew(masters, new CertificateRenewal(["apiserver"], NewSans: true));
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
-        return plan.Build(PlanMessages.ChangeApiServerNames(input.Spec));
     }
 
     // If clients would notice the restart of a component, the workers' load balancers skip that master in the meantime.

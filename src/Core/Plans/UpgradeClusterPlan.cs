@@ -129,7 +129,7 @@ public static class UpgradeClusterPlan
         {
             foreach (var master in masters)
             {
-                plan.Then().Unlist(master).Named($"etcd-lists-without-{master.HostName}");
+                plan.Then().Unlist(master, $"etcd-lists-without-{master.HostName}");
                 plan.Then().Run(new UpdateEtcd()).InTurnOf(master);
             }
         }

@@ -82,6 +82,7 @@ public static partial class ClusterRequestRules
         // Sealos's virtual IP lies in its Service CIDR.
         CheckVirtualIp(settings.VirtualIp, pods, settings is ClusterSpec { TakenOver: not null } ? null : services, errors);
         CheckNames(settings, errors);
+        errors.AddRange(FloatingIpRules.Check(settings));
         return errors;
     }
 

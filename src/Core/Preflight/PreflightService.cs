@@ -146,6 +146,16 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                     result = await session.RunAsync(MountedPathsScript.For(mounted), cancellationToken);
                     reading = reading with { MissingPaths = MountedPathsScript.Parse(mounted, result) };
                 }
+
+                if (request.Settings.FloatingIp is { } floating && ClusterMember.AddressOf(host, request) is { } own)
+                {
+                    var script = FloatingIpUse.Script(floating, own);
+                    result = await session.RunAsync(
+                        new(FloatingIpMessages.ReadUse(floating), script, TimeSpan.FromSeconds(30)),
+                        cancellationToken
+                    );
+                    reading = reading with { FloatingIp = FloatingIpUse.Parse(host.Name, result) };
+                }
             }
 
             if (request.Settings.DataDirectory is { } directory)
@@ -232,6 +242,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             MissingPaths = reading.MissingPaths,
             Registries = reading.Registries,
             DataDisk = reading.DataDisk,
+            FloatingIp = reading.FloatingIp,
             Network = reading.Network,
             Networks = networks,
             Listeners = reading.Listeners,

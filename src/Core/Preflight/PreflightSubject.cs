@@ -36,6 +36,9 @@ public sealed record PreflightSubject(
     /// <summary>What the host has at the cluster's data directory. Null if the cluster has none.</summary>
     internal DataDisk? DataDisk { get; init; }
 
+    /// <summary>What a master sees of the cluster's floating IP. Null if the cluster has none.</summary>
+    internal FloatingIpUse? FloatingIp { get; init; }
+
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();
 

@@ -29,7 +29,7 @@ internal static class AdoptionsApi
         }
 
         var cluster = await adoptions.AdoptAsync(body.Name, ids, stop);
-        return TypedResults.Created($"{ApiRoutes.Root}/clusters/{cluster.Id}", cluster.ToContract(Core.Monitoring.HealthReport.NotRead));
+        return TypedResults.Created($"{ApiRoutes.Root}/clusters/{cluster.Id}", cluster.ToContract(Core.Monitoring.ClusterView.Nothing));
     }
 
     private static async Task<IReadOnlyList<HostAnswer>> AddHostsAsync(

@@ -30,6 +30,8 @@ internal static class ApiMessages
     public static Message ConfirmationMissing(string cluster) => Texts.Get([cluster]);
 
     public static Message NamesMissing => Texts.Get();
+
+    public static Message FloatingIpMissing => Texts.Get();
     public static Message QuotaMissing => Texts.Get();
     public static Message NewHostMissing => Texts.Get();
     public static Message PackageNotFound => Texts.Get();

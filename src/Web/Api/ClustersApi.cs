@@ -31,6 +31,7 @@ internal static class ClustersApi
     /// <param name="LoadBalancer">Ipvs or Nftables. Default: what each worker's kernel supports.</param>
     /// <param name="KubeProxyMode">Mode of kube-proxy: Iptables, Ipvs, or Nftables from Kubernetes 1.33 on. Default: Iptables.</param>
     /// <param name="ExtraSans">Additional names and addresses (SANs) for the API server's certificate.</param>
+    /// <param name="FloatingIp">A free address in the masters' subnet, at which clients outside the cluster reach the API.</param>
     /// <param name="CertificateYears">Certificate validity in years, 1 to 100. Default: 99.</param>
     /// <param name="EtcdQuotaGiB">Quota of etcd's database in GiB, 1 to 8. Default: 2, as in etcd.</param>
     /// <param name="PodInterface">
@@ -78,6 +79,7 @@ internal static class ClustersApi
         LoadBalancerKind? LoadBalancer,
         KubeProxyMode? KubeProxyMode,
         IReadOnlyList<string>? ExtraSans,
+        string? FloatingIp,
         int? CertificateYears,
         int? EtcdQuotaGiB,
         string? PodInterface,
@@ -108,6 +110,7 @@ internal static class ClustersApi
                 ApiServerName = ApiServerName ?? settings.ApiServerName,
                 VirtualIp = VirtualIp ?? settings.VirtualIp,
                 ExtraSans = ExtraSans ?? settings.ExtraSans,
+                FloatingIp = FloatingIp ?? settings.FloatingIp,
                 PodInterface = PodInterface ?? settings.PodInterface,
                 PodMtu = PodMtu ?? settings.PodMtu,
                 LoadBalancer = LoadBalancer?.ToCore() ?? settings.LoadBalancer,
@@ -139,14 +142,14 @@ internal static class ClustersApi
         ClusterService clusters,
         Core.Monitoring.ClusterViews views,
         CancellationToken stop
-    ) => Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, c => c.ToContract(views.Of(c.Id).Report));
+    ) => Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, c => c.ToContract(views.Of(c.Id)));
 
     private static async Task<ClusterAnswer> FindAsync(
         Guid id,
         ClusterService clusters,
         Core.Monitoring.ClusterViews views,
         CancellationToken stop
-    ) => (await RequireAsync(id, clusters, stop)).ToContract(views.Of(id).Report);
+    ) => (await RequireAsync(id, clusters, stop)).ToContract(views.Of(id));
 
     private static async Task<ClusterSettingsAnswer> SettingsAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
         ClusterSettingsAnswer.Of((await RequireAsync(id, clusters, stop)).Spec);

@@ -21,6 +21,7 @@ internal sealed class ClientCommands(LocalPanels local)
             .. new SealosCommands(this).Create(),
             new AdoptCommand(this).Create(),
             new AdoptCommand(this).CreateTakeOver(),
+            new FloatingIpCommand(this).Create(),
             .. new FileCommands(this).Create(),
             new GetCommand(this).Create(),
             .. new ClusterCommands(this).Create(),

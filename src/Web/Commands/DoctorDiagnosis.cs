@@ -32,6 +32,7 @@ internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> ge
             "EtcdMemberFailed" or "EtcdFailed" => "etcd",
             _ when Exit().Match(finding.Text) is { Success: true } exit => exit.Groups[1].Value,
             "ApiServerFailed" or "NoApiServer" => "kube-apiserver",
+            "Holders" => "clusterpanel-floating-ip",
             var code when code.StartsWith("Balancer", StringComparison.Ordinal) => "clusterpanel-apilb",
             _ => "kubelet",
         };

@@ -51,8 +51,21 @@ internal static class ShellTexts
             ["health-encryption"] = Core.Kubeadm.EncryptionManifest.Script,
             ["health-node-since"] = Core.Changes.NodeSince.Script(Samples.Spec()),
             ["health-lost-masters"] = EtcdText.Responding(["10.0.0.12", "10.0.0.13"]),
-            ["health-master"] = HostsHealthScript.Node(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane), ClusterView.Nothing),
-            ["probe-master"] = ProbeScript.Own(Samples.Spec(), Samples.Member(1, NodeRole.ControlPlane)),
+            ["health-master"] = HostsHealthScript.Node(
+                Samples.Spec() with
+                {
+                    FloatingIp = Samples.FloatingIp,
+                },
+                Samples.Member(1, NodeRole.ControlPlane),
+                ClusterView.Nothing
+            ),
+            ["probe-master"] = ProbeScript.Own(
+                Samples.Spec() with
+                {
+                    FloatingIp = Samples.FloatingIp,
+                },
+                Samples.Member(1, NodeRole.ControlPlane)
+            ),
             ["health-worker"] = HostsHealthScript.Node(Samples.Spec() with { DataDirectory = "/data" }, Samples.Member(4, NodeRole.Worker)),
             ["found-node"] = Core.Changes.FoundNode.Script,
             ["found-docker"] = Core.Changes.DockerNode.Script(Samples.Spec()),

@@ -58,6 +58,11 @@ internal static class PlannedTexts
         );
         yield return ("step.send-package.h1.from-address", send, send.Hosts[0] with { Commands = commands });
 
+        var firewall = Samples.Stages().First(s => s.Step == "firewall");
+        var floating = new PlanInput(Samples.ClusterId, Samples.Spec() with { FloatingIp = Samples.FloatingIp }, Samples.Package());
+        var opened = new OpenFirewall().Commands(floating, firewall.Hosts[0].Member);
+        yield return ("step.firewall.h1.floating-ip", firewall, firewall.Hosts[0] with { Commands = opened });
+
         // A forced drain.
         var drain = Samples.Stages().First(s => s.Step == "drain-node");
         var drained = drain.Hosts.Single(h => h.Member.HostName == "h4");

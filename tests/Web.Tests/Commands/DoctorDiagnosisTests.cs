@@ -73,7 +73,24 @@ public sealed class DoctorDiagnosisTests
     [InlineData("Health.EtcdFailed", "backups restore ID")]
     public void Advice_Backups_IsTheCommandThatEndsTheFinding(string code, string command)
     {
-        var cluster = new Contracts.ClusterAnswer(Guid.Empty, "prod", default, "", "", "", "", "", false, [Node], [], default, null!, null);
+        var cluster = new Contracts.ClusterAnswer(
+            Guid.Empty,
+            "prod",
+            default,
+            "",
+            "",
+            "",
+            "",
+            "",
+            false,
+            [Node],
+            [],
+            default,
+            null!,
+            null,
+            null,
+            []
+        );
 
         Assert.Equal(command, DoctorCommand.Advice(Finding(code, "") with { Remedy = Contracts.Remedy.Backups }, cluster, null));
     }

@@ -143,6 +143,8 @@ internal static class BadClusters
                     .WithText("apiServerName", string.Join('.', Enumerable.Repeat("a", 128)))
                     .Bad("API server's name: 255 letters", "apiServerName")
             )
+            .Append(Create.WithText("floatingIp", "10.96.0.9").Bad("floating IP: in the Service CIDR", "floatingIp"))
+            .Append(Preflight.WithText("floatingIp", "1; reboot").Bad("preflight, floating IP: a command", "floatingIp"))
             .Append(Preflight.WithText("virtualIp", "0.0.0.0").Bad("preflight, VIP: zeros", "virtualIp"))
             .Append(Preflight.WithText("dnsDomain", "a b").Bad("preflight, DNS domain: a blank", "dnsDomain"));
     }

@@ -40,6 +40,10 @@ internal static class BadNodes
         "/clusters/{prod}/api-server-names",
         """{"planHash":"0","extraSans":["k8s.example.org"]}"""
     );
+    public static readonly ApiRequest FloatingIp = ApiRequest.Post(
+        "/clusters/{prod}/floating-ip",
+        """{"planHash":"0","floatingIp":"10.0.0.100"}"""
+    );
     public static readonly ApiRequest FreeSpace = ApiRequest.Post("/clusters/{prod}/etcd/free-space", """{"planHash":"0"}""");
     public static readonly ApiRequest TakeOver = ApiRequest.Post(
         "/clusters/{prod}/take-over",
@@ -75,7 +79,7 @@ internal static class BadNodes
     ];
 
     public static IEnumerable<BadInput> Rows() =>
-        [.. Adding(), .. Removing(), .. Replacing(), .. Hosts(), .. Certificates(), .. Upgrades(), .. Paths()];
+        [.. Adding(), .. Removing(), .. Replacing(), .. Hosts(), .. Certificates(), .. FloatingIps(), .. Upgrades(), .. Paths()];
 
     private static IEnumerable<BadInput> Adding() =>
         [
@@ -102,6 +106,14 @@ internal static class BadNodes
                 Connections = 6,
             },
             Add.With("drainMinutes", "5").Bad("added nodes: a field that is not there", "drainMinutes"),
+        ];
+
+    private static IEnumerable<BadInput> FloatingIps() =>
+        [
+            .. from address in (string[])
+                ["10.0.0", "10.0.0.100/24", "fd00::1", "127.0.0.1", "100.64.0.9", "10.103.97.2", "10.0.0.21", "$(id)"]
+            select FloatingIp.WithText("floatingIp", address).Bad($"floating IP: {address}", "floatingIp"),
+            FloatingIp.Without("floatingIp").Bad("floating IP: missing", "floatingIp"),
         ];
 
     private static IEnumerable<BadInput> Removing() =>

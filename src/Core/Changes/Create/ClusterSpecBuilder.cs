@@ -107,7 +107,7 @@ public static class ClusterSpecBuilder
             PodMtu = PodNetworkRules.PodMtu(request, package.Manifest, cni, hosts),
         };
         spec = OwnConfiguration.Store(own, spec);
-        InvalidInputException.ThrowIfAny(SettingsRules.Check(spec));
+        InvalidInputException.ThrowIfAny([.. SettingsRules.Check(spec), .. FloatingIpRules.CheckMembers(spec)]);
         return spec;
     }
 

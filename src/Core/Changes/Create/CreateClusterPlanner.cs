@@ -44,6 +44,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
                 .. MasterWorkloads.HasNodeForPods(spec) ? Array.Empty<Message>() : [MasterWorkloadMessages.NoNodeForPods],
                 .. AddOnRules.Warnings(spec),
                 .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
+                .. FloatingIpRules.Warning(spec) is { } floating ? [floating] : Array.Empty<Message>(),
             ],
             KubeadmDiff = OwnConfiguration.Diff(spec, input.Package.Manifest),
             ManifestDiff = InstallPodNetwork.Diff(input),

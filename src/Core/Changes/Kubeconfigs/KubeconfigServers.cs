@@ -8,15 +8,20 @@ public static class KubeconfigServers
 {
     /// <summary>
     /// The addresses that a kubeconfig can use. The API server's certificate contains them, and users can reach them without an entry in a
-    /// hosts file. Masters in the order in which they joined, then additional names.
+    /// hosts file. The floating IP, the masters in the order in which they joined, then additional names.
     /// </summary>
     public static IReadOnlyList<string> Of(Cluster cluster) =>
-        [.. cluster.Spec.ControlPlane.Select(m => m.Address), .. cluster.Spec.ExtraSans];
+        [
+            .. new[] { cluster.Spec.FloatingIp }
+                .OfType<string>()
+                .Concat(cluster.Spec.ControlPlane.Select(m => m.Address))
+                .Union(cluster.Spec.ExtraSans),
+        ];
 
     /// <summary>The chosen address, and then that of each master, for the time when the first does not respond.</summary>
     /// <param name="cluster">The cluster.</param>
     /// <param name="name">Its name in the file.</param>
-    /// <param name="server">The chosen address, or null for the first master's.</param>
+    /// <param name="server">The chosen address, or null for the first.</param>
     /// <exception cref="InvalidInputException">The certificate does not contain the address.</exception>
     internal static IReadOnlyList<(string Name, string Url)> Contexts(Cluster cluster, string name, string? server)
     {

@@ -163,6 +163,7 @@ public sealed class FileComparer(
             nodes.Add(),
             .. nodes.Label(wanted.WorkloadsOnMasters),
             settings.ServerNames(),
+            settings.FloatingIp(),
             settings.Quota(),
             // A flag that the next version lacks must go before the upgrade.
             settings.NeedNewVersion

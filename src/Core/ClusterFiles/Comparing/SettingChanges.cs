@@ -70,6 +70,14 @@ internal sealed class SettingChanges
             new ChangeApiServerNames(_id, _wanted.ExtraSans)
         );
 
+    public FileChange? FloatingIp()
+    {
+        var difference = _wanted.FloatingIp == _now.FloatingIp ? "" : FileChange.Lines(Line(_now), Line(_wanted));
+        return Of(DeploymentKind.ChangeFloatingIp, difference, new ChangeFloatingIp(_id, _wanted.FloatingIp));
+
+        static string[] Line(ClusterSpec spec) => spec.FloatingIp is null ? [] : [$"floatingIp: {spec.FloatingIp}"];
+    }
+
     public FileChange? Quota() =>
         _wanted.EtcdQuotaGiB is { } quota && quota != _now.EtcdQuotaGiB
             ? Of(
@@ -150,7 +158,7 @@ internal sealed class SettingChanges
     // Brings the kubeadm configuration into the form in which the cluster stores it. What stays is not checked: it already runs.
     private (ClusterSpec Wanted, Message? Note, List<FieldError> Errors) Check(ClusterSpec wanted, KubernetesVersion version)
     {
-        List<FieldError> errors = [.. EtcdQuota.Check(wanted.EtcdQuotaGiB)];
+        List<FieldError> errors = [.. EtcdQuota.Check(wanted.EtcdQuotaGiB), .. FloatingIpRules.Check(wanted)];
         OwnConfiguration? own = null;
         if (wanted.KubeadmConfiguration != _now.KubeadmConfiguration)
         {

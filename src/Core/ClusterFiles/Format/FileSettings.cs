@@ -25,6 +25,7 @@ internal static class FileSettings
             CertificateYears = settings.CertificateYears,
             AllowCgroupV1 = settings.AllowsCgroupV1 ? true : null,
             ExtraSans = settings.ExtraSans,
+            FloatingIp = settings.FloatingIp,
             EtcdQuotaGiB = settings.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB,
             EncryptsSecrets = settings.EncryptsSecrets,
             WithoutKubeProxy = settings.WithoutKubeProxy ? true : null,
@@ -76,6 +77,7 @@ internal static class FileSettings
             CertificateYears = spec.CertificateYears ?? basis.CertificateYears,
             AllowsCgroupV1 = spec.AllowCgroupV1 ?? basis.AllowsCgroupV1,
             ExtraSans = spec.ExtraSans ?? basis.ExtraSans,
+            FloatingIp = Filled(spec.FloatingIp ?? basis.FloatingIp),
             EtcdQuotaGiB =
                 spec.EtcdQuotaGiB is { } quota && quota != (basis.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB) ? quota : basis.EtcdQuotaGiB,
             DataDirectory = spec.DataDirectory ?? basis.DataDirectory,

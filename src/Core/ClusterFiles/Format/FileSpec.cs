@@ -24,6 +24,7 @@ internal sealed record FileSpec
     public int? CertificateYears { get; init; }
     public bool? AllowCgroupV1 { get; init; }
     public IReadOnlyList<string>? ExtraSans { get; init; }
+    public string? FloatingIp { get; init; }
     public int? EtcdQuotaGiB { get; init; }
     public IReadOnlyList<string>? AddOns { get; init; }
     public bool? EncryptsSecrets { get; init; }

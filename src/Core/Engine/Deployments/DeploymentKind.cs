@@ -72,4 +72,7 @@ public enum DeploymentKind
 
     /// <summary>Lets the cluster's DNS survive the loss of a node.</summary>
     SpreadDns,
+
+    /// <summary>Sets, changes or removes the floating IP of the API.</summary>
+    ChangeFloatingIp,
 }

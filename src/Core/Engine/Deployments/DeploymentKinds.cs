@@ -43,7 +43,8 @@ public static class DeploymentKinds
                 or DeploymentKind.ChangeSettings
                 or DeploymentKind.Restore
                 or DeploymentKind.TakeOverCluster
-                or DeploymentKind.ChangeRuntime;
+                or DeploymentKind.ChangeRuntime
+                or DeploymentKind.ChangeFloatingIp;
 
     /// <summary>
     /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind leaves them alone.

@@ -19,7 +19,10 @@ internal sealed class BundledPrograms(string folder, string name)
     /// <summary>The <see cref="HostTools"/>, from <c>build/tools</c>.</summary>
     public static BundledPrograms Tools { get; } = new("tools", "tools");
 
-    public bool IsInPanel => Directory.Exists(_folder);
+    /// <summary>keepalived for the floating IP, also from <c>build/tools</c>.</summary>
+    public static BundledPrograms Keepalived { get; } = new("tools", "keepalived");
+
+    public bool IsInPanel => File.Exists(PathFor("x86_64"));
 
     /// <summary>The file, compressed by gzip, or null if this panel has none for such a host.</summary>
     /// <param name="machine">The host's processor, as <c>uname -m</c> prints it.</param>
@@ -35,7 +38,7 @@ internal sealed class BundledPrograms(string folder, string name)
             return file;
         }
 
-        var path = Path.Combine(_folder, $"{name}-{machine}.gz");
+        var path = PathFor(machine);
         if (!File.Exists(path))
         {
             return null;
@@ -45,4 +48,6 @@ internal sealed class BundledPrograms(string folder, string name)
         _loaded[machine] = new(file);
         return file;
     }
+
+    private string PathFor(string machine) => Path.Combine(_folder, $"{name}-{machine}.gz");
 }

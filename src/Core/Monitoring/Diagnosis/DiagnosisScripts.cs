@@ -4,6 +4,7 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -18,6 +19,7 @@ internal static class DiagnosisScripts
     public static readonly string[] SystemNamespaces = ["kube-system", "kube-flannel", "calico-system", "tigera-operator"];
 
     private static readonly string[] WorkerUnits = [Path.GetFileNameWithoutExtension(ApiLoadBalancer.Unit)];
+    private static readonly string[] FloatingIpUnits = [Path.GetFileNameWithoutExtension(Keepalived.Unit)];
     private static readonly string[] StaticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
     private static readonly (string, object) Kubectl = ("KUBECTL", KubeadmText.Kubectl);
 
@@ -35,7 +37,12 @@ internal static class DiagnosisScripts
         ShellScript.Text("node-usage", ("UNITS", string.Join(' ', Units(spec, node))));
 
     private static IReadOnlyList<string> Units(ClusterSpec spec, ClusterMember node) =>
-        ["kubelet", ContainerRuntimes.Of(spec).Unit, .. spec.HasLoadBalancer(node) ? WorkerUnits : []];
+        [
+            "kubelet",
+            ContainerRuntimes.Of(spec).Unit,
+            .. spec.HasLoadBalancer(node) ? WorkerUnits : [],
+            .. spec.SharesFloatingIp(node) ? FloatingIpUnits : [],
+        ];
 
     public static IReadOnlyList<string> Logs(ClusterSpec spec, ClusterMember node) =>
         [.. Units(spec, node), .. node.Role == NodeRole.ControlPlane ? StaticPods : []];

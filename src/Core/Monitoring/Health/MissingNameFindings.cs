@@ -15,11 +15,12 @@ internal static class MissingNameFindings
         // A planned outage repeats the previous findings.
         findings = findings.FindAll(f => f.Key != Key);
         var (spec, view) = (readings.Spec, readings.View);
-        var withoutExtras = spec with { ExtraSans = [] };
+        var withoutExtras = spec with { ExtraSans = [], FloatingIp = null };
 
         // Until a change of the names has succeeded, the record still has those that it removes.
         var isChanging =
-            view.Deployment?.Deployment is { Kind: DeploymentKind.ChangeApiServerNames, Status: not DeploymentStatus.Succeeded };
+            view.Deployment?.Deployment is
+            { Kind: DeploymentKind.ChangeApiServerNames or DeploymentKind.ChangeFloatingIp, Status: not DeploymentStatus.Succeeded };
         if (
             view.Certificates is not { } read
             || Lacking(isChanging ? withoutExtras : spec, read) is not [var first, .. var more]

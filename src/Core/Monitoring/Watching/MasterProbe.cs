@@ -21,6 +21,9 @@ public sealed record MasterProbe(ClusterMember Master, ApiServerState Api, DateT
     /// <summary>Changes with the serving certificates of its API server and etcd. Null if it does not say.</summary>
     public string? CertificatesHash { get; init; }
 
+    /// <summary>True if it says that it has the cluster's floating IP.</summary>
+    public bool HoldsFloatingIp { get; init; }
+
     /// <summary>When the panel first had this result. A reading that began earlier may describe the time before.</summary>
     public DateTimeOffset Since { get; init; } = BeganAt;
 

@@ -7,7 +7,8 @@ namespace ClusterPanel.Core.Monitoring;
 internal static class ProbeScript
 {
     /// <summary>For the master itself.</summary>
-    public static string Own(ClusterSpec spec, ClusterMember master) => Text("probe-master", spec, master);
+    public static string Own(ClusterSpec spec, ClusterMember master) =>
+        Text("probe-master", spec, master) + (spec.FloatingIp is null ? "" : "\n" + ShellScript.Text("probe-floating-ip"));
 
     /// <summary>For another node.</summary>
     public static string Witness(ClusterSpec spec, ClusterMember master) => Text("probe-api-server", spec, master);
@@ -27,6 +28,7 @@ internal static class ProbeScript
         return new(master, api, beganAt)
         {
             LacksEtcd = lines["lacks"].Any(),
+            HoldsFloatingIp = lines["holds"].Any(),
             CertificatesHash = lines["certificates"].FirstOrDefault(),
             IsEtcdHealthy = lines["etcd"].FirstOrDefault() switch
             {

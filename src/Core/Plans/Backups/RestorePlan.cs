@@ -87,7 +87,8 @@ public static class RestorePlan
         plan.Then().Run(new StoreSettings(), stored).On(spec.ControlPlane.Last()).When(spec.Adopted is null);
         if (built.Count == 0)
         {
-            plan.Then().Run(new UpdateApiServerNames(), then.ExtraSans).On(first).When(!spec.ExtraSans.SequenceEqual(then.ExtraSans));
+            var names = then.OutsideNames();
+            plan.Then().Run(new UpdateApiServerNames(), names).On(first).When(!spec.OutsideNames().SequenceEqual(names));
             plan.Run(new UpdateEtcdQuotaConfiguration()).On(first).When(spec.EtcdQuotaGiB != then.EtcdQuotaGiB);
             plan.Then().Renew(nodes.Cleaned, renewed);
         }
@@ -106,6 +107,7 @@ public static class RestorePlan
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
         plan.Run(new FinishRejoin()).On(renewed);
         plan.FreeDisks(bare);
+        plan.ThenRemoveFromFloatingIp().When(bare.Masters().Count == 0);
         plan.ThenSpreadDns();
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }

@@ -93,8 +93,8 @@ public static class ChangeSettingsPlan
         foreach (var (master, components) in turns.Where(t => t.Components.Count > 0))
         {
             plan.Then().CheckEdits(edits, [master]).InTurnOf(master).When(master != masters[0]);
-            var unlist = plan.Then().Unlist(master).When(components.Any(RenewableCertificate.IsNoticed));
-            unlist.Named($"{round}lists-without-{master.HostName}").UndoneBy(listsWithAll);
+            var isNoticed = components.Any(RenewableCertificate.IsNoticed);
+            plan.Then().Unlist(master, $"{round}lists-without-{master.HostName}", when: isNoticed).UndoneBy(listsWithAll);
             var configure = plan.Then().Run(new ConfigureControlPlane(), new ControlPlaneChange(before, after, components));
             configure.Named(round + "configure-control-plane").InTurnOf(master);
         }

@@ -68,7 +68,7 @@ internal static class EditStages
         foreach (var files in strays.GroupBy(d => d.Node!))
         {
             var node = files.Key;
-            plan.Then().Unlist(node).Named($"stray-lists-without-{node.HostName}").UndoneBy(ListsWithAll).When(files.Any(MayRestart));
+            plan.Then().Unlist(node, $"stray-lists-without-{node.HostName}", when: files.Any(MayRestart)).UndoneBy(ListsWithAll);
             var move = new MoveStrayManifests(files.Any(d => d.IsCopy));
             plan.Then().Run<IReadOnlyList<string>>(move, [.. files.Select(d => d.Key)]).InTurnOf(node);
             plan.Restarts(ChangeSettingsMessages.Restart("kubelet", [node]));

@@ -3,7 +3,7 @@ using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Preflight;
 
-/// <summary>Checks that the host has an address that only it has in the cluster.</summary>
+/// <summary>Checks that the host has an address that only it has in the cluster, and that a master can share the floating IP.</summary>
 internal sealed record AddressCheck() : PreflightCheck("address")
 {
     public override Finding Judge(PreflightSubject subject)
@@ -18,11 +18,15 @@ internal sealed record AddressCheck() : PreflightCheck("address")
             o.Facts?.Addresses.Any(a => a.Contains(address, StringComparison.Ordinal)) == true
             && ClusterMember.AddressOf(o, subject.Request) == address
         );
-        return twin is null
-            ? Found(address)
-            : Found(address).Fails(PreflightMessages.AddressShared(subject.Host, twin)) with
-            {
-                Cause = address,
-            };
+        if (twin is not null)
+        {
+            return Found(address).Fails(PreflightMessages.AddressShared(subject.Host, twin)) with { Cause = address };
+        }
+
+        // A cluster without masters is being restored, which must also be possible in another subnet.
+        var existing = subject.Request.Existing;
+        return subject.FloatingIp?.Obstacle(subject.Request.Settings, subject.Host.Name, mayRespond: existing is not null) is { } obstacle
+            ? Found(address).FailsOrWarns(existing?.ControlPlane.Any() != false, obstacle)
+            : Found(address);
     }
 }

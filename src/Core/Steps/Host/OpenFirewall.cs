@@ -24,10 +24,12 @@ internal sealed class OpenFirewall : IStep
     /// <summary>What a node accepts from other machines: ports such as <c>2379-2380/tcp</c>, and protocols without ports.</summary>
     /// <param name="role">The role of the node.</param>
     /// <param name="apiServerPort">TCP port of the API server.</param>
+    /// <param name="settings">The settings of the cluster.</param>
     /// <param name="network">The pod network, or null if it is unknown.</param>
-    public static IReadOnlyList<string> Ports(NodeRole role, int apiServerPort, PodNetworkManifest? network) =>
+    public static IReadOnlyList<string> Ports(NodeRole role, int apiServerPort, ClusterSettings settings, PodNetworkManifest? network) =>
         [
             .. role == NodeRole.ControlPlane ? new[] { $"{apiServerPort}/tcp", "2379-2380/tcp" } : [],
+            .. role == NodeRole.ControlPlane && settings.FloatingIp is not null ? new[] { Keepalived.Vrrp } : [],
             "10250/tcp",
             // NodePort Services.
             "30000-32767/tcp",
@@ -38,10 +40,14 @@ internal sealed class OpenFirewall : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var network = PodNetworkManifest.Of(input.Package.Manifest, input.Spec.CniManifest);
-        var ports = Ports(target.Role, input.Spec.ApiServerPort, network);
+        var ports = Ports(target.Role, input.Spec.ApiServerPort, input.Spec, network);
         var pods = Ipv4Networks.Parse(input.Spec.PodSubnet);
         var ipip = ports.Contains(PodNetworkManifest.Ipip) ? "yes" : "";
-        var balancesWithIpvs = target.LoadBalancer == LoadBalancerKind.Ipvs;
+        // Only workers have a load balancer, and only masters a floating IP.
+        var (state, change) =
+            target.LoadBalancer == LoadBalancerKind.Ipvs ? (ShellScript.Text("ipvs-tracked"), ShellScript.Text("track-ipvs"))
+            : ports.Contains(Keepalived.Vrrp) ? (ShellScript.Text("vrrp-state"), ShellScript.Text("accept-vrrp"))
+            : ("", "");
         return
         [
             IsOpen.Plan(
@@ -52,7 +58,7 @@ internal sealed class OpenFirewall : IStep
                     ("UDP", ForUfw(ports, "/udp")),
                     ("PODS", pods),
                     ("IPIP", ipip),
-                    ("IPVS_STATE", balancesWithIpvs ? ShellScript.Text("ipvs-tracked") : "")
+                    ("OF_ITS_ROLE", state)
                 )
             ),
             Open.Plan(
@@ -64,7 +70,7 @@ internal sealed class OpenFirewall : IStep
                     ("PODS", pods),
                     ("IPIP", ipip),
                     ("SERVICE", string.Join('\n', ports.Select(ForFirewalld))),
-                    ("TRACK_IPVS", balancesWithIpvs ? ShellScript.Text("track-ipvs") : "")
+                    ("OF_ITS_ROLE", change)
                 ),
                 minutes: 3
             ),
@@ -83,9 +89,9 @@ internal sealed class OpenFirewall : IStep
                 .OrderBy(p => int.Parse(p.Split(':')[0], CultureInfo.InvariantCulture))
         );
 
-    // IPIP is protocol 4.
+    // The other protocol is IPIP.
     private static string ForFirewalld(string port) =>
         port.Split('/') is [var number, var protocol]
             ? $"""  <port protocol="{protocol}" port="{number}"/>"""
-            : """  <protocol value="4"/>""";
+            : $"""  <protocol value="{(port == Keepalived.Vrrp ? 112 : 4)}"/>""";
 }

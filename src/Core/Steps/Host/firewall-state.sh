@@ -14,5 +14,5 @@ case $on in
     [ -z "$ipip" ] || [ -e /etc/clusterpanel/accept-ipip ] || { echo "ufw rejects IPIP"; exit 0; }
     [ -z "$(missing_ufw_rules)" ] || { echo "ufw rejects the cluster's packets"; exit 0; } ;;
 esac
-@IPVS_STATE@
+@OF_ITS_ROLE@
 echo right

@@ -59,4 +59,4 @@ case $on in
       ufw $rule comment clusterpanel </dev/null
     done ;;
 esac
-@TRACK_IPVS@
+@OF_ITS_ROLE@

@@ -15,6 +15,8 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="CreatedAt">When it was requested.</param>
 /// <param name="Health">Whether it works now. The status only says whether its creation or reset is complete.</param>
 /// <param name="AdoptedFrom">The tool that has made an adopted cluster. Null if the panel has created it.</param>
+/// <param name="FloatingIp">The address at which clients outside the cluster reach the API, or null.</param>
+/// <param name="FloatingIpHolders">The Nodes that held that address when they were last seen. It should be one.</param>
 internal sealed record ClusterAnswer(
     Guid Id,
     string Name,
@@ -29,7 +31,9 @@ internal sealed record ClusterAnswer(
     IReadOnlyList<ClusterMember> NotCleaned,
     DateTimeOffset CreatedAt,
     HealthReport Health,
-    string? AdoptedFrom
+    string? AdoptedFrom,
+    string? FloatingIp,
+    IReadOnlyList<string> FloatingIpHolders
 );
 
 /// <summary>A host as a member of a cluster.</summary>

@@ -26,13 +26,20 @@ internal static partial class ContractMapping
 
     public static partial NodeState ToContract(this Core.Monitoring.NodeState node);
 
+    public static ClusterAnswer ToContract(this Core.Clusters.Cluster cluster, Core.Monitoring.ClusterView view) =>
+        cluster.ToContract(view.Report, [.. view.FloatingIpHolders.Select(m => m.NodeName)]);
+
     [MapNestedProperties(nameof(cluster.Spec))]
     [MapProperty("Spec.ControlPlaneEndpoint", nameof(ClusterAnswer.Endpoint))]
     [MapProperty("Spec.IsSimulator", nameof(ClusterAnswer.StandIn))]
     [MapProperty("Spec.Adopted.Maker", nameof(ClusterAnswer.AdoptedFrom))]
     // The cluster has a Version too: that of its row in the database.
     [MapProperty("Spec.Version", nameof(ClusterAnswer.Version))]
-    public static partial ClusterAnswer ToContract(this Core.Clusters.Cluster cluster, Core.Monitoring.HealthReport health);
+    private static partial ClusterAnswer ToContract(
+        this Core.Clusters.Cluster cluster,
+        Core.Monitoring.HealthReport health,
+        IReadOnlyList<string> floatingIpHolders
+    );
 
     public static partial ClusterMember ToContract(this Core.Clusters.ClusterMember member);
 

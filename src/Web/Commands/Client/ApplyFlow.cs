@@ -18,6 +18,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
         ["virtualIp"] = "--vip",
         ["apiServerName"] = "--apiserver",
         ["extraSans"] = "--cert-sans",
+        ["floatingIp"] = "--floating-ip",
         ["cniManifest"] = "--network",
         ["podInterface"] = "--interface",
         ["dataDirectory"] = "--data-dir",

@@ -24,6 +24,7 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _pods = Flags.New<string>("--podcidr", "CIDR", "The Pod CIDR [default: 100.64.0.0/10]");
     private readonly Option<string> _services = Flags.New<string>("--svccidr", "CIDR", "The Service CIDR [default: 10.96.0.0/16]");
     private readonly Option<string[]> _sans = Flags.New<string[]>("--cert-sans", "NAME", "Additional API server names");
+    private readonly Option<string> _floatingIp = Flags.New<string>("--floating-ip", "ADDRESS", "A free address for clients of the API");
     private readonly Option<bool> _withoutCni = Flags.Switch("--without-cni", "Install no pod network");
     private readonly Option<string> _network = Flags.New<string>("--network", "NAME", "calico or flannel [default: the package's]");
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
@@ -49,6 +50,7 @@ internal sealed class InitFlags(Flags flags)
             _pods,
             _services,
             _sans,
+            _floatingIp,
             _withoutCni,
             _network,
             _interface,
@@ -75,6 +77,7 @@ internal sealed class InitFlags(Flags flags)
         spec["serviceSubnet"] = line.GetValue(_services);
         spec["virtualIp"] = line.GetValue(_vip);
         spec["extraSans"] = Flags.List(line, _sans) is [_, ..] sans ? sans : null;
+        spec["floatingIp"] = line.GetValue(_floatingIp);
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));
         spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);

@@ -17,6 +17,7 @@ internal static class ManualSections
             "add-ons" or "adopt" or "backups" or "certificates" or "diagnosis" or "etcd" or "notifications" or "packages" => $"{word}.md",
             "add" or "remove" or "maintain" => $"daily-work.md#{word}-nodes",
             "repair" or "replace" => $"daily-work.md#{word}-a-node",
+            "floating-ip" => "floating-ip.md",
             "clusters" => "daily-work.md",
             "nodes" => "daily-work.md#find-and-select-nodes",
             "labels" => "daily-work.md#change-labels-and-taints",

@@ -1,3 +1,4 @@
+. stop-floating-ip.sh
 # The load balancer removes its rules and its route itself.
 if [ -e /etc/systemd/system/clusterpanel-apilb.service ]; then
   systemctl disable -q --now clusterpanel-apilb.service || :

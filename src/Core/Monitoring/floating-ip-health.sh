@@ -1,0 +1,1 @@
+grep -s ^PEERS= /etc/clusterpanel/floating-ip.conf | tr "'" ' ' | sed 's/^PEERS=/peers of/'

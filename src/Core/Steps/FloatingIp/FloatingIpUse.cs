@@ -1,0 +1,58 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>What a master sees of an address that is to be the floating IP.</summary>
+/// <param name="Interface">The interface with the master's own address.</param>
+/// <param name="IsInSubnet">True if the address is one for hosts in a subnet of that interface.</param>
+/// <param name="UsedBy">The MAC address that responds to it, or the master's hostname if it has it itself. Null if it is free.</param>
+/// <param name="RouterIdIn">A file of the owner's keepalived with the same router ID, or null.</param>
+internal sealed record FloatingIpUse(string Interface, bool IsInSubnet, string? UsedBy, string? RouterIdIn)
+{
+    private const int LongestText = 200;
+
+    /// <summary>True if the master already shares the address.</summary>
+    public bool IsOurs { get; init; }
+
+    public bool HasFirewall { get; init; }
+
+    public static string Script(string address, string masterAddress) =>
+        ShellScript.Text("floating-ip-use", ("ADDRESS", address), ("OWN", masterAddress), ("ROUTER_ID", Keepalived.RouterId(address)));
+
+    /// <exception cref="HostAnswerException">The output is invalid.</exception>
+    public static FloatingIpUse Parse(string hostName, CommandResult result) =>
+        HostAnswer.Read(hostName, FloatingIpMessages.Answer, result.Output, output =>
+        {
+            var lines = HostAnswer.Lines(output);
+            return new FloatingIpUse(First("interface") ?? "", lines["subnet"].Any(), First("used"), First("router-id"))
+            {
+                IsOurs = lines["ours"].Any(),
+                HasFirewall = lines["firewall"].Any(),
+            };
+
+            string? First(string key) =>
+                lines[key].Select(v => result.Redactor.Clean(HostAnswer.Text(key, v, LongestText))).FirstOrDefault();
+        });
+
+    /// <summary>Why the master cannot share the cluster's address, or null.</summary>
+    /// <param name="settings">The cluster's settings with that address.</param>
+    /// <param name="master">The master's name.</param>
+    /// <param name="mayRespond">True if other masters of the cluster already share it.</param>
+    public Message? Obstacle(ClusterSettings settings, string master, bool mayRespond)
+    {
+        var address = settings.FloatingIp!;
+        return this switch
+        {
+            _ when !BundledPrograms.Keepalived.IsInPanel => FloatingIpMessages.ProgramMissing,
+            { IsInSubnet: false } => FloatingIpMessages.OtherSubnet(address, master, Interface),
+            { UsedBy: { } user } when !mayRespond => FloatingIpMessages.InUse(address, user),
+            { RouterIdIn: { } file } => FloatingIpMessages.RouterIdTaken(master, Keepalived.RouterId(address), file),
+            // Flannel prefers a permanent address to one from DHCP (compareAddrs in its pkg/ip/iface.go).
+            _ when settings.PodInterface is { } names && Regex.IsMatch(Interface, names, RegexOptions.NonBacktracking) =>
+                FloatingIpMessages.PodNetworkCouldTakeIt(master, Interface),
+            _ => null,
+        };
+    }
+}

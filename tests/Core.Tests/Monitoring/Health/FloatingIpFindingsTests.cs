@@ -1,0 +1,59 @@
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Tests.Monitoring;
+
+public sealed class FloatingIpFindingsTests
+{
+    private readonly JudgedCluster _cluster = new();
+
+    public FloatingIpFindingsTests() => _cluster.Cluster.Spec = _cluster.Cluster.Spec with { FloatingIp = Samples.FloatingIp };
+
+    [Theory]
+    [InlineData("", "No master holds the floating IP 10.0.0.100, so clients that use it cannot reach the API. Nodes are not affected.")]
+    [InlineData(
+        "h1 h3",
+        "Several masters hold the floating IP 10.0.0.100: h1, h3. Check that they receive each other's VRRP packets (IP protocol 112)."
+    )]
+    public void Judge_NotOneHolder_IsAFindingOnceItHasLasted(string holders, string finding)
+    {
+        Hold(holders);
+        _cluster.Is(HealthLevel.Healthy);
+
+        _cluster.Pass(10);
+        _cluster.Is(HealthLevel.Degraded, finding);
+
+        Hold("h2");
+        _cluster.Is(HealthLevel.Healthy);
+    }
+
+    [Fact]
+    public void Judge_ADeploymentChangesTheAddress_IsNoFinding()
+    {
+        _cluster.Run(DeploymentKind.ChangeFloatingIp, new RemoveFloatingIp(), 1);
+        _cluster.Is(HealthLevel.Healthy);
+
+        _cluster.Pass(60);
+
+        _cluster.Is(HealthLevel.Healthy);
+    }
+
+    [Theory]
+    [InlineData("peers of 10.0.0.12 10.0.0.13 ", false)]
+    [InlineData("peers of  ", true)]
+    public void ParseNode_Peers_DriftIfAMasterIsMissing(string line, bool drifts)
+    {
+        var spec = _cluster.Cluster.Spec;
+
+        var drift = HostsHealthScript.ParseNode(spec, spec.Members[0], line).DriftWithList(spec, [.. spec.ControlPlane]);
+
+        Assert.Equal(drifts, drift.What.Any(w => w.Code == FloatingIpMessages.PeersDiffer.Code));
+    }
+
+    private void Hold(string holders) =>
+        _cluster.View = _cluster.View with
+        {
+            Probes = [.. _cluster.View.Probes.Select(p => p with { HoldsFloatingIp = holders.Split(' ').Contains(p.Master.NodeName) })],
+        };
+}

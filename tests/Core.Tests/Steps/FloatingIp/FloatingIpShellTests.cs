@@ -1,0 +1,36 @@
+using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Shell;
+
+namespace ClusterPanel.Core.Tests.Steps;
+
+public sealed class FloatingIpShellTests : IDisposable
+{
+    private readonly Sandbox _box = new();
+
+    public void Dispose() => _box.Dispose();
+
+    // The master's own API server gives these answers in turn.
+    [Theory]
+    [InlineData("200", "000", true)]
+    [InlineData("401", "200", true)]
+    [InlineData("000 000", "200", false)]
+    [InlineData("500 200", "200", true)]
+    [InlineData("000 500 200", "500", true)]
+    [InlineData("500 500 500", "000", false)]
+    public async Task Check_ByTheMastersAnswers_KeepsTheAddressUnlessAnotherIsBetterOrAllFailForLong(string own, string others, bool keeps)
+    {
+        var answers = _box.Folder.Write("answers", own.Replace(' ', '\n') + "\n");
+        _box.Folder.Program("sleep", "");
+        _box.Folder.Program("curl", $"case $* in *//10.0.0.11:*) head -n 1 {answers}; sed -i 1d {answers} ;; *) echo {others} ;; esac\n");
+        var spec = Samples.Spec() with { FloatingIp = Samples.FloatingIp };
+
+        var result = await _box.RunAsync(
+            $"""
+            {Keepalived.Files(spec, spec.Members[0])}
+            mkdir /etc/clusterpanel; wanted_settings > $settings; wanted_script > floating-ip; sh floating-ip check
+            """
+        );
+
+        Assert.Equal((keeps ? 0 : 1, ""), (result.ExitCode, _box.Folder.Read("answers")));
+    }
+}
