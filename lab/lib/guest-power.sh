@@ -62,8 +62,11 @@ guest_start_qemu() {
     more+=(-netdev "tap,id=net$card,ifname=$(guest_tap "$guest" $card),script=no,downscript=no"
       -device "virtio-net-pci,netdev=net$card,mac=$(guest_mac "$guest" $card),romfile=")
   done
-  LD_LIBRARY_PATH=$GUESTS/qemu/usr/lib/x86_64-linux-gnu:$GUESTS/qemu/lib/x86_64-linux-gnu \
-    exec setsid "$qemu" -L "$GUESTS/qemu/usr/share/qemu" -L "$GUESTS/qemu/usr/share/seabios" \
+  # QEMU starts anew for each reboot. After a reset of its own, it often spins without ever reading the disk.
+  # shellcheck disable=SC2016  # the inner shell expands them
+  exec setsid sh -c 'while "$@" && ! tail -n 1 "$0" | grep -q "Power down"; do :; done' "$home/console.log" \
+    env "LD_LIBRARY_PATH=$GUESTS/qemu/usr/lib/x86_64-linux-gnu:$GUESTS/qemu/lib/x86_64-linux-gnu" \
+    "$qemu" -no-reboot -L "$GUESTS/qemu/usr/share/qemu" -L "$GUESTS/qemu/usr/share/seabios" \
     -machine q35 -accel "${CLUSTERPANEL_LAB_ACCEL:-tcg}" -cpu max -smp "$cpus" -m "$memory" \
     -nodefaults -no-user-config -display none -serial stdio \
     -kernel "$(guest_kernel)"/boot/vmlinuz-* \
