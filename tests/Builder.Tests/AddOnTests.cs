@@ -38,6 +38,22 @@ public sealed class AddOnTests : BuildBench
         Assert.Contains(packed, PartsOf(path).Needs());
     }
 
+    [Fact]
+    public async Task Build_Traefik_PacksTheCrdsBeforeThePanelsManifestAndItsImage()
+    {
+        const string Crds = "kind: CustomResourceDefinition\n";
+        Server.Add("/github.com/kubernetes-sigs/gateway-api/releases/download/v1.5.1/standard-install.yaml", Crds);
+        Server.AddImage("docker.io/library/traefik:v3.7.2", "arm64");
+
+        var path = await BuildAsync(Request with { AddOns = ["traefik"], Versions = [.. Request.Versions, "traefik=3.7.2"] });
+
+        var text = Text(path, "traefik");
+        Assert.StartsWith($"{Crds}---\n", text, StringComparison.Ordinal);
+        Assert.Equal(["docker.io/library/traefik:v3.7.2"], PodImages.Read(text));
+        Assert.Contains($" {Core.Packages.AddOn.GatewayLabel}: ", text, StringComparison.Ordinal);
+        Assert.Contains("docker.io/library/traefik:v3.7.2", PartsOf(path).Needs());
+    }
+
     [Theory]
     [InlineData("metrics-server")]
     [InlineData("calico")]

@@ -24,6 +24,7 @@ internal static class Samples
     public const string DockerVersion = "v1.18.3";
 
     public const string FloatingIp = "10.0.0.100";
+    public const string GatewayIp = "10.0.0.101";
 
     public static readonly Guid PanelId = new("aaaaaaaa-0000-4000-8000-000000000001");
     public static readonly Guid ClusterId = new("bbbbbbbb-0000-4000-8000-000000000002");
@@ -175,14 +176,20 @@ internal static class Samples
         {
             DataDirectory = "/data",
             FloatingIp = FloatingIp,
+            GatewayIp = GatewayIp,
+            WorkloadsOnMasters = true,
             ImageProxy = new("http://proxy.example:3128") { NoProxy = [".example.org"] },
         };
         var optional = plan.For(new(ClusterId, odd, input.Package));
         optional.Run(new MountDataDirectory()).On(odd.Members[0]);
         optional.Run(new CheckRoomForEtcd()).On(odd.Members[0]);
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
-        IStep[] ofFloatingIp = [new CheckFloatingIp(), new InstallFloatingIp(), new MoveFloatingIp(), new RemoveFloatingIp()];
-        Array.ForEach(ofFloatingIp, s => optional.Run(s).On(odd.Members[0]));
+        foreach (var ip in SharedIp.All)
+        {
+            IStep[] ofAddress = [new CheckFloatingIp(ip), new InstallFloatingIp(ip), new MoveFloatingIp(ip), new RemoveFloatingIp(ip)];
+            Array.ForEach(ofAddress, s => optional.Run(s).On(odd.Members[0]));
+        }
+
         return plan.Stages();
     }
 

@@ -10,6 +10,10 @@ public sealed record BuildRequest(string Version, string Architecture)
     public const string NoNetwork = "none";
     public const string MetricsServer = "metrics-server";
     public const string LocalPath = "local-path";
+    public const string Traefik = "traefik";
+
+    /// <summary>The add-ons that the builder knows.</summary>
+    public static IReadOnlyList<string> KnownAddOns { get; } = [MetricsServer, LocalPath, Traefik];
 
     /// <summary><see cref="Calico"/>, <see cref="Flannel"/>, <see cref="NoNetwork"/>, or the path of a manifest.</summary>
     public string PodNetwork { get; init; } = Calico;
@@ -17,7 +21,7 @@ public sealed record BuildRequest(string Version, string Architecture)
     /// <summary>The name of an own manifest in the package. A cluster looks for its pod network under the name that it had.</summary>
     public string OwnNetworkName { get; init; } = "cni";
 
-    /// <summary><see cref="MetricsServer"/>, <see cref="LocalPath"/>, or the path of a manifest, whose file names the add-on.</summary>
+    /// <summary>One of <see cref="KnownAddOns"/>, or the path of a manifest, whose file names the add-on.</summary>
     public IReadOnlyList<string> AddOns { get; init; } = [];
 
     /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>, and tags such as <c>etcd=3.6.6-0</c>.</summary>

@@ -11,6 +11,12 @@ internal sealed partial record PackedManifest(string Text, IReadOnlyList<string>
     public static PackedManifest Of(Part part, string original)
     {
         var text = original.Replace("\r\n", "\n", StringComparison.Ordinal);
+        if (part is { IsDownload: true, Name: BuildRequest.Traefik })
+        {
+            using var ours = new StreamReader(typeof(PackedManifest).Assembly.GetManifestResourceStream("traefik.yaml")!);
+            text = $"{text.TrimEnd('\n')}\n---\n{ours.ReadToEnd().Replace("@VERSION@", part.Version, StringComparison.Ordinal)}";
+        }
+
         var images = PodImages.Read(text);
 
         // The pod that makes a volume's folder is a text in a ConfigMap, and its image has no tag.

@@ -136,7 +136,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
     private static Part[] OwnAddOn(string addOn) =>
         Path.GetFileNameWithoutExtension(addOn) switch
         {
-            _ when addOn is BuildRequest.MetricsServer or BuildRequest.LocalPath => [],
+            _ when BuildRequest.KnownAddOns.Contains(addOn) => [],
             _ when !File.Exists(addOn) => throw new InvalidInputException("add-on", BuilderMessages.AddOnUnknown(addOn)),
             var name when PartList.IsFileName(name) => [new(PartKind.AddOn, name, "", Path.GetFullPath(addOn))],
             var name => throw new InvalidInputException("add-on", BuilderMessages.AddOnNameInvalid(name)),

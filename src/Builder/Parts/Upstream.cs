@@ -11,6 +11,7 @@ internal static partial class Upstream
 
     private const string Raw = "https://raw.githubusercontent.com";
     private const int NewestCrictl = 36;
+    private const string GatewayApi = "gateway-api";
     private static readonly string[] Programs = ["kubeadm", "kubelet", "kubectl"];
 
     public static string NewestPatch(int minor) => $"https://dl.k8s.io/release/stable-1.{minor}.txt";
@@ -91,6 +92,16 @@ internal static partial class Upstream
             );
         }
 
+        // The download has only the CRDs. PackedManifest adds the rest.
+        if (request.AddOns.Contains(BuildRequest.Traefik))
+        {
+            yield return Release(PartKind.AddOn, GatewayApi, "kubernetes-sigs/gateway-api", _ => "standard-install.yaml", null) with
+            {
+                Name = BuildRequest.Traefik,
+                Version = versions[BuildRequest.Traefik],
+            };
+        }
+
         Part Release(PartKind kind, string name, string project, Func<string, string> fileOf, Func<string, string>? checksumOf)
         {
             var (folder, file) = ($"https://github.com/{project}/releases/download/v{versions[name]}/", fileOf(versions[name]));
@@ -105,6 +116,9 @@ internal static partial class Upstream
     {
         // containerd's lines with long-term support, each with the runc that it tests.
         var (containerd, runc) = minor >= 34 ? ("2.3.4", "1.4.3") : ("1.7.34", "1.3.6");
+
+        // The CRDs of Gateway API 1.5 need Kubernetes 1.31, and Traefik 3.7 needs them.
+        var (traefik, gatewayApi) = minor >= 31 ? ("3.7.1", "1.5.1") : ("3.6.12", "1.4.1");
         var versions = new Dictionary<string, string>(StringComparer.Ordinal)
         {
             ["containerd"] = containerd,
@@ -122,6 +136,8 @@ internal static partial class Upstream
                 _ => "3.26.5",
             },
             [BuildRequest.LocalPath] = "0.0.37",
+            [BuildRequest.Traefik] = traefik,
+            [GatewayApi] = gatewayApi,
             [BuildRequest.MetricsServer] = minor switch
             {
                 >= 34 => "0.9.0",

@@ -32,6 +32,10 @@ public record ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public string? FloatingIp { get; init; }
 
+    /// <summary>An address that a node with a running gateway holds for the clients of applications, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public string? GatewayIp { get; init; }
+
     /// <summary>
     /// Interface for pod traffic between nodes: a name or a regular expression. Null selects the one with the node's address.
     /// </summary>

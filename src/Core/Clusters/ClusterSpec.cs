@@ -67,10 +67,6 @@ public sealed record ClusterSpec : ClusterSettings
     /// <param name="member">The member.</param>
     public bool HasLoadBalancer(ClusterMember member) => member.Role == NodeRole.Worker && Adopted is null;
 
-    /// <summary>True for a member that can hold the <see cref="ClusterSettings.FloatingIp"/>.</summary>
-    /// <param name="member">The member.</param>
-    public bool SharesFloatingIp(ClusterMember member) => member.Role == NodeRole.ControlPlane && FloatingIp is not null;
-
     /// <summary>TCP port of the API server on masters and on the virtual IP.</summary>
     public int ApiServerPort { get; init; } = DefaultApiServerPort;
 

@@ -66,6 +66,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The masters that held the floating IP at their last probe.</summary>
     public IReadOnlyList<ClusterMember> FloatingIpHolders => [.. Probes.Where(p => p.HoldsFloatingIp).Select(p => p.Master)];
 
+    /// <summary>The nodes that held the gateway IP when the hosts were last read.</summary>
+    public IReadOnlyList<ClusterMember> GatewayIpHolders => Health?.GatewayIpHolders ?? [];
+
     /// <summary>The last probe of a master, or null.</summary>
     public MasterProbe? ProbeOf(ClusterMember master) => Probes.FirstOrDefault(p => p.Master.HostId == master.HostId);
 

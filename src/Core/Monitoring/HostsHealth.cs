@@ -35,6 +35,9 @@ public sealed record HostsHealth(
     /// <summary>Members on which no name resolves through the Service of the cluster's DNS.</summary>
     public IReadOnlyList<ClusterMember> WithoutDns { get; init; } = [];
 
+    /// <summary>The responding members that hold the gateway IP.</summary>
+    public IReadOnlyList<ClusterMember> GatewayIpHolders { get; init; } = [];
+
     /// <summary>What the responding members see of the things that their pods depend on.</summary>
     public IReadOnlyList<PodSurroundings> Surroundings { get; init; } = [];
 

@@ -22,10 +22,11 @@ internal static class HostsHealthScript
             ("UNITS", string.Join(' ', Units(spec, member))),
             (
                 "OF_ITS_ROLE",
-                spec.SharesFloatingIp(member) ? ApiServer + "\n" + ShellScript.Text("floating-ip-health")
-                : member.Role == NodeRole.ControlPlane ? ApiServer
-                : spec.HasLoadBalancer(member) ? LoadBalancer
-                : ""
+                (
+                    member.Role == NodeRole.ControlPlane ? ApiServer
+                    : spec.HasLoadBalancer(member) ? LoadBalancer
+                    : ""
+                ) + string.Concat(SharedBy(spec, member).Select(ip => "\n" + ShellScript.Text("floating-ip-health", ("NAME", ip.Name))))
             ),
             ("PODS", PodProbes.Script(spec, member, last)),
             ("CAUSES", NodeCauses.Script(spec, member)),
@@ -69,7 +70,10 @@ internal static class HostsHealthScript
             Exits = NodeCauses.Exits(spec, member, lines),
             OtherAddresses = NodeCauses.OtherAddresses(lines),
             LacksDns = lines["dns"].Any(),
-            FloatingIpPeers = lines["peers"].FirstOrDefault()?.Split(' ').Where(Ipv4Networks.IsIPv4).ToHashSet(),
+            Peers = SharedBy(spec, member)
+                .Where(ip => lines[ip.Name].Any())
+                .ToDictionary(ip => ip, ip => lines[ip.Name].First().Split(' ').Where(Ipv4Networks.IsIPv4).ToHashSet()),
+            HoldsGatewayIp = lines["holds"].Contains(SharedIp.Gateway.Name),
             Surroundings = PodProbes.Parse(spec, member, lines),
         };
     }
@@ -171,6 +175,9 @@ internal static class HostsHealthScript
             "kubelet.service",
             .. spec.Adopted is null ? [HostsFile.PathUnit] : Array.Empty<string>(),
             .. spec.HasLoadBalancer(member) ? [ApiLoadBalancer.Unit] : Array.Empty<string>(),
-            .. spec.SharesFloatingIp(member) ? [Keepalived.Unit] : Array.Empty<string>(),
+            .. SharedBy(spec, member).Select(ip => ip.Unit),
         ];
+
+    private static IEnumerable<SharedIp> SharedBy(ClusterSpec spec, ClusterMember member) =>
+        SharedIp.All.Where(ip => ip.IsSharedBy(spec, member));
 }

@@ -66,6 +66,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             MayBeOff = [.. nodes.Where(n => n.Error is { MayBeOff: true }).Select(n => n.Member.HostId)],
             Exits = [.. readings.SelectMany(n => n.Exits)],
             WithoutDns = [.. readings.Where(n => n.LacksDns).Select(n => n.Drift.Node)],
+            GatewayIpHolders = [.. readings.Where(n => n.HoldsGatewayIp).Select(n => n.Drift.Node)],
             Surroundings = [.. readings.Select(n => n.Surroundings)],
             ForeignEtcd = Foreign(spec, etcdResults, data),
             LastEtcd = last?.LastEtcd,
@@ -174,7 +175,8 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             Exits = [.. reading.Exits.Select(e => e with { Words = redactor.Clean(e.Words) })],
             OtherAddresses = reading.OtherAddresses,
             LacksDns = reading.LacksDns,
-            FloatingIpPeers = reading.FloatingIpPeers,
+            Peers = reading.Peers,
+            HoldsGatewayIp = reading.HoldsGatewayIp,
             Surroundings = PodProbes.Clean(reading.Surroundings, redactor),
         };
 

@@ -17,8 +17,10 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>The addresses of a host that has lost the one of its node. Otherwise empty.</summary>
     public IReadOnlyList<string> OtherAddresses { get; init; } = [];
 
-    /// <summary>The addresses with which a master shares the floating IP, or null.</summary>
-    public IReadOnlySet<string>? FloatingIpPeers { get; init; }
+    /// <summary>The addresses of the nodes with which it shares an address.</summary>
+    public Dictionary<SharedIp, HashSet<string>> Peers { get; init; } = [];
+
+    public bool HoldsGatewayIp { get; init; }
 
     /// <summary>True if no name resolves through the Service of the cluster's DNS.</summary>
     public bool LacksDns { get; init; }
@@ -32,9 +34,11 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>The drift including the node's list of masters, which depends on those that exist.</summary>
     public NodeDrift DriftWithList(ClusterSpec spec, IReadOnlyList<ClusterMember> masters)
     {
+        var existing = spec with { Members = [.. masters, .. spec.Workers] };
+        var incomplete = Peers.Keys.FirstOrDefault(ip => !Peers[ip].IsSupersetOf(Keepalived.PeersOf(ip, existing, Drift.Node)));
         var difference =
             HasList && !Balancer!.IsRight(spec, masters) ? MonitoringMessages.BalancerMastersDiffer(Balancer, masters)
-            : FloatingIpPeers?.IsSupersetOf(Keepalived.PeersOf(Drift.Node, masters)) == false ? FloatingIpMessages.PeersDiffer
+            : incomplete is not null ? FloatingIpMessages.PeersDiffer(incomplete.Text)
             : null;
         return difference is null ? Drift : Drift with { What = [.. Drift.What, difference] };
     }

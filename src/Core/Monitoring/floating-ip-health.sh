@@ -1,1 +1,3 @@
-grep -s ^PEERS= /etc/clusterpanel/floating-ip.conf | tr "'" ' ' | sed 's/^PEERS=/peers of/'
+. floating-ip-functions.sh
+grep -s ^PEERS= /etc/clusterpanel/@NAME@.conf | tr "'" ' ' | sed 's/^PEERS=/@NAME@ peers/'
+! holds_address @NAME@ || echo "holds @NAME@"

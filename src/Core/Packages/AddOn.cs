@@ -1,6 +1,16 @@
+using System.Text.Json.Serialization;
+
 namespace ClusterPanel.Core.Packages;
 
 /// <summary>A manifest of a package that clusters get only on request.</summary>
 /// <param name="Name">The name in <c>addons/NAME.yaml</c>. It has only letters, digits and <c>. _ + -</c>.</param>
 /// <param name="Images">Full names of the package's images that the manifest names.</param>
-public sealed record AddOn(string Name, IReadOnlyList<string> Images);
+public sealed record AddOn(string Name, IReadOnlyList<string> Images)
+{
+    /// <summary>The label that marks the manifest of the gateway, also in a copy that the owner has edited.</summary>
+    public const string GatewayLabel = "clusterpanel.io/gateway";
+
+    /// <summary>True if the manifest has that label. The owner's own add-on can have the gateway's name, and other ports.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsGateway { get; init; }
+}

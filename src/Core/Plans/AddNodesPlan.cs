@@ -35,6 +35,7 @@ public static class AddNodesPlan
         plan.JoinMasters(added.Masters());
         plan.CompleteMasters(added.Masters(), members);
         plan.Then().JoinWorkers(added.Workers());
+        plan.ThenAddTo(SharedIp.Gateway, added);
     }
 
     /// <summary>The stages after the new masters have their control planes.</summary>
@@ -49,7 +50,7 @@ public static class AddNodesPlan
             plan.Run(new VerifyNode()).On(masters).Named("verify-masters");
             plan.Then().KeepEtcdRunning().On(masters);
             plan.Then().UpdateLoadBalancers(PlanMessages.ListAddedMasters).On(members.Workers()).Named("enter-load-balancer-lists");
-            plan.ThenAddToFloatingIp(masters);
+            plan.ThenAddTo(SharedIp.Api, masters);
         }
     }
 

@@ -15,6 +15,7 @@ internal static class ApplyAddOnsPlan
         plan.SendPackageTo(input.Spec.Members, withPrograms: false).Optional(!isNewPackage);
         plan.Run(new ImportImages()).On(input.Spec.Members).Optional(!isNewPackage);
         plan.FreeDisks(input.Spec.Members);
+        plan.Run(new OpenFirewall()).On(Traefik.NodesIn(input.Spec)).Optional(!isNewPackage).When(addOns.Any(a => a.IsGateway));
         plan.ThenApply(addOns, master, overwrite, optional: false);
         return plan.Build(AddOnMessages.Plan(addOns, input.Spec));
     }

@@ -139,7 +139,7 @@ internal static class CommonStages
         var others = plan.Input.Spec with { Members = [.. plan.Input.Spec.Members.Except([master])] };
         (key, when) = (key ?? $"lists-without-{master.HostName}", when && others.ControlPlane.Any());
         var stage = plan.For(new PlanInput(plan.Input.ClusterId, others, null)).UpdateLoadBalancers(PlanMessages.UnlistMaster(master));
-        plan.MoveFloatingIpFrom(new[] { master }.Masters()).Named($"floating-ip-{key}").When(when);
+        plan.MoveFrom(SharedIp.Api, master).Named($"floating-ip-{key}").When(when);
         return stage.Named(key).UndoneBy(ListsWithAll).When(when);
     }
 

@@ -14,7 +14,10 @@ public static class CreateClusterPlan
         var (masters, workers) = (all.Masters(), all.Workers());
         var plan = new PlanBuilder(input);
         plan.Run(new ClaimHost()).On(all);
-        plan.Run(new CheckFloatingIp()).On(masters).When(input.Spec.FloatingIp is not null);
+        foreach (var ip in SharedIp.All)
+        {
+            plan.Run(new CheckFloatingIp(ip)).On(ip.NodesIn(input.Spec));
+        }
 
         // The first master has the panel's network to itself, and the others get the package during its kubeadm init.
         var send = plan.Then().Prepare([.. masters, .. workers]);
@@ -42,11 +45,12 @@ public static class CreateClusterPlan
         plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? new ImportImages().Key : null);
 
         plan.Then().KeepEtcdRunning().On(masters);
-        plan.ThenAddToFloatingIp(masters);
+        plan.ThenAddTo(SharedIp.Api, masters);
         plan.ThenSpreadDns();
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
         // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
         plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, optional: true);
+        plan.ThenAddTo(SharedIp.Gateway, all);
         return plan.Build(PlanMessages.CreateCluster(input.Spec));
     }
 }

@@ -4,46 +4,70 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Plans;
 
-/// <summary>The stages for <see cref="ClusterSettings.FloatingIp"/>. Nodes do not depend on it, so other changes only warn of it.</summary>
-public static class FloatingIpPlan
+/// <summary>The stages for a <see cref="SharedIp"/>. Nodes do not depend on it, so other changes only warn of it.</summary>
+internal static class FloatingIpPlan
 {
-    /// <summary>Computes the plan that sets, changes or removes the address.</summary>
+    /// <summary>Computes the plan that sets, changes or removes an address.</summary>
+    /// <param name="ip">Which address.</param>
     /// <param name="input">The cluster with its new address.</param>
     /// <param name="before">The previous address, or null.</param>
-    /// <param name="withFirewall">The masters that have a firewall. The input needs a package only for them.</param>
-    public static Plan Build(PlanInput input, string? before, IReadOnlyList<ClusterMember> withFirewall)
+    /// <param name="withFirewall">The nodes whose firewall may have to be opened. The input needs a package only for them.</param>
+    public static Plan Build(SharedIp ip, PlanInput input, string? before, IReadOnlyList<ClusterMember> withFirewall)
     {
-        var (address, masters) = (input.Spec.FloatingIp, input.Spec.Members.Masters());
+        var address = ip.AddressIn(input.Spec);
         var loses = before is not null && before != address;
         var plan = new PlanBuilder(input);
-        plan.Run(new RemoveFloatingIp()).On(masters).When(loses || address is null);
+        // Also without a previous address, because a change that has stopped can have left one.
+        plan.Run(new RemoveFloatingIp(ip)).On(ip.NodesIn(ip.With(input.Spec, before ?? ""))).When(loses || address is null);
         plan.Run(new OpenFirewall()).On(withFirewall);
-        // No master holds a new address yet, so nothing has to be moved.
-        var named = input.Spec with { ExtraSans = input.Spec.OutsideNames(), FloatingIp = address == before ? address : null };
-        plan.For(new(input.ClusterId, named, null)).Then().ChangeNames(before is null ? [] : [before]);
-        plan.Then().ShareFloatingIp(masters).Optional(false);
-        return plan.Build(DeploymentKind.ChangeFloatingIp.Text(input.Spec.Name)) with
+        if (ip == SharedIp.Api)
         {
-            Warning = loses ? FloatingIpMessages.KubeconfigsEnd(before!) : null,
-        };
+            // No master holds a new address yet, so nothing has to be moved.
+            var named = input.Spec with { ExtraSans = input.Spec.OutsideNames(), FloatingIp = address == before ? address : null };
+            plan.For(new(input.ClusterId, named, null)).Then().ChangeNames(before is null ? [] : [before]);
+        }
+
+        plan.Then().Share(ip, ip.NodesIn(input.Spec)).Optional(false);
+        var (kind, warning) =
+            ip == SharedIp.Api
+                ? (DeploymentKind.ChangeFloatingIp, FloatingIpMessages.KubeconfigsEnd(before ?? ""))
+                : (DeploymentKind.ChangeGatewayIp, FloatingIpMessages.ClientsEnd(before ?? ""));
+        return plan.Build(kind.Text(input.Spec.Name)) with { Warning = loses ? warning : null };
     }
 
-    /// <summary>One by one, so that the address always has a holder.</summary>
-    internal static StageBuilder ShareFloatingIp(this PlanBuilder plan, IEnumerable<ClusterMember> masters) =>
-        plan.Run(new InstallFloatingIp()).On(masters).OneByOne().Optional().When(plan.Input.Spec.FloatingIp is not null);
+    /// <summary>On those of the nodes that share it. One by one, so that the address always has a holder.</summary>
+    public static StageBuilder Share(this PlanBuilder plan, SharedIp ip, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new InstallFloatingIp(ip)).On(nodes.Where(m => ip.IsSharedBy(plan.Input.Spec, m))).OneByOne().Optional();
 
-    /// <summary>The others come first, because a master to which the holder sends nothing would take the address too.</summary>
-    internal static void ThenAddToFloatingIp(this PlanBuilder plan, IReadOnlyList<ClusterMember> added)
+    /// <summary>The others come first, because a node to which the holder sends nothing would take the address too.</summary>
+    public static void ThenAddTo(this PlanBuilder plan, SharedIp ip, IReadOnlyList<ClusterMember> added)
     {
-        var others = plan.Input.Spec.ControlPlane.ExceptBy(added.Select(m => m.HostId), m => m.HostId);
-        plan.Then().ShareFloatingIp(others).Suffixed("-of-others");
-        plan.Then().ShareFloatingIp(added);
+        if (added.Any(m => ip.IsSharedBy(plan.Input.Spec, m)))
+        {
+            plan.Then().Share(ip, plan.Input.Spec.Members.ExceptBy(added.Select(m => m.HostId), m => m.HostId)).Suffixed("-of-others");
+            plan.Then().Share(ip, added);
+        }
     }
 
-    /// <summary>Only when the masters that leave can no longer take the address, for the same reason.</summary>
-    internal static StageBuilder ThenRemoveFromFloatingIp(this PlanBuilder plan) =>
-        plan.Then().ShareFloatingIp(plan.Input.Spec.ControlPlane).Suffixed("-of-remaining");
+    /// <summary>Only when the nodes that leave can no longer take the address, for the same reason.</summary>
+    public static StageBuilder ThenShareAmongRemaining(this PlanBuilder plan, SharedIp ip) =>
+        plan.Then().Share(ip, ip.NodesIn(plan.Input.Spec)).Suffixed("-of-remaining");
 
-    internal static StageBuilder MoveFloatingIpFrom(this PlanBuilder plan, params IEnumerable<ClusterMember> masters) =>
-        plan.Run(new MoveFloatingIp()).On(masters).OneByOne().Optional().When(plan.Input.Spec.FloatingIp is not null);
+    /// <summary>The same for each address that these nodes can have shared.</summary>
+    public static void ThenShareWithout(this PlanBuilder plan, params IReadOnlyList<ClusterMember> gone)
+    {
+        foreach (var ip in SharedIp.All.Where(ip => gone.Any(m => ip.Suits(plan.Input.Spec, m.Role))))
+        {
+            plan.ThenShareAmongRemaining(ip);
+        }
+    }
+
+    /// <summary>From those of the nodes that can hold it, if another can too. A drain leaves the gateway's pod running.</summary>
+    public static StageBuilder MoveFrom(this PlanBuilder plan, SharedIp ip, params IEnumerable<ClusterMember> nodes)
+    {
+        var spec = plan.Input.Spec;
+        var sharing = ip.NodesIn(spec);
+        var holders = nodes.Where(m => ip.Suits(spec, m.Role) && sharing.Any(other => other.HostId != m.HostId));
+        return plan.Run(new MoveFloatingIp(ip)).On(holders).OneByOne().Optional();
+    }
 }

@@ -28,11 +28,13 @@ public static class MaintainNodesPlan
             var turn = $"-{index + 1}";
             plan.Then(mayPause: true).Unlist(master, $"lists-without{turn}", when: !work.OnlyDrains).UndoneBy($"lists-with{turn}");
             plan.Then().Enter(work, limits with { MaxUnavailable = null }).On(master).OneByOne().Suffixed(turn);
+            plan.MoveFrom(SharedIp.Gateway, master).Suffixed(turn);
             plan.Maintain(work).ForEach(stage => stage.On(master).OneByOne().Suffixed(turn));
             plan.Then().ListAllMasters().Named($"lists-with{turn}").When(!work.OnlyDrains);
         }
 
         plan.Then().Enter(work, limits).On(nodes.Workers()).StartsWave(wave);
+        plan.MoveFrom(SharedIp.Gateway, nodes.Workers());
         plan.Maintain(work).ForEach(stage => stage.On(nodes.Workers()).AtOnce(wave.AtOnce));
         plan.ThenSpreadDns().When(work.Drain is not null || work.Restart is not null);
         return plan.Build(PlanMessages.MaintainNodes(nodes, work, input.Spec));

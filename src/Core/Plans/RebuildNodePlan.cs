@@ -36,7 +36,8 @@ public static class RebuildNodePlan
         leaving.Then().Run(new SnapshotEtcd()).On(master);
         leaving.Then().Run(new DrainNode(), drain).On(old).When(drain is not null);
         leaving.Then().UnlistRemovedMasters().When(master.Count > 0);
-        leaving.MoveFloatingIpFrom(master);
+        leaving.MoveFrom(SharedIp.Api, old);
+        leaving.MoveFrom(SharedIp.Gateway, old);
         leaving.Then().Run(new RemoveEtcdMember()).On(master);
         plan.Run(new SetEtcdDataAside()).On(master);
         // In this order, so that no pod starts elsewhere while it still runs here.

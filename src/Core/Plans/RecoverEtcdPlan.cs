@@ -24,7 +24,7 @@ public static class RecoverEtcdPlan
         plan.Then().UpdateLoadBalancers(PlanMessages.UnlistLostMasters).Named("leave-load-balancer-lists").When(lost.Count > 0);
         plan.Then().Run(new DeleteNode()).On(lost);
         plan.StoreEdits(edits, survivor);
-        plan.ThenRemoveFromFloatingIp();
+        plan.ThenShareWithout(lost);
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RecoverEtcd(survivor, input.Spec));
     }

@@ -18,7 +18,7 @@ public static class RemoveNodesPlan
     {
         var plan = new PlanBuilder(input);
         plan.Remove(leaving, drain);
-        plan.ThenRemoveFromFloatingIp().When(leaving.Masters().Count > 0);
+        plan.ThenShareWithout(leaving);
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RemoveNodes(leaving, input.Spec));
     }
@@ -30,7 +30,8 @@ public static class RemoveNodesPlan
         plan.Run(new SnapshotEtcd()).On(masters).OneByOne();
         plan.Then().Run(new DrainNode(), drain).On(responding);
         plan.Then().UnlistRemovedMasters().When(masters.Count > 0);
-        plan.MoveFloatingIpFrom(responding.Masters());
+        plan.MoveFrom(SharedIp.Api, responding);
+        plan.MoveFrom(SharedIp.Gateway, responding);
         plan.Then().Run(new RemoveEtcdMember()).On(masters).OneByOne();
         plan.Run(new DeleteNode()).On(leaving);
         plan.Run(new CleanHost(leaving)).On(responding);

@@ -42,7 +42,8 @@ public static class RepairNodesPlan
         plan.WriteProxy(nodes).OneByOne();
         plan.Run(new VerifyKubeletPort()).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);
-        plan.ShareFloatingIp(nodes.Masters()).Optional(false);
+        plan.Share(SharedIp.Api, nodes).Optional(false);
+        plan.Share(SharedIp.Gateway, nodes).Optional(false);
         plan.StoreEdits(edits, nodes[0]);
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));

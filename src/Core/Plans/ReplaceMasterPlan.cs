@@ -62,7 +62,7 @@ public static class ReplaceMasterPlan
             var both = input.Spec with { Members = [old, .. input.Spec.Members] };
             plan.Then().For(new PlanInput(input.ClusterId, both, input.Package)).Join([added], without.Spec.Members);
             plan.Then().Remove([old], drain);
-            plan.ThenRemoveFromFloatingIp();
+            plan.ThenShareWithout(old);
         }
         else
         {

@@ -111,6 +111,7 @@ public static class UpgradeClusterPlan
         var cordon = plan.Then().Run(new EnterMaintenance(), new MaintenanceLimits(wave.MaxUnavailable)).On(workers).StartsWave(wave);
         cordon.Cordons().Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
         plan.CheckEdits(edits, workers, isUpgrade: true).Suffixed("-workers");
+        plan.MoveFrom(SharedIp.Gateway, workers);
         plan.Run(new UpgradeNode(), drain).On(workers).AtOnce(wave.AtOnce).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
 
         plan.Then().UpdateKubectl().On(masters);
@@ -149,6 +150,7 @@ public static class UpgradeClusterPlan
 
             plan.KeepEtcdRunning().InTurnOf(master);
             plan.Run(new KeepCertificateValidity()).InTurnOf(master);
+            plan.MoveFrom(SharedIp.Gateway, master).Suffixed($"-{master.HostName}");
             plan.Run(new UpgradeNode(), drain).InTurnOf(master);
         }
     }

@@ -4,39 +4,52 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
-/// <summary>Checks of the floating IP that need no host. <see cref="FloatingIpUse"/> has the others.</summary>
+/// <summary>Checks of a <see cref="SharedIp"/> that need no host. <see cref="FloatingIpUse"/> has the others.</summary>
 internal static class FloatingIpRules
 {
-    public const string Field = "floatingIp";
+    public static IEnumerable<FieldError> Check(ClusterSettings settings) => SharedIp.All.SelectMany(ip => Check(ip, settings));
 
-    public static IEnumerable<FieldError> Check(ClusterSettings settings) =>
-        WhyInvalid(settings) is { } why ? [new FieldError(Field, why)] : [];
+    public static IEnumerable<FieldError> Check(SharedIp ip, ClusterSettings settings) =>
+        WhyInvalid(ip, settings) is { } why ? [new FieldError(ip.Field, why)] : [];
 
-    /// <summary>A node that is off would not respond to its address.</summary>
-    public static IEnumerable<FieldError> CheckMembers(ClusterSpec spec) =>
-        from node in spec.Members.Concat(spec.NotCleaned)
-        where node.Address == spec.FloatingIp
-        select new FieldError(Field, FloatingIpMessages.InUse(node.Address, node.HostName));
+    /// <summary>The checks that need the cluster's members and add-ons.</summary>
+    public static IEnumerable<FieldError> CheckCluster(SharedIp ip, ClusterSpec spec) =>
+        WhyUnfit(ip, spec) is { } why ? [new FieldError(ip.Field, why)] : [];
 
     /// <summary>A warning if the panel has not told the pod network which address a node has, or null.</summary>
     public static Message? Warning(ClusterSpec spec) =>
-        spec.FloatingIp is not null && (spec.HasOwnNetwork || spec.OtherMaker is not null) ? FloatingIpMessages.OwnPodNetwork : null;
+        (spec.FloatingIp ?? spec.GatewayIp) is not null && (spec.HasOwnNetwork || spec.OtherMaker is not null)
+            ? FloatingIpMessages.OwnPodNetwork
+            : null;
 
-    private static Message? WhyInvalid(ClusterSettings settings)
+    private static Message? WhyInvalid(SharedIp ip, ClusterSettings settings)
     {
-        if (settings.FloatingIp is not { } address)
+        if (ip.AddressIn(settings) is not { } address)
         {
             return null;
         }
 
         if (!Ipv4Networks.IsIPv4(address) || Ipv4Networks.IsReserved(address))
         {
-            return FloatingIpMessages.Invalid;
+            return FloatingIpMessages.Invalid(ip.Text);
         }
 
         string[] ranges = [settings.PodSubnet, settings.ServiceSubnet, $"{settings.VirtualIp}/32"];
         return ranges.FirstOrDefault(r => Ipv4Networks.TryParse(r, out var range) && range.Contains(address)) is { } taken
-            ? FloatingIpMessages.InClusterRange(address, taken)
+                ? FloatingIpMessages.InClusterRange(address, taken)
+            : settings.FloatingIp == settings.GatewayIp ? FloatingIpMessages.SameAddress
             : null;
     }
+
+    private static Message? WhyUnfit(SharedIp ip, ClusterSpec spec) =>
+        ip.AddressIn(spec) switch
+        {
+            null => null,
+            // A node that is off would not respond to its address.
+            var address when spec.Members.Concat(spec.NotCleaned).FirstOrDefault(m => m.Address == address) is { } node =>
+                FloatingIpMessages.InUse(address, node.HostName),
+            _ when ip == SharedIp.Api => null,
+            _ when !Traefik.IsIn(spec) => FloatingIpMessages.NoGateway,
+            _ => ip.NodesIn(spec) is [] ? FloatingIpMessages.NoNodeForGateway : null,
+        };
 }

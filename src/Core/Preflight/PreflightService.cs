@@ -146,15 +146,18 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                     result = await session.RunAsync(MountedPathsScript.For(mounted), cancellationToken);
                     reading = reading with { MissingPaths = MountedPathsScript.Parse(mounted, result) };
                 }
+            }
 
-                if (request.Settings.FloatingIp is { } floating && ClusterMember.AddressOf(host, request) is { } own)
+            foreach (var ip in SharedIp.All.Where(ip => ip.IsSharedBy(request, hostId)))
+            {
+                if (ClusterMember.AddressOf(host, request) is { } own)
                 {
-                    var script = FloatingIpUse.Script(floating, own);
-                    result = await session.RunAsync(
-                        new(FloatingIpMessages.ReadUse(floating), script, TimeSpan.FromSeconds(30)),
-                        cancellationToken
+                    var (sentence, script) = (
+                        FloatingIpMessages.ReadUse(ip.AddressIn(request.Settings)!),
+                        FloatingIpUse.Script(ip, request.Settings, own)
                     );
-                    reading = reading with { FloatingIp = FloatingIpUse.Parse(host.Name, result) };
+                    var result = await session.RunAsync(new(sentence, script, TimeSpan.FromSeconds(30)), cancellationToken);
+                    reading = reading with { SharedIps = [.. reading.SharedIps, (ip, FloatingIpUse.Parse(host.Name, result))] };
                 }
             }
 
@@ -166,7 +169,10 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 reading = reading with { DataDisk = DataDisk.Parse(host.Name, directory, result.Output) };
             }
 
-            if (PortsCheck.Taken(host.Facts, request.RoleOf(hostId)) is [_, ..] taken)
+            if (
+                PortsCheck.Taken(host.Facts, request.RoleOf(hostId), Traefik.RunsOn(request, package, request.RoleOf(hostId)))
+                is [_, ..] taken
+            )
             {
                 reading = reading with
                 {
@@ -242,7 +248,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
             MissingPaths = reading.MissingPaths,
             Registries = reading.Registries,
             DataDisk = reading.DataDisk,
-            FloatingIp = reading.FloatingIp,
+            SharedIps = reading.SharedIps,
             Network = reading.Network,
             Networks = networks,
             Listeners = reading.Listeners,

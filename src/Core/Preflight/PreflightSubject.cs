@@ -36,8 +36,8 @@ public sealed record PreflightSubject(
     /// <summary>What the host has at the cluster's data directory. Null if the cluster has none.</summary>
     internal DataDisk? DataDisk { get; init; }
 
-    /// <summary>What a master sees of the cluster's floating IP. Null if the cluster has none.</summary>
-    internal FloatingIpUse? FloatingIp { get; init; }
+    /// <summary>What the host sees of the addresses that it is to share.</summary>
+    internal IReadOnlyList<(SharedIp Ip, FloatingIpUse Use)> SharedIps { get; init; } = [];
 
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();

@@ -58,7 +58,7 @@ internal sealed class OrderFiles(string folder)
             throw new InvalidInputException("podNetwork", BuildRunMessages.PodNetworkUnknown);
         }
 
-        if (order.AddOns.Any(a => a is not (BuildRequest.MetricsServer or BuildRequest.LocalPath)))
+        if (order.AddOns.Except(BuildRequest.KnownAddOns).Any())
         {
             throw new InvalidInputException("addOns", BuildRunMessages.AddOnUnknown);
         }

@@ -47,6 +47,13 @@ internal static class PackageCheck
         }
 
         var texts = cni.Where(c => layout.Text(c) is not null).ToDictionary(c => c, c => layout.Text(c)!, StringComparer.Ordinal);
+        foreach (var (file, text) in texts)
+        {
+            var chart = new RenderedChart();
+            Array.ForEach(text.Split('\n'), chart.Read);
+            notes.AddRange(chart.Notes(file));
+        }
+
         var manifest = new PackageManifest
         {
             Version = version,

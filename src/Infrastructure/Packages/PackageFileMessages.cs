@@ -203,4 +203,8 @@ internal static class PackageFileMessages
     public static Message PiecesNotWritten(string folder, string reason) => Texts.Get([folder, reason]);
 
     public static Message NotAsRegistered(string path) => Texts.Get([path]);
+
+    public static Message ManifestHasHooks(string file, IEnumerable<string> hooks) => Texts.Get([file, hooks]);
+
+    public static Message ManifestHasKey(string file) => Texts.Get([file]);
 }

@@ -31,7 +31,8 @@ internal static class ApiMessages
 
     public static Message NamesMissing => Texts.Get();
 
-    public static Message FloatingIpMissing => Texts.Get();
+    public static Message AddressMissing(string field) => Texts.Get([field]);
+
     public static Message QuotaMissing => Texts.Get();
     public static Message NewHostMissing => Texts.Get();
     public static Message PackageNotFound => Texts.Get();

@@ -32,6 +32,7 @@ internal static class ClustersApi
     /// <param name="KubeProxyMode">Mode of kube-proxy: Iptables, Ipvs, or Nftables from Kubernetes 1.33 on. Default: Iptables.</param>
     /// <param name="ExtraSans">Additional names and addresses (SANs) for the API server's certificate.</param>
     /// <param name="FloatingIp">A free address in the masters' subnet, at which clients outside the cluster reach the API.</param>
+    /// <param name="GatewayIp">A free address in the nodes' subnet, at which clients reach the add-on traefik.</param>
     /// <param name="CertificateYears">Certificate validity in years, 1 to 100. Default: 99.</param>
     /// <param name="EtcdQuotaGiB">Quota of etcd's database in GiB, 1 to 8. Default: 2, as in etcd.</param>
     /// <param name="PodInterface">
@@ -80,6 +81,7 @@ internal static class ClustersApi
         KubeProxyMode? KubeProxyMode,
         IReadOnlyList<string>? ExtraSans,
         string? FloatingIp,
+        string? GatewayIp,
         int? CertificateYears,
         int? EtcdQuotaGiB,
         string? PodInterface,
@@ -111,6 +113,7 @@ internal static class ClustersApi
                 VirtualIp = VirtualIp ?? settings.VirtualIp,
                 ExtraSans = ExtraSans ?? settings.ExtraSans,
                 FloatingIp = FloatingIp ?? settings.FloatingIp,
+                GatewayIp = GatewayIp ?? settings.GatewayIp,
                 PodInterface = PodInterface ?? settings.PodInterface,
                 PodMtu = PodMtu ?? settings.PodMtu,
                 LoadBalancer = LoadBalancer?.ToCore() ?? settings.LoadBalancer,

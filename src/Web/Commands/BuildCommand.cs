@@ -25,7 +25,11 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         "calico, flannel, none, or a manifest's file",
         BuildRequest.Calico
     );
-    private readonly Option<string[]> _addOns = New<string[]>("--add-on", "NAME", "metrics-server, local-path, or a manifest's file");
+    private readonly Option<string[]> _addOns = New<string[]>(
+        "--add-on",
+        "NAME",
+        "metrics-server, local-path, traefik, or a manifest's file"
+    );
     private readonly Option<string[]> _with = New<string[]>(
         "--with",
         "NAME=VERSION",

@@ -33,6 +33,7 @@ internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> ge
             _ when Exit().Match(finding.Text) is { Success: true } exit => exit.Groups[1].Value,
             "ApiServerFailed" or "NoApiServer" => "kube-apiserver",
             "Holders" => "clusterpanel-floating-ip",
+            "GatewayHolders" or "NoGatewayHolder" => "clusterpanel-gateway-ip",
             var code when code.StartsWith("Balancer", StringComparison.Ordinal) => "clusterpanel-apilb",
             _ => "kubelet",
         };

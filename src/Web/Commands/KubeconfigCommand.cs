@@ -15,7 +15,7 @@ internal sealed class KubeconfigCommand(ClientCommands commands)
     private readonly Option<string> _server = Flags.New<string>(
         "--server",
         "ADDRESS",
-        "The API server's address [default: the first master's]"
+        "The API server's address [default: the floating IP, or the first master's]"
     );
 
     public Command Create() =>

@@ -307,6 +307,7 @@ public sealed class FileComparerTests
             ApiServerName = Any("api.example", "apiserver.cluster.local"),
             VirtualIp = $"10.200.0.{random.Next(1, 250)}",
             FloatingIp = Any(null, Samples.FloatingIp),
+            GatewayIp = Any(null, Samples.GatewayIp),
             ExtraSans = Any<string[]>([], ["*.example.org", "10.1.1.1"]),
             PodInterface = Any(null, "^(eth0|bond.+)$"),
             PodMtu = Any<int?>(null, 1400),

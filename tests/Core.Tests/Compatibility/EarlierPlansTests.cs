@@ -118,6 +118,7 @@ public sealed class EarlierPlansTests
                 EtcdQuotaGiB = columns[0].Contains("quota", StringComparison.Ordinal) ? 4 : null,
                 DataDirectory = columns[0] == "data-directory" ? "/data" : null,
                 FloatingIp = columns[0].Contains("floating-ip", StringComparison.Ordinal) ? Samples.FloatingIp : null,
+                GatewayIp = columns[0].Contains("gateway-ip", StringComparison.Ordinal) ? Samples.GatewayIp : null,
                 ImageProxy = columns[0] == "image-proxy" ? new("http://proxy.example:3128") : null,
             };
             var commands = Enum.GetValues<CommandKind>()

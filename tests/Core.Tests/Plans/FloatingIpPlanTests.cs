@@ -67,7 +67,7 @@ public sealed class FloatingIpPlanTests
     [InlineData("10.0.0.99", null, "10.0.0.99", "remove-floating-ip h1 h2 h3")]
     public void Change_OfTheAddress_IsFollowedByTheCertificates(string? before, string? after, string gone, string steps)
     {
-        var plan = FloatingIpPlan.Build(new(Samples.ClusterId, Spec with { FloatingIp = after }, null), before, []);
+        var plan = FloatingIpPlan.Build(SharedIp.Api, new(Samples.ClusterId, Spec with { FloatingIp = after }, null), before, []);
 
         Assert.Equal(steps.Split(','), Steps(plan));
         Assert.Contains($"10.0.0.13{(after is null ? "" : " " + after)}' -v gone='{gone}'", Scripts(plan, "api-server-names"));

@@ -158,9 +158,9 @@ public sealed class FloatingIpTests
         var field = browser.Page.GetByRole(Microsoft.Playwright.AriaRole.Textbox, new() { Name = "Floating IP" });
         await field.FillAsync(address);
         await field.PressAsync("Tab");
-        await browser.Button("Set floating IP").WaitForAsync();
+        await browser.Button("Set address").WaitForAsync();
         await browser.ShootAsync("floating-ip-plan");
-        await browser.Button("Set floating IP").ClickAsync();
+        await browser.Button("Set address").ClickAsync();
         await browser.FinishedAsync();
         await browser.Page.GotoAsync($"/clusters/{id}");
         await browser.Page.GetByText($"Floating IP {address}", new() { Exact = true }).WaitForAsync();

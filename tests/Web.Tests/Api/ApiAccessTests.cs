@@ -97,6 +97,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /clusters/{id:guid}/api-server-names"] = Role.Operator,
         ["POST /clusters/{id:guid}/dns/spread"] = Role.Operator,
         ["POST /clusters/{id:guid}/floating-ip"] = Role.Operator,
+        ["POST /clusters/{id:guid}/gateway-ip"] = Role.Operator,
         ["POST /clusters/{id:guid}/etcd/free-space"] = Role.Operator,
         ["POST /clusters/{id:guid}/runtime"] = Role.Operator,
         ["POST /clusters/{id:guid}/take-over"] = Role.Administrator,

@@ -17,7 +17,7 @@ public sealed class ClustersApiTests
           "auditLog": {"policy": "c: d", "maxAgeDays": 1, "maxBackups": 2, "maxSizeMiB": 3},
           "patches": [{"target": "etcd", "text": "e: f", "type": "Merge", "nodes": ["m1"]}],
           "dataDirectory": "/data", "imageProxy": {"url": "http://proxy.test", "user": "ci", "password": "secret", "noProxy": [".test"]},
-          "floatingIp": "10.0.0.100", "files": [{"path": "/etc/g/h", "content": "secret"}],
+          "floatingIp": "10.0.0.100", "gatewayIp": "10.0.0.101", "files": [{"path": "/etc/g/h", "content": "secret"}],
           "registries": [{"host": "one.test", "mirrors": ["https://two.test"], "ca": "pem", "user": "ci", "password": "secret"}]
         }
         """;

@@ -89,6 +89,8 @@ public sealed class DoctorDiagnosisTests
             null!,
             null,
             null,
+            [],
+            null,
             []
         );
 

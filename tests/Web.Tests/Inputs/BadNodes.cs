@@ -44,6 +44,7 @@ internal static class BadNodes
         "/clusters/{prod}/floating-ip",
         """{"planHash":"0","floatingIp":"10.0.0.100"}"""
     );
+    public static readonly ApiRequest GatewayIp = ApiRequest.Post("/clusters/{prod}/gateway-ip", """{"planHash":"0","gatewayIp":""}""");
     public static readonly ApiRequest FreeSpace = ApiRequest.Post("/clusters/{prod}/etcd/free-space", """{"planHash":"0"}""");
     public static readonly ApiRequest TakeOver = ApiRequest.Post(
         "/clusters/{prod}/take-over",
@@ -114,6 +115,9 @@ internal static class BadNodes
                 ["10.0.0", "10.0.0.100/24", "fd00::1", "127.0.0.1", "100.64.0.9", "10.103.97.2", "10.0.0.21", "$(id)"]
             select FloatingIp.WithText("floatingIp", address).Bad($"floating IP: {address}", "floatingIp"),
             FloatingIp.Without("floatingIp").Bad("floating IP: missing", "floatingIp"),
+            GatewayIp.Without("gatewayIp").Bad("gateway IP: missing", "gatewayIp"),
+            GatewayIp.WithText("gatewayIp", "$(id)").Bad("gateway IP: a command", "gatewayIp"),
+            GatewayIp.WithText("gatewayIp", "10.0.0.101").Bad("gateway IP: without the add-on", "gatewayIp"),
         ];
 
     private static IEnumerable<BadInput> Removing() =>

@@ -8,5 +8,6 @@ namespace ClusterPanel.Core.Changes;
 public sealed record ApplyAddOns(Guid ClusterId, IReadOnlyList<string> Names, Guid? PackageId = null, bool Overwrite = false)
     : ClusterChange(ClusterId)
 {
-    internal override ChangePlanner NewPlanner(PlannerServices services) => new ApplyAddOnsPlanner(services.Running, services.Joining);
+    internal override ChangePlanner NewPlanner(PlannerServices services) =>
+        new ApplyAddOnsPlanner(services.Running, services.Joining, services.Members);
 }

@@ -1,12 +1,14 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers joining)
+internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers joining, MemberReader members)
     : ChangePlanner<ApplyAddOns>(DeploymentKind.ApplyAddOns, "cluster.add-ons")
 {
     protected override async Task<Plan> PlanAsync(Cluster cluster, ApplyAddOns change, CancellationToken cancellationToken)
@@ -41,6 +43,11 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
             },
             package
         );
+        if (addOns.Any(a => a.IsGateway))
+        {
+            await ThrowIfPortTakenAsync(input.Spec, cancellationToken);
+        }
+
         var master = spec.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
         return ApplyAddOnsPlan.Build(input, master, addOns, change.Overwrite, isNewPackage) with
         {
@@ -51,5 +58,21 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
                 isNewPackage ? await joining.WarningAsync(cluster, input, cancellationToken) : null
             ),
         };
+    }
+
+    // A node that does not respond fails in the plan, where a user can skip it.
+    private async Task ThrowIfPortTakenAsync(ClusterSpec spec, CancellationToken cancellationToken)
+    {
+        var read = await members.ReadAllAsync(
+            Traefik.NodesIn(spec),
+            async (_, session) => PortListener.Parse(await session.RunAsync(PortListener.Command(Traefik.Ports), cancellationToken)),
+            cancellationToken
+        );
+        InvalidInputException.ThrowIfAny([
+            .. from node in read
+            from listener in node.Answer ?? []
+            where listener.Program != Traefik.Program || listener.Unit is not null
+            select new FieldError(AddOnRules.Field, AddOnMessages.PortTaken(listener.Program, listener.Port, node.Member.HostName)),
+        ]);
     }
 }

@@ -224,8 +224,9 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             HasKeptMasters = false,
             // It suits the present members, among which there may be no worker.
             WorkloadsOnMasters = present.WorkloadsOnMasters,
-            // People's kubeconfigs have it, and the backup's may belong to another machine by now.
+            // Clients use these, and the backup's may belong to other machines by now.
             FloatingIp = present.FloatingIp,
+            GatewayIp = present.GatewayIp,
             // Workers that are kept have them.
             Registries = present.Registries,
             ImageProxy = present.ImageProxy,

@@ -107,7 +107,10 @@ public static class ClusterSpecBuilder
             PodMtu = PodNetworkRules.PodMtu(request, package.Manifest, cni, hosts),
         };
         spec = OwnConfiguration.Store(own, spec);
-        InvalidInputException.ThrowIfAny([.. SettingsRules.Check(spec), .. FloatingIpRules.CheckMembers(spec)]);
+        InvalidInputException.ThrowIfAny([
+            .. SettingsRules.Check(spec),
+            .. SharedIp.All.SelectMany(ip => FloatingIpRules.CheckCluster(ip, spec)),
+        ]);
         return spec;
     }
 

@@ -6,41 +6,42 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class ChangeFloatingIpPlanner(PlannerServices services)
-    : ChangePlanner<ChangeFloatingIp>(DeploymentKind.ChangeFloatingIp, "floating-ip.change")
+internal sealed class ChangeFloatingIpPlanner(PlannerServices services, SharedIp ip, DeploymentKind kind)
+    : ChangePlanner<ChangeFloatingIp>(kind, $"{ip.Name}.change")
 {
     protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeFloatingIp change, CancellationToken cancellationToken)
     {
-        var wanted = cluster.Spec with { FloatingIp = change.Address };
-        InvalidInputException.ThrowIfAny([.. FloatingIpRules.Check(wanted), .. FloatingIpRules.CheckMembers(wanted)]);
-        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken) with { FloatingIp = change.Address };
-        var withFirewall = change.Address is { } address ? await CheckMastersAsync(spec, address, cancellationToken) : [];
+        var wanted = ip.With(cluster.Spec, change.Address);
+        InvalidInputException.ThrowIfAny([.. FloatingIpRules.Check(ip, wanted).Concat(FloatingIpRules.CheckCluster(ip, wanted)).Take(1)]);
+        var spec = ip.With(await services.Running.ReadSpecAsync(cluster, cancellationToken), change.Address);
+        var withFirewall = change.Address is { } address ? await CheckNodesAsync(spec, address, cancellationToken) : [];
+        if (withFirewall.Count > 0)
+        {
+            // They move up when one of the first leaves.
+            withFirewall.AddRange(spec.Members.Where(m => ip.Suits(spec, m.Role) && !ip.IsSharedBy(spec, m)));
+        }
 
-        // The firewall's rules are written as a whole, and only the package knows the ports of the pod network.
-        var package = withFirewall is []
-            ? null
-            : (await services.Joining.FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault()
-                ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
-        var plan = FloatingIpPlan.Build(new(cluster.Id, spec, package), cluster.Spec.FloatingIp, withFirewall);
+        var package = withFirewall is [] ? null : await services.Joining.PackageForFirewallsAsync(spec, cancellationToken);
+        var plan = FloatingIpPlan.Build(ip, new(cluster.Id, spec, package), ip.AddressIn(cluster.Spec), withFirewall);
         return plan with { Warning = ChangesMessages.Together(plan.Warning, FloatingIpRules.Warning(spec)) };
     }
 
     // Returns those that have a firewall.
-    private async Task<IReadOnlyList<ClusterMember>> CheckMastersAsync(ClusterSpec spec, string address, CancellationToken stop)
+    private async Task<List<ClusterMember>> CheckNodesAsync(ClusterSpec spec, string address, CancellationToken cancellationToken)
     {
         var read = await services.Members.RunAsync(
-            spec.ControlPlane,
+            ip.NodesIn(spec),
             FloatingIpMessages.ReadUse(address),
-            master => FloatingIpUse.Script(address, master.Address),
-            (master, result) => FloatingIpUse.Parse(master.HostName, result),
-            stop
+            node => FloatingIpUse.Script(ip, spec, node.Address),
+            (node, result) => FloatingIpUse.Parse(node.HostName, result),
+            cancellationToken
         );
         var uses = read.Select(r => (r.Member, Use: r.Answer ?? throw new ConflictException(r.Error!.Reason))).ToList();
 
-        // After a change that has stopped, masters can share an address that the record does not have.
+        // After a change that has stopped, nodes can share an address that the record does not have.
         var isOurs = uses.Exists(u => u.Use.IsOurs);
-        return uses.Select(u => u.Use.Obstacle(spec, u.Member.HostName, isOurs)).OfType<Message>().FirstOrDefault() is { } obstacle
-            ? throw new InvalidInputException(FloatingIpRules.Field, obstacle)
+        return uses.Select(u => u.Use.Obstacle(ip, spec, u.Member.HostName, isOurs)).OfType<Message>().FirstOrDefault() is { } obstacle
+            ? throw new InvalidInputException(ip.Field, obstacle)
             : [.. uses.Where(u => u.Use.HasFirewall).Select(u => u.Member)];
     }
 }

@@ -59,6 +59,12 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
             .Where(p => p.Manifest.Version == spec.Version)
             .OrderBy(p => p.Id != spec.PackageId);
 
+    /// <summary>A firewall's rules are written as a whole, and only the package knows the ports of the pod network.</summary>
+    /// <exception cref="InvalidInputException">No such package is registered.</exception>
+    public async Task<OfflinePackage> PackageForFirewallsAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
+        (await FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault()
+        ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
+
     /// <summary>A warning if new nodes lack plugins or images of the pod network or of add-ons, or null.</summary>
     public async Task<Message?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
     {

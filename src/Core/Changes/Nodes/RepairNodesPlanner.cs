@@ -33,11 +33,9 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
             throw new InvalidInputException("hosts", RepairMessages.AddressNeedsRebuild(moved.NodeName, moved.Address));
         }
 
-        // Only the package knows the ports of the pod network.
         var package = needs.With(NodeFaults.Firewall) is []
             ? null
-            : (await services.Joining.FittingPackagesAsync(cluster.Spec, cancellationToken)).FirstOrDefault()
-                ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(cluster.Spec)]);
+            : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
         return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, package), nodes, edits, needs) with
         {

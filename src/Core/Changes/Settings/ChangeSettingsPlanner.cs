@@ -6,6 +6,7 @@ using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Preflight;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -38,7 +39,11 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         settings = settings with { IsUpgrading = UpgradePath.IsIncomplete(stored.ControlPlane, stored, state.Nodes) };
         ThrowIfKubeadmIsTooOld(stored, settings, state);
-        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits);
+        var package =
+            wanted.WorkloadsOnMasters && !stored.WorkloadsOnMasters && Traefik.IsIn(stored)
+                ? await services.Joining.PackageForFirewallsAsync(stored, cancellationToken)
+                : null;
+        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits, package);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
         var upgrade = UpgradePath.IsIncomplete(stored.Members, stored, state.Nodes)
             ? ChangeSettingsMessages.UpgradeRemains(stored.Version.ToString())

@@ -172,6 +172,7 @@ public sealed class FileComparer(
             settings.Upgrade(request),
             settings.NeedNewVersion ? settings.Settings() : null,
             settings.AddOns(),
+            settings.GatewayIp(),
             nodes.RemoveOthers(),
         ];
         if (stopped is not null && changes.All(c => c is null))

@@ -8,6 +8,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Preflight;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.ClusterFiles;
 
@@ -70,13 +71,11 @@ internal sealed class SettingChanges
             new ChangeApiServerNames(_id, _wanted.ExtraSans)
         );
 
-    public FileChange? FloatingIp()
-    {
-        var difference = _wanted.FloatingIp == _now.FloatingIp ? "" : FileChange.Lines(Line(_now), Line(_wanted));
-        return Of(DeploymentKind.ChangeFloatingIp, difference, new ChangeFloatingIp(_id, _wanted.FloatingIp));
+    public FileChange? FloatingIp() =>
+        Of(DeploymentKind.ChangeFloatingIp, Difference(SharedIp.Api), new ChangeFloatingIp(_id, _wanted.FloatingIp));
 
-        static string[] Line(ClusterSpec spec) => spec.FloatingIp is null ? [] : [$"floatingIp: {spec.FloatingIp}"];
-    }
+    public FileChange? GatewayIp() =>
+        Of(DeploymentKind.ChangeGatewayIp, Difference(SharedIp.Gateway), new ChangeFloatingIp(_id, _wanted.GatewayIp, OfGateway: true));
 
     public FileChange? Quota() =>
         _wanted.EtcdQuotaGiB is { } quota && quota != _now.EtcdQuotaGiB
@@ -133,6 +132,13 @@ internal sealed class SettingChanges
 
     private static FileChange? Of(DeploymentKind kind, string difference, ClusterChange change) =>
         difference == "" ? null : new(kind.ToString(), kind.Text(), difference) { Change = change };
+
+    private string Difference(SharedIp ip)
+    {
+        return ip.AddressIn(_wanted) == ip.AddressIn(_now) ? "" : FileChange.Lines(Line(_now), Line(_wanted));
+
+        string[] Line(ClusterSpec spec) => ip.AddressIn(spec) is { } address ? [$"{ip.Field}: {address}"] : [];
+    }
 
     private void ThrowIfImmutableDiffers(ClusterSpec wanted)
     {

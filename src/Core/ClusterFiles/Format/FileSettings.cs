@@ -26,6 +26,7 @@ internal static class FileSettings
             AllowCgroupV1 = settings.AllowsCgroupV1 ? true : null,
             ExtraSans = settings.ExtraSans,
             FloatingIp = settings.FloatingIp,
+            GatewayIp = settings.GatewayIp,
             EtcdQuotaGiB = settings.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB,
             EncryptsSecrets = settings.EncryptsSecrets,
             WithoutKubeProxy = settings.WithoutKubeProxy ? true : null,
@@ -78,6 +79,7 @@ internal static class FileSettings
             AllowsCgroupV1 = spec.AllowCgroupV1 ?? basis.AllowsCgroupV1,
             ExtraSans = spec.ExtraSans ?? basis.ExtraSans,
             FloatingIp = Filled(spec.FloatingIp ?? basis.FloatingIp),
+            GatewayIp = Filled(spec.GatewayIp ?? basis.GatewayIp),
             EtcdQuotaGiB =
                 spec.EtcdQuotaGiB is { } quota && quota != (basis.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB) ? quota : basis.EtcdQuotaGiB,
             DataDirectory = spec.DataDirectory ?? basis.DataDirectory,

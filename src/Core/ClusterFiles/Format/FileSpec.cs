@@ -25,6 +25,7 @@ internal sealed record FileSpec
     public bool? AllowCgroupV1 { get; init; }
     public IReadOnlyList<string>? ExtraSans { get; init; }
     public string? FloatingIp { get; init; }
+    public string? GatewayIp { get; init; }
     public int? EtcdQuotaGiB { get; init; }
     public IReadOnlyList<string>? AddOns { get; init; }
     public bool? EncryptsSecrets { get; init; }

@@ -75,4 +75,7 @@ public enum DeploymentKind
 
     /// <summary>Sets, changes or removes the floating IP of the API.</summary>
     ChangeFloatingIp,
+
+    /// <summary>Sets, changes or removes the floating IP of the gateway.</summary>
+    ChangeGatewayIp,
 }

@@ -44,7 +44,8 @@ public static class DeploymentKinds
                 or DeploymentKind.Restore
                 or DeploymentKind.TakeOverCluster
                 or DeploymentKind.ChangeRuntime
-                or DeploymentKind.ChangeFloatingIp;
+                or DeploymentKind.ChangeFloatingIp
+                or DeploymentKind.ChangeGatewayIp;
 
     /// <summary>
     /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind leaves them alone.

@@ -63,7 +63,24 @@ public static class HostFactsScript
     /// TCP ports that kubeadm's preflight needs (kubeadm 1.20: 6443, 2379, 2380, 10250, 10257, 10259), and the health endpoints' ports.
     /// Calico listens on 179 and 9099.
     /// </summary>
-    public static readonly IReadOnlyList<int> Ports = [179, 2379, 2380, 2381, 6443, 9099, 10248, 10249, 10250, 10256, 10257, 10259];
+    public static readonly IReadOnlyList<int> Ports =
+    [
+        80,
+        179,
+        443,
+        2379,
+        2380,
+        2381,
+        6443,
+        9099,
+        10248,
+        10249,
+        10250,
+        10254,
+        10256,
+        10257,
+        10259,
+    ];
 
     /// <summary>The leftover that stands for a panel with data in the folder of nodes. Stored facts and plans contain it.</summary>
     public const string InstalledPanel = "/etc/clusterpanel/settings.json";

@@ -90,8 +90,9 @@ ip addr 2>/dev/null | awk -v ports='@PORTS@' -v cloud="$*" -v flags='@CPU_FLAGS@
     for (i = 1; i <= count; i++) if (!index(line " ", " " flag[i] " ")) print "missing-cpu-flag", flag[i]
   }
   BEGIN {
-    ## The floating IP is not the address of its holder.
-    if ((getline floating < "/etc/clusterpanel/floating-ip.conf") > 0) floating = substr(floating, index(floating, "=") + 1) "/32"
+    ## A shared address is not that of its holder.
+    if ((getline first < "/etc/clusterpanel/floating-ip.conf") > 0) shared[substr(first, index(first, "=") + 1) "/32"] = 1
+    if ((getline first < "/etc/clusterpanel/gateway-ip.conf") > 0) shared[substr(first, index(first, "=") + 1) "/32"] = 1
     missing_flags("/proc/cpuinfo")
     count = split(ports, port, " ")
     for (i = 1; i <= count; i++) wanted[sprintf("%04X", port[i])] = port[i]
@@ -102,7 +103,7 @@ ip addr 2>/dev/null | awk -v ports='@PORTS@' -v cloud="$*" -v flags='@CPU_FLAGS@
     for (i = 1; i <= count; i++) if (manages_hosts(settings[i])) print "manage-etc-hosts yes"
   }
   /^[0-9]/ && $4 == "mtu" { name = $2; sub(/[:@].*/, "", name); print "mtu", name, $5 }
-  / scope global/ && ($1 == "inet" || $1 == "inet6") && $2 != floating { print "address", name, $2 }'
+  / scope global/ && ($1 == "inet" || $1 == "inet6") && !($2 in shared) { print "address", name, $2 }'
 { read -r _; while read -r area _; do echo "swap $area"; done; } 2>/dev/null < /proc/swaps
 found=
 for c in @COMMANDS@; do

@@ -19,7 +19,6 @@ internal static class DiagnosisScripts
     public static readonly string[] SystemNamespaces = ["kube-system", "kube-flannel", "calico-system", "tigera-operator"];
 
     private static readonly string[] WorkerUnits = [Path.GetFileNameWithoutExtension(ApiLoadBalancer.Unit)];
-    private static readonly string[] FloatingIpUnits = [Path.GetFileNameWithoutExtension(Keepalived.Unit)];
     private static readonly string[] StaticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
     private static readonly (string, object) Kubectl = ("KUBECTL", KubeadmText.Kubectl);
 
@@ -41,7 +40,7 @@ internal static class DiagnosisScripts
             "kubelet",
             ContainerRuntimes.Of(spec).Unit,
             .. spec.HasLoadBalancer(node) ? WorkerUnits : [],
-            .. spec.SharesFloatingIp(node) ? FloatingIpUnits : [],
+            .. SharedIp.All.Where(ip => ip.IsSharedBy(spec, node)).Select(ip => Path.GetFileNameWithoutExtension(ip.Unit)),
         ];
 
     public static IReadOnlyList<string> Logs(ClusterSpec spec, ClusterMember node) =>

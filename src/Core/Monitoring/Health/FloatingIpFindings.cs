@@ -5,14 +5,12 @@ namespace ClusterPanel.Core.Monitoring;
 /// <summary>A floating IP without a holder, or with several.</summary>
 internal static class FloatingIpFindings
 {
-    private const string Key = "floating-ip";
-
-    // The masters are probed at different moments, so a move can look like either.
+    // The nodes are read at different moments, so a move can look like either.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(10);
 
-    public static IEnumerable<HealthFinding> Of(Readings readings, IReadOnlyList<MasterProbe> probes)
+    public static IEnumerable<HealthFinding> OfApi(Readings readings, IReadOnlyList<MasterProbe> probes)
     {
-        var holders = readings.View.FloatingIpHolders;
+        var (key, holders) = (SharedIp.Api.Name, readings.View.FloatingIpHolders);
 
         // A master that only the panel cannot reach may hold it.
         var isUnknown = holders.Count == 0 && probes.Any(p => p is { Error: not null, IsDead: false });
@@ -20,7 +18,7 @@ internal static class FloatingIpFindings
             readings.Spec.FloatingIp is not { } address
             || holders.Count == 1
             || isUnknown
-            || !readings.Counts(Key, probes.Where(p => p.Error is null).Min(p => p.BeganAt), Delay)
+            || !readings.Counts(key, probes.Where(p => p.Error is null).Min(p => p.BeganAt), Delay)
         )
         {
             return [];
@@ -33,7 +31,40 @@ internal static class FloatingIpFindings
         var first = holders is [var holder, ..] ? holder : probes.First(p => p.Error is null).Master;
         return
         [
-            new(Key, HealthLevel.Degraded, text) { Remedy = holders.Count == 0 ? Remedy.Repair : Remedy.Diagnose, HostId = first.HostId },
+            new(key, HealthLevel.Degraded, text) { Remedy = holders.Count == 0 ? Remedy.Repair : Remedy.Diagnose, HostId = first.HostId },
+        ];
+    }
+
+    public static IEnumerable<HealthFinding> OfGateway(Readings readings)
+    {
+        if (readings is not { Spec.GatewayIp: { } address, View.Health: { GatewayIpHolders: var holders } health })
+        {
+            return [];
+        }
+
+        var (key, nodes) = (SharedIp.Gateway.Name, SharedIp.Gateway.NodesIn(readings.Spec));
+
+        // A node that is off looks like one that only the panel cannot reach, and both have findings of their own.
+        var isUnknown = holders.Count == 0 && nodes.Any(m => health.Unreachable.Any(u => u.Host.HostId == m.HostId));
+        if (holders.Count == 1 || isUnknown || !readings.Counts(key, readings.HostsSeenAt, Delay))
+        {
+            return [];
+        }
+
+        var text =
+            nodes.Count == 0 ? FloatingIpMessages.NoNodeForGateway
+            : holders.Count == 0 ? FloatingIpMessages.NoGatewayHolder(address, nodes.Select(m => m.NodeName))
+            : FloatingIpMessages.GatewayHolders(address, holders.Select(m => m.NodeName));
+        HealthFinding finding = new(key, HealthLevel.Degraded, text);
+        return
+        [
+            holders.Concat(nodes).FirstOrDefault() is { } first
+                ? finding with
+                {
+                    Remedy = Remedy.Diagnose,
+                    HostId = first.HostId,
+                }
+                : finding,
         ];
     }
 }

@@ -173,7 +173,8 @@ public static class HealthJudge
             .. state is null ? [] : pods.All(),
             .. state is null ? [] : network.OfPods(state).Concat(network.OfOldCounts(state)),
             .. network.OfBalancers(masters.Probes),
-            .. FloatingIpFindings.Of(readings, masters.Probes),
+            .. FloatingIpFindings.OfApi(readings, masters.Probes),
+            .. FloatingIpFindings.OfGateway(readings),
             .. state is null ? [] : WorkFindings.Of(readings, explained.Count > 0, pods.HasLostTraffic),
         ]);
         return nodes.Restarting.Count == 0

@@ -1,2 +1,2 @@
 . floating-ip-functions.sh
-! holds_floating_ip || echo "holds $floating_ip"
+! holds_address floating-ip || echo "holds it"

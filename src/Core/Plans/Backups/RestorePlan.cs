@@ -107,7 +107,9 @@ public static class RestorePlan
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
         plan.Run(new FinishRejoin()).On(renewed);
         plan.FreeDisks(bare);
-        plan.ThenRemoveFromFloatingIp().When(bare.Masters().Count == 0);
+        plan.ThenShareAmongRemaining(SharedIp.Api).When(bare.Masters().Count == 0);
+        plan.ThenAddTo(SharedIp.Gateway, bare);
+        plan.ThenShareAmongRemaining(SharedIp.Gateway).When(!bare.Exists(m => SharedIp.Gateway.IsSharedBy(spec, m)));
         plan.ThenSpreadDns();
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }

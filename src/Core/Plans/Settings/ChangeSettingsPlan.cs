@@ -3,6 +3,7 @@ using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 
@@ -19,8 +20,15 @@ public static class ChangeSettingsPlan
     /// <param name="change">The settings before and after it.</param>
     /// <param name="etcd">The members of etcd. The master of the leader comes last.</param>
     /// <param name="edits">What happens to edits by hand.</param>
+    /// <param name="package">The cluster's package, if masters begin to run the gateway.</param>
     /// <exception cref="ConflictException">A member is unhealthy, so nothing can restart on another master.</exception>
-    public static Plan Build(Guid clusterId, SettingsChange change, IReadOnlyList<EtcdMemberState> etcd, EditHandling? edits = null)
+    public static Plan Build(
+        Guid clusterId,
+        SettingsChange change,
+        IReadOnlyList<EtcdMemberState> etcd,
+        EditHandling? edits = null,
+        OfflinePackage? package = null
+    )
     {
         var masters = change.After.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
         var restarted = masters.SelectMany(m => ChangedComponents.On(m, change)).ToList();
@@ -37,7 +45,7 @@ public static class ChangeSettingsPlan
             throw new ConflictException(ChangeSettingsMessages.MasterAbsent(absent.HostName));
         }
 
-        var plan = new PlanBuilder(new PlanInput(clusterId, change.After, null));
+        var plan = new PlanBuilder(new PlanInput(clusterId, change.After, package));
         plan.ChangeRegistries(change);
         plan.Then().CheckEdits(edits, change.After.Members.Where(change.Rewrites).Union([masters[0]]));
         plan.StoreEdits(edits, masters[0]);
@@ -50,6 +58,7 @@ public static class ChangeSettingsPlan
         plan.ConfigureKubelets(change);
         plan.ConfigureKubeadmAddOns(masters[0], change);
         plan.Then().SwitchWorkloads(change.After.ControlPlane, when: change.After.WorkloadsOnMasters != change.Before.WorkloadsOnMasters);
+        plan.SwitchGateway(change.Before);
 
         plan.Then()
             .Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before)))

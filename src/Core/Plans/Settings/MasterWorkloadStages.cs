@@ -18,6 +18,23 @@ internal static class MasterWorkloadStages
         }
     }
 
+    /// <summary>Masters run the gateway only with workloads, so its ports and its address follow the setting.</summary>
+    public static void SwitchGateway(this PlanBuilder plan, ClusterSpec before)
+    {
+        var spec = plan.Input.Spec;
+        var masters = spec.Members.Masters();
+        if (spec.WorkloadsOnMasters && !before.WorkloadsOnMasters)
+        {
+            plan.Run(new OpenFirewall()).On(masters).When(Traefik.IsIn(spec));
+            plan.ThenAddTo(SharedIp.Gateway, masters);
+        }
+        else if (before.WorkloadsOnMasters && !spec.WorkloadsOnMasters && spec.GatewayIp is not null)
+        {
+            plan.Run(new RemoveFloatingIp(SharedIp.Gateway)).On(masters).OneByOne();
+            plan.ThenShareAmongRemaining(SharedIp.Gateway);
+        }
+    }
+
     /// <summary>What a change of the setting means for the owner's pods.</summary>
     public static IEnumerable<Message> Warnings(ClusterSettings before, ClusterSpec after)
     {

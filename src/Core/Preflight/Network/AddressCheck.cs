@@ -3,7 +3,7 @@ using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Preflight;
 
-/// <summary>Checks that the host has an address that only it has in the cluster, and that a master can share the floating IP.</summary>
+/// <summary>Checks that the host has an address that only it has in the cluster, and that it can share the floating IPs.</summary>
 internal sealed record AddressCheck() : PreflightCheck("address")
 {
     public override Finding Judge(PreflightSubject subject)
@@ -25,7 +25,10 @@ internal sealed record AddressCheck() : PreflightCheck("address")
 
         // A cluster without masters is being restored, which must also be possible in another subnet.
         var existing = subject.Request.Existing;
-        return subject.FloatingIp?.Obstacle(subject.Request.Settings, subject.Host.Name, mayRespond: existing is not null) is { } obstacle
+        var obstacles = subject.SharedIps.Select(s =>
+            s.Use.Obstacle(s.Ip, subject.Request.Settings, subject.Host.Name, mayRespond: existing is not null)
+        );
+        return obstacles.OfType<Message>().FirstOrDefault() is { } obstacle
             ? Found(address).FailsOrWarns(existing?.ControlPlane.Any() != false, obstacle)
             : Found(address);
     }

@@ -25,7 +25,13 @@ internal sealed record FirewallCheck() : PreflightCheck("firewall")
         WithUnknownPorts(subject, PreflightMessages.PortsToOpen(Ports(subject, NodeRole.ControlPlane), Ports(subject, NodeRole.Worker)));
 
     private static IReadOnlyList<string> Ports(PreflightSubject subject, NodeRole role) =>
-        OpenFirewall.Ports(role, Clusters.ClusterSpec.DefaultApiServerPort, subject.Request.Settings, subject.PodNetwork());
+        OpenFirewall.Ports(
+            role,
+            Clusters.ClusterSpec.DefaultApiServerPort,
+            subject.Request.Settings,
+            subject.PodNetwork(),
+            Traefik.RunsOn(subject.Request, subject.Package, role)
+        );
 
     private static Message WithUnknownPorts(PreflightSubject subject, Message known) =>
         subject.PodNetwork()?.Network is null ? known + " " + PreflightMessages.PodNetworkPortsUnknown : known;

@@ -2,10 +2,11 @@ using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.PodNetworks;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
-/// <summary>Checks that the ports of Kubernetes and Calico are free.</summary>
+/// <summary>Checks that the ports of Kubernetes, Calico and the gateway are free.</summary>
 internal sealed record PortsCheck() : PreflightCheck("ports")
 {
     private static readonly int[] ControlPlanePorts = [2379, 2380, 6443, 10250, 10257, 10259];
@@ -13,12 +14,18 @@ internal sealed record PortsCheck() : PreflightCheck("ports")
     private static readonly int[] CalicoPorts = [Calico.BgpPort, Calico.HealthPort];
 
     /// <summary>The ports that a node of this role can need, and on which something listens.</summary>
-    public static IReadOnlyList<int> Taken(HostFacts facts, NodeRole role) =>
-        [.. facts.ListeningPorts.Intersect(CalicoPorts.Concat(role == NodeRole.ControlPlane ? ControlPlanePorts : WorkerPorts))];
+    public static IReadOnlyList<int> Taken(HostFacts facts, NodeRole role, bool hasGateway) =>
+        [
+            .. facts.ListeningPorts.Intersect([
+                .. CalicoPorts,
+                .. role == NodeRole.ControlPlane ? ControlPlanePorts : WorkerPorts,
+                .. hasGateway ? Traefik.Ports : [],
+            ]),
+        ];
 
     public override Finding Judge(PreflightSubject subject)
     {
-        var taken = Taken(subject.Facts, subject.Role)
+        var taken = Taken(subject.Facts, subject.Role, Traefik.RunsOn(subject.Request, subject.Package, subject.Role))
             .Where(port => !CalicoPorts.Contains(port) || subject.PodNetwork()?.Listens.Contains(port) == true)
             .ToList();
         if (taken.Count == 0)

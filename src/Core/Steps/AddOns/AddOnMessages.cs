@@ -40,4 +40,6 @@ internal static class AddOnMessages
 
     public static Message ApplyAddOnTitle => Texts.Get();
     public static Message InstallPodNetworkTitle => Texts.Get();
+
+    public static Message PortTaken(string program, int port, string node) => Texts.Get([program, port, node]);
 }

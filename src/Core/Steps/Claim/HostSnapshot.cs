@@ -120,7 +120,7 @@ internal static class HostSnapshot
         "/etc/systemd/system/clusterpanel-data.service",
         "/etc/ld.so.conf.d/clusterpanel.conf",
         $"/etc/systemd/system/{ApiLoadBalancer.Unit}",
-        $"/etc/systemd/system/{Keepalived.Unit}",
+        .. SharedIp.All.Select(ip => $"/etc/systemd/system/{ip.Unit}"),
         $"/etc/systemd/system/{HostsFile.Unit}",
         $"/etc/systemd/system/{HostsFile.PathUnit}",
         "/etc/crictl.yaml",

@@ -10,7 +10,7 @@ left() {
   for f in /var/lib/clusterpanel/fixes/*; do
     if [ -f "$f" ]; then echo "fix of the preflight check ${f##*/}"; fi
   done
-  for u in kubelet clusterpanel-apilb.service clusterpanel-floating-ip.service clusterpanel-hosts.path; do
+  for u in kubelet clusterpanel-apilb.service clusterpanel-floating-ip.service clusterpanel-gateway-ip.service clusterpanel-hosts.path; do
     if systemctl is-active -q "$u"; then echo "unit $u runs"; fi
   done
   for u in containerd docker; do

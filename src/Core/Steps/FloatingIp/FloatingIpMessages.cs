@@ -4,17 +4,27 @@ internal static class FloatingIpMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(FloatingIpMessages));
 
-    public static Message Invalid => Texts.Get();
+    public static Message OfApi => Texts.Get();
+
+    public static Message OfGateway => Texts.Get();
+
+    public static Message Invalid(Message what) => Texts.Get([what]);
 
     public static Message InClusterRange(string address, string range) => Texts.Get([address, range]);
 
-    public static Message OtherSubnet(string address, string master, string device) => Texts.Get([address, master, device]);
+    public static Message SameAddress => Texts.Get();
+
+    public static Message NoGateway => Texts.Get();
+
+    public static Message NoNodeForGateway => Texts.Get();
+
+    public static Message OtherSubnet(string address, string node, string device) => Texts.Get([address, node, device]);
 
     public static Message InUse(string address, string user) => Texts.Get([address, user]);
 
-    public static Message RouterIdTaken(string master, int id, string file) => Texts.Get([master, id, file]);
+    public static Message RouterIdTaken(string node, int id, string file) => Texts.Get([node, id, file]);
 
-    public static Message PodNetworkCouldTakeIt(string master, string device) => Texts.Get([master, device]);
+    public static Message PodNetworkCouldTakeIt(string node, string device) => Texts.Get([node, device]);
 
     public static Message ProgramMissing => Texts.Get();
 
@@ -22,15 +32,17 @@ internal static class FloatingIpMessages
 
     public static Message KubeconfigsEnd(string address) => Texts.Get([address]);
 
+    public static Message ClientsEnd(string address) => Texts.Get([address]);
+
     public static Message Answer => Texts.Get();
 
-    public static Message CheckTitle => Texts.Get();
+    public static Message CheckTitle(Message what) => Texts.Get([what]);
 
     public static Message ReadUse(string address) => Texts.Get([address]);
 
-    public static Message InstallTitle => Texts.Get();
+    public static Message InstallTitle(Message what) => Texts.Get([what]);
 
-    public static Message CheckUnit => Texts.Get();
+    public static Message CheckUnit(string unit) => Texts.Get([unit]);
 
     public static Message CheckProgram => Texts.Get();
 
@@ -38,15 +50,17 @@ internal static class FloatingIpMessages
 
     public static Message ProgramInput => Texts.Get();
 
-    public static Message StartUnit(string address, IEnumerable<string> masters) => Texts.Get([address, masters]);
+    public static Message StartUnit(string address, IEnumerable<string> nodes) => Texts.Get([address, nodes]);
 
     public static Message AskApi => Texts.Get();
 
-    public static Message ApiAtAddress => Texts.Get();
+    public static Message AskGateway => Texts.Get();
+
+    public static Message ResponseAtAddress => Texts.Get();
 
     public static Message NoResponse => Texts.Get();
 
-    public static Message MoveTitle => Texts.Get();
+    public static Message MoveTitle(Message what) => Texts.Get([what]);
 
     public static Message CheckHolder => Texts.Get();
 
@@ -54,13 +68,17 @@ internal static class FloatingIpMessages
 
     public static Message NobodyTookIt => Texts.Get();
 
-    public static Message RemoveTitle => Texts.Get();
+    public static Message RemoveTitle(Message what) => Texts.Get([what]);
 
-    public static Message RemoveUnit => Texts.Get();
+    public static Message RemoveUnit(string unit) => Texts.Get([unit]);
 
-    public static Message PeersDiffer => Texts.Get();
+    public static Message PeersDiffer(Message what) => Texts.Get([what]);
 
     public static Message NoHolder(string address) => Texts.Get([address]);
 
     public static Message Holders(string address, IEnumerable<string> masters) => Texts.Get([address, masters]);
+
+    public static Message NoGatewayHolder(string address, IEnumerable<string> nodes) => Texts.Get([address, nodes]);
+
+    public static Message GatewayHolders(string address, IEnumerable<string> nodes) => Texts.Get([address, nodes]);
 }

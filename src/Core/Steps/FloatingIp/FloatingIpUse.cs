@@ -4,22 +4,28 @@ using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>What a master sees of an address that is to be the floating IP.</summary>
-/// <param name="Interface">The interface with the master's own address.</param>
+/// <summary>What a node sees of an address that is to be a <see cref="SharedIp"/>.</summary>
+/// <param name="Interface">The interface with the node's own address.</param>
 /// <param name="IsInSubnet">True if the address is one for hosts in a subnet of that interface.</param>
-/// <param name="UsedBy">The MAC address that responds to it, or the master's hostname if it has it itself. Null if it is free.</param>
+/// <param name="UsedBy">The MAC address that responds to it, or the node's hostname if it has it itself. Null if it is free.</param>
 /// <param name="RouterIdIn">A file of the owner's keepalived with the same router ID, or null.</param>
 internal sealed record FloatingIpUse(string Interface, bool IsInSubnet, string? UsedBy, string? RouterIdIn)
 {
     private const int LongestText = 200;
 
-    /// <summary>True if the master already shares the address.</summary>
+    /// <summary>True if the node already shares the address.</summary>
     public bool IsOurs { get; init; }
 
     public bool HasFirewall { get; init; }
 
-    public static string Script(string address, string masterAddress) =>
-        ShellScript.Text("floating-ip-use", ("ADDRESS", address), ("OWN", masterAddress), ("ROUTER_ID", Keepalived.RouterId(address)));
+    public static string Script(SharedIp ip, ClusterSettings settings, string nodeAddress) =>
+        ShellScript.Text(
+            "floating-ip-use",
+            ("NAME", ip.Name),
+            ("ADDRESS", ip.AddressIn(settings)!),
+            ("OWN", nodeAddress),
+            ("ROUTER_ID", ip.RouterId(ip.AddressIn(settings)!))
+        );
 
     /// <exception cref="HostAnswerException">The output is invalid.</exception>
     public static FloatingIpUse Parse(string hostName, CommandResult result) =>
@@ -36,22 +42,23 @@ internal sealed record FloatingIpUse(string Interface, bool IsInSubnet, string? 
                 lines[key].Select(v => result.Redactor.Clean(HostAnswer.Text(key, v, LongestText))).FirstOrDefault();
         });
 
-    /// <summary>Why the master cannot share the cluster's address, or null.</summary>
+    /// <summary>Why the node cannot share the cluster's address, or null.</summary>
+    /// <param name="ip">Which address.</param>
     /// <param name="settings">The cluster's settings with that address.</param>
-    /// <param name="master">The master's name.</param>
-    /// <param name="mayRespond">True if other masters of the cluster already share it.</param>
-    public Message? Obstacle(ClusterSettings settings, string master, bool mayRespond)
+    /// <param name="node">The node's name.</param>
+    /// <param name="mayRespond">True if other nodes of the cluster already share it.</param>
+    public Message? Obstacle(SharedIp ip, ClusterSettings settings, string node, bool mayRespond)
     {
-        var address = settings.FloatingIp!;
+        var address = ip.AddressIn(settings)!;
         return this switch
         {
             _ when !BundledPrograms.Keepalived.IsInPanel => FloatingIpMessages.ProgramMissing,
-            { IsInSubnet: false } => FloatingIpMessages.OtherSubnet(address, master, Interface),
+            { IsInSubnet: false } => FloatingIpMessages.OtherSubnet(address, node, Interface),
             { UsedBy: { } user } when !mayRespond => FloatingIpMessages.InUse(address, user),
-            { RouterIdIn: { } file } => FloatingIpMessages.RouterIdTaken(master, Keepalived.RouterId(address), file),
+            { RouterIdIn: { } file } => FloatingIpMessages.RouterIdTaken(node, ip.RouterId(address), file),
             // Flannel prefers a permanent address to one from DHCP (compareAddrs in its pkg/ip/iface.go).
             _ when settings.PodInterface is { } names && Regex.IsMatch(Interface, names, RegexOptions.NonBacktracking) =>
-                FloatingIpMessages.PodNetworkCouldTakeIt(master, Interface),
+                FloatingIpMessages.PodNetworkCouldTakeIt(node, Interface),
             _ => null,
         };
     }

@@ -5,8 +5,8 @@ using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Lets a master share the floating IP with the others.</summary>
-internal sealed class InstallFloatingIp : IStep
+/// <summary>Lets a node share an address with the others.</summary>
+internal sealed class InstallFloatingIp(SharedIp ip) : IStep
 {
     public static readonly ReadCommand Responds = new("responds");
     private static readonly ReadCommand<string[]> Program = new("program", line => line.Split(' '));
@@ -14,22 +14,33 @@ internal sealed class InstallFloatingIp : IStep
     private static readonly CheckCommand IsInstalled = new("installed");
     private static readonly ChangeCommand Install = new("install");
 
-    public static Wait ForTheApi { get; } = new(FloatingIpMessages.ApiAtAddress, TimeSpan.FromMinutes(1), FloatingIpMessages.NoResponse);
+    public static Wait ForAResponse { get; } =
+        new(FloatingIpMessages.ResponseAtAddress, TimeSpan.FromMinutes(1), FloatingIpMessages.NoResponse);
 
-    public string Key => "floating-ip";
+    public string Key => ip.Name;
 
-    public Message Title => FloatingIpMessages.InstallTitle;
+    public Message Title => FloatingIpMessages.InstallTitle(ip.Text);
 
-    public static PlannedCommand PlanResponds(ClusterSpec spec) =>
-        Responds.Plan(FloatingIpMessages.AskApi, ShellScript.Text("floating-ip-responds", ("PORT", spec.ApiServerPort)), minutes: 0.25);
+    public static PlannedCommand PlanResponds(SharedIp ip, ClusterSpec spec) =>
+        ip == SharedIp.Api
+            ? Responds.Plan(
+                FloatingIpMessages.AskApi,
+                ShellScript.Text("floating-ip-responds", ("PORT", spec.ApiServerPort)),
+                minutes: 0.25
+            )
+            : Responds.Plan(
+                FloatingIpMessages.AskGateway,
+                ShellScript.Text("gateway-ip-responds", ("PORT", Traefik.PingPort)),
+                minutes: 0.25
+            );
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
-        var (spec, files) = (input.Spec, Keepalived.Files(input.Spec, target));
+        var (spec, files) = (input.Spec, Keepalived.Files(ip, input.Spec, target));
         return
         [
-            IsInstalled.Plan(FloatingIpMessages.CheckUnit, ShellScript.Text("floating-ip-state", ("FILES", files))),
-            CheckFloatingIp.PlanUse(spec, target),
+            IsInstalled.Plan(FloatingIpMessages.CheckUnit(ip.Unit), ShellScript.Text("floating-ip-state", ("FILES", files))),
+            CheckFloatingIp.PlanUse(ip, spec, target),
             Program.Plan(FloatingIpMessages.CheckProgram, ShellScript.Text("keepalived-state")),
             InstallProgram.Plan(
                 FloatingIpMessages.InstallProgram,
@@ -38,10 +49,10 @@ internal sealed class InstallFloatingIp : IStep
                 input: FloatingIpMessages.ProgramInput
             ),
             Install.Plan(
-                FloatingIpMessages.StartUnit(spec.FloatingIp!, spec.ControlPlane.Select(m => m.HostName)),
-                ShellScript.Text("install-floating-ip", ("FILES", files), ("ADDRESS", spec.FloatingIp!))
+                FloatingIpMessages.StartUnit(ip.AddressIn(spec)!, ip.NodesIn(spec).Select(m => m.HostName)),
+                ShellScript.Text("install-floating-ip", ("FILES", files), ("ADDRESS", ip.AddressIn(spec)!))
             ),
-            PlanResponds(spec),
+            PlanResponds(ip, spec),
         ];
     }
 
@@ -50,7 +61,7 @@ internal sealed class InstallFloatingIp : IStep
         // A restore can choose masters in another subnet.
         if (!await context.HoldsAsync(IsInstalled))
         {
-            await CheckFloatingIp.RequireAsync(context, mayRespond: true);
+            await CheckFloatingIp.RequireAsync(ip, context, mayRespond: true);
         }
 
         var present = await context.ReadAsync(Program);
@@ -63,6 +74,6 @@ internal sealed class InstallFloatingIp : IStep
         }
 
         await context.EnsureAsync(IsInstalled, Install);
-        await context.UntilAsync(ForTheApi, Responds);
+        await context.UntilAsync(ForAResponse, Responds);
     }
 }

@@ -1,57 +1,51 @@
-using System.Net;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>The unit with which masters share <see cref="ClusterSettings.FloatingIp"/>. <c>floating-ip.sh</c> has its rules.</summary>
+/// <summary>The unit with which nodes share a <see cref="SharedIp"/>. <c>floating-ip.sh</c> has its rules.</summary>
 internal static class Keepalived
 {
-    public const string Unit = "clusterpanel-floating-ip.service";
-
     /// <summary>The name of IP protocol 112 in lists of ports.</summary>
     public const string Vrrp = "VRRP";
 
-    private const string UnitText = $"""
-        [Unit]
-        Description=ClusterPanel: shares the floating IP of the Kubernetes API with the other masters
-        After=network.target
-
-        [Service]
-        RuntimeDirectory=clusterpanel-floating-ip
-        ExecStart=/bin/sh /usr/local/lib/clusterpanel/floating-ip start
-        ExecReload=/bin/sh /usr/local/lib/clusterpanel/floating-ip reload $MAINPID
-        ExecStopPost=/bin/sh /usr/local/lib/clusterpanel/floating-ip release
-        {HostGuards.Unconfined}
-        CPUQuota=50%
-        TimeoutStopSec=3
-        Restart=always
-        RestartSec=1
-        StartLimitInterval=0
-
-        [Install]
-        WantedBy=multi-user.target
-        """;
-
-    /// <summary>Begins a script with functions that print the files of a master, named after them.</summary>
-    public static string Files(ClusterSpec spec, ClusterMember master) =>
+    /// <summary>Begins a script with functions that print the files of a node, named after them.</summary>
+    public static string Files(SharedIp ip, ClusterSpec spec, ClusterMember node) =>
         ShellScript.Text(
             "floating-ip-files",
-            ("ADDRESS", spec.FloatingIp!),
-            ("OWN", master.Address),
-            ("PEERS", string.Join(' ', PeersOf(master, spec.ControlPlane))),
-            ("PORT", spec.ApiServerPort),
-            ("ROUTER_ID", RouterId(spec.FloatingIp!)),
+            ("NAME", ip.Name),
+            ("ADDRESS", ip.AddressIn(spec)!),
+            ("OWN", node.Address),
+            ("PEERS", string.Join(' ', PeersOf(ip, spec, node))),
+            ("PORT", ip == SharedIp.Api ? spec.ApiServerPort : Traefik.PingPort),
+            ("ROUTER_ID", ip.RouterId(ip.AddressIn(spec)!)),
             // With equal priorities, all others would take the address at once when its holder gives it up.
-            ("PRIORITY", Math.Max(1, 240 - (30 * spec.ControlPlane.TakeWhile(m => m.HostId != master.HostId).Count()))),
-            ("UNIT", UnitText)
+            ("PRIORITY", Math.Max(1, 240 - (30 * ip.NodesIn(spec).TakeWhile(m => m.HostId != node.HostId).Count()))),
+            ("UNIT", UnitText(ip.Name))
         );
 
-    public static IEnumerable<string> PeersOf(ClusterMember master, IEnumerable<ClusterMember> masters) =>
-        masters.Select(m => m.Address).Except([master.Address]);
+    public static IEnumerable<string> PeersOf(SharedIp ip, ClusterSpec spec, ClusterMember node) =>
+        ip.NodesIn(spec).Select(m => m.Address).Except([node.Address]);
 
-    /// <summary>
-    /// Packets go only to the other masters, so it need differ only from the owner's keepalived on them. Tutorials use lower numbers.
-    /// </summary>
-    public static int RouterId(string address) => 192 + (IPAddress.Parse(address).GetAddressBytes()[^1] % 64);
+    private static string UnitText(string name) =>
+        $"""
+            [Unit]
+            Description=ClusterPanel: shares the address in /etc/clusterpanel/{name}.conf with other nodes
+            After=network.target
+
+            [Service]
+            RuntimeDirectory=clusterpanel-{name}
+            ExecStart=/bin/sh /usr/local/lib/clusterpanel/{name} start
+            ExecReload=/bin/sh /usr/local/lib/clusterpanel/{name} reload $MAINPID
+            ExecStopPost=/bin/sh /usr/local/lib/clusterpanel/{name} release
+            {HostGuards.Unconfined}
+            CPUQuota=50%
+            TimeoutStopSec=3
+            Restart=always
+            RestartSec=1
+            StartLimitInterval=0
+
+            [Install]
+            WantedBy=multi-user.target
+            """;
 }

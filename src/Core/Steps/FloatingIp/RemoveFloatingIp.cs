@@ -4,20 +4,20 @@ using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Ends a master's share in the floating IP, and deletes its unit.</summary>
-internal sealed class RemoveFloatingIp : IStep
+/// <summary>Ends a node's share in an address, and deletes its unit.</summary>
+internal sealed class RemoveFloatingIp(SharedIp ip) : IStep
 {
     private static readonly CheckCommand IsRemoved = new("removed");
     private static readonly ChangeCommand Remove = new("remove");
 
-    public string Key => "remove-floating-ip";
+    public string Key => $"remove-{ip.Name}";
 
-    public Message Title => FloatingIpMessages.RemoveTitle;
+    public Message Title => FloatingIpMessages.RemoveTitle(ip.Text);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            IsRemoved.Plan(FloatingIpMessages.CheckUnit, ShellScript.Text("floating-ip-removed")),
-            Remove.Plan(FloatingIpMessages.RemoveUnit, ShellScript.Text("remove-floating-ip")),
+            IsRemoved.Plan(FloatingIpMessages.CheckUnit(ip.Unit), ShellScript.Text("floating-ip-removed", ("NAME", ip.Name))),
+            Remove.Plan(FloatingIpMessages.RemoveUnit(ip.Unit), ShellScript.Text("remove-floating-ip", ("NAME", ip.Name))),
         ];
 
     public Task RunAsync(StepContext context) => context.EnsureAsync(IsRemoved, Remove);

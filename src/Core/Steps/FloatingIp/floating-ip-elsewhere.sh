@@ -1,3 +1,3 @@
 . environment.sh
 . floating-ip-functions.sh
-if holds_floating_ip; then echo "this master holds $floating_ip"; else echo right; fi
+if holds_address @NAME@; then echo "this node holds $(shared_address @NAME@)"; else echo right; fi

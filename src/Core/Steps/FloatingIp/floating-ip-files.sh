@@ -1,5 +1,5 @@
-unit=/etc/systemd/system/clusterpanel-floating-ip.service script=/usr/local/lib/clusterpanel/floating-ip
-settings=/etc/clusterpanel/floating-ip.conf
+name=clusterpanel-@NAME@ script=/usr/local/lib/clusterpanel/@NAME@ settings=/etc/clusterpanel/@NAME@.conf
+unit=/etc/systemd/system/$name.service
 wanted_settings() { cat <<'CONF'
 ADDRESS=@ADDRESS@
 OWN=@OWN@

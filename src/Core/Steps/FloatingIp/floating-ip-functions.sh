@@ -1,3 +1,3 @@
 ## The host's own file says which address it shares, because a plan that changes the address meets both.
-floating_ip=$(sed -n 's/^ADDRESS=//p' /etc/clusterpanel/floating-ip.conf 2> /dev/null) || :
-holds_floating_ip() { [ "$floating_ip" ] && [ "$(ip -o -4 addr show to "$floating_ip")" ]; }
+shared_address() { sed -n 's/^ADDRESS=//p' "/etc/clusterpanel/$1.conf" 2> /dev/null || :; }
+holds_address() { set -- "$(shared_address "$1")"; [ "$1" ] && [ "$(ip -o -4 addr show to "$1")" ]; }

@@ -1,1 +1,1 @@
-if [ -e /etc/clusterpanel/floating-ip.conf ]; then echo "this master shares a floating IP"; else echo right; fi
+if [ -e /etc/clusterpanel/@NAME@.conf ]; then echo "this node shares the address"; else echo right; fi

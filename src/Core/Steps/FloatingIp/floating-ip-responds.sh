@@ -1,5 +1,6 @@
 . environment.sh
 . floating-ip-functions.sh
+floating_ip=$(shared_address floating-ip)
 code=$(
   curl -s -o /dev/null -w '%{http_code}' --noproxy '*' --cacert /etc/kubernetes/pki/ca.crt --connect-timeout 1 --max-time 5 \
     "https://$floating_ip:@PORT@/readyz"

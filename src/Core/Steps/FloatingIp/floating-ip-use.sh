@@ -7,7 +7,7 @@ device=$(ip -o -4 addr show to @OWN@ | awk '{ print $2; exit }')
 echo "interface $device"
 firewalls | sed 's/^/firewall /'
 grep -rlsE '^[[:space:]]*virtual_router_id[[:space:]]+@ROUTER_ID@([^0-9]|$)' /etc/keepalived | sed 's/^/router-id /'
-[ "$floating_ip" != $address ] || echo "ours yes"
+[ "$(shared_address @NAME@)" != $address ] || echo "ours yes"
 subnet=$(ip -4 route show match $address dev "$device" scope link | awk '$1 ~ /\// { print $1; exit }')
 case $(ip route get $address 2> /dev/null) in
   broadcast*) ;;

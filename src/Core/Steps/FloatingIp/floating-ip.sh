@@ -1,9 +1,10 @@
 #!/bin/sh
-# Runs keepalived for the floating IP of the Kubernetes API. Part of ClusterPanel; do not edit.
+# Runs keepalived for an address that nodes share. Part of ClusterPanel; do not edit.
 . environment.sh
+name=${0##*/}
 # shellcheck source=/dev/null
-. /etc/clusterpanel/floating-ip.conf
-run=/run/clusterpanel-floating-ip
+. "/etc/clusterpanel/$name.conf"
+run=/run/clusterpanel-$name
 
 configure() {
   device=$(ip -o -4 addr show to "$OWN" | awk '{ print $2; exit }')
@@ -17,7 +18,7 @@ configure() {
   bin=$(readlink -f /bin) security=enable_script_security
   [ -z "$(find -L / /usr "$bin" "$bin/sh" -maxdepth 0 \( ! -user root -o -perm /022 \))" ] || security=
   # Without a peer, it would use multicast.
-  cat > $run/keepalived.conf <<CONF
+  cat > "$run/keepalived.conf" <<CONF
 global_defs {
   vrrp_version 3
   script_user root
@@ -30,7 +31,7 @@ vrrp_script readyz {
   timeout 15
   init_fail
 }
-vrrp_instance api {
+vrrp_instance $name {
   state BACKUP
   nopreempt
   interface $device
@@ -54,8 +55,13 @@ $(echo "${PEERS:-127.0.0.1}" | tr ' ' '\n')
 CONF
 }
 
-# is_ready MASTER SECONDS. An API server that refuses the request works. curl 7.29 knows only whole seconds.
+# is_ready NODE SECONDS. curl 7.29 knows only whole seconds.
 is_ready() {
+  if [ "$name" = gateway-ip ]; then
+    timeout "$2" curl -sf -o /dev/null --noproxy '*' "http://$1:$PORT/ping"
+    return
+  fi
+  # An API server that refuses the request works.
   client=/etc/kubernetes/pki/apiserver-kubelet-client
   case $(timeout "$2" curl -s -o /dev/null -w '%{http_code}' --noproxy '*' --cacert /etc/kubernetes/pki/ca.crt \
     --cert $client.crt --key $client.key "https://$1:$PORT/readyz") in
@@ -65,7 +71,7 @@ is_ready() {
 }
 another_is_ready() { for peer in $PEERS; do { is_ready "$peer" 0.8 && echo yes; } & done | grep -q yes; }
 
-# The address leaves soon only for a master that does better. While etcd elects a leader or is slow, none does.
+# The address leaves soon only for a node that does better. While etcd elects a leader or is slow, no API server does.
 check() {
   is_ready "$OWN" 0.8 && return
   for pause in 0 1; do
@@ -80,8 +86,8 @@ case $1 in
   start)
     configure
     # If one of its processes dies, the unit must end, so that the address is released.
-    exec /usr/local/lib/clusterpanel/keepalived --dont-fork --dont-respawn --log-console --no-syslog --use-file $run/keepalived.conf \
-      --pid $run/keepalived.pid --vrrp_pid $run/vrrp.pid ;;
+    exec /usr/local/lib/clusterpanel/keepalived --dont-fork --dont-respawn --log-console --no-syslog \
+      --use-file "$run/keepalived.conf" --pid "$run/keepalived.pid" --vrrp_pid "$run/vrrp.pid" ;;
   reload) configure && kill -HUP "$2" ;;
   check) check ;;
   release) ip -o -4 addr show to "$ADDRESS" | while read -r _ device _; do ip addr del "$ADDRESS/32" dev "$device"; done ;;

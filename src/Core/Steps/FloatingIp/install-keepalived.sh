@@ -4,4 +4,4 @@ cat > $program.gz
 gzip -dc $program.gz > $program.new
 chmod 755 $program.new
 mv -f $program.new $program
-systemctl try-restart clusterpanel-floating-ip 2> /dev/null || :
+for name in floating-ip gateway-ip; do systemctl try-restart clusterpanel-$name 2> /dev/null || :; done

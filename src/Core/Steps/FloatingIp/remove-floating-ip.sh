@@ -1,4 +1,8 @@
-. stop-floating-ip.sh
-rm -f /etc/systemd/system/clusterpanel-floating-ip.service /usr/local/lib/clusterpanel/floating-ip /usr/local/lib/clusterpanel/keepalived*
+. stop-sharing-function.sh
+stop_sharing @NAME@
+rm -f /etc/systemd/system/clusterpanel-@NAME@.service /usr/local/lib/clusterpanel/@NAME@
 systemctl daemon-reload
-rm -f /etc/clusterpanel/floating-ip.conf
+if [ ! -e /usr/local/lib/clusterpanel/floating-ip ] && [ ! -e /usr/local/lib/clusterpanel/gateway-ip ]; then
+  rm -f /usr/local/lib/clusterpanel/keepalived*
+fi
+rm -f /etc/clusterpanel/@NAME@.conf

@@ -26,10 +26,17 @@ internal sealed class OpenFirewall : IStep
     /// <param name="apiServerPort">TCP port of the API server.</param>
     /// <param name="settings">The settings of the cluster.</param>
     /// <param name="network">The pod network, or null if it is unknown.</param>
-    public static IReadOnlyList<string> Ports(NodeRole role, int apiServerPort, ClusterSettings settings, PodNetworkManifest? network) =>
+    /// <param name="hasGateway">True if the node runs the gateway.</param>
+    public static IReadOnlyList<string> Ports(
+        NodeRole role,
+        int apiServerPort,
+        ClusterSettings settings,
+        PodNetworkManifest? network,
+        bool hasGateway
+    ) =>
         [
             .. role == NodeRole.ControlPlane ? new[] { $"{apiServerPort}/tcp", "2379-2380/tcp" } : [],
-            .. role == NodeRole.ControlPlane && settings.FloatingIp is not null ? new[] { Keepalived.Vrrp } : [],
+            .. LaterPorts(role, settings, hasGateway),
             "10250/tcp",
             // NodePort Services.
             "30000-32767/tcp",
@@ -40,14 +47,26 @@ internal sealed class OpenFirewall : IStep
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
         var network = PodNetworkManifest.Of(input.Package.Manifest, input.Spec.CniManifest);
-        var ports = Ports(target.Role, input.Spec.ApiServerPort, input.Spec, network);
+        var hasGateway = Traefik.RunsOn(input.Spec, target.Role);
+        var ports = Ports(target.Role, input.Spec.ApiServerPort, input.Spec, network, hasGateway);
         var pods = Ipv4Networks.Parse(input.Spec.PodSubnet);
         var ipip = ports.Contains(PodNetworkManifest.Ipip) ? "yes" : "";
-        // Only workers have a load balancer, and only masters a floating IP.
-        var (state, change) =
-            target.LoadBalancer == LoadBalancerKind.Ipvs ? (ShellScript.Text("ipvs-tracked"), ShellScript.Text("track-ipvs"))
-            : ports.Contains(Keepalived.Vrrp) ? (ShellScript.Text("vrrp-state"), ShellScript.Text("accept-vrrp"))
-            : ("", "");
+        List<(string State, string Change)> ofItsRole = [];
+        if (target.LoadBalancer == LoadBalancerKind.Ipvs)
+        {
+            ofItsRole.Add((ShellScript.Text("ipvs-tracked"), ShellScript.Text("track-ipvs")));
+        }
+
+        if (ports.Contains(Keepalived.Vrrp))
+        {
+            ofItsRole.Add((ShellScript.Text("vrrp-state"), ShellScript.Text("accept-vrrp")));
+        }
+
+        if (LaterPorts(target.Role, input.Spec, hasGateway) is [_, ..] later)
+        {
+            ofItsRole.Add((ShellScript.Text("later-ports-state", ("SERVICE", string.Join('\n', later.Select(ForFirewalld)))), ""));
+        }
+
         return
         [
             IsOpen.Plan(
@@ -58,7 +77,7 @@ internal sealed class OpenFirewall : IStep
                     ("UDP", ForUfw(ports, "/udp")),
                     ("PODS", pods),
                     ("IPIP", ipip),
-                    ("OF_ITS_ROLE", state)
+                    ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.State)))
                 )
             ),
             Open.Plan(
@@ -70,7 +89,7 @@ internal sealed class OpenFirewall : IStep
                     ("PODS", pods),
                     ("IPIP", ipip),
                     ("SERVICE", string.Join('\n', ports.Select(ForFirewalld))),
-                    ("OF_ITS_ROLE", change)
+                    ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.Change)).TrimEnd())
                 ),
                 minutes: 3
             ),
@@ -78,6 +97,12 @@ internal sealed class OpenFirewall : IStep
     }
 
     public Task RunAsync(StepContext context) => context.EnsureAsync(IsOpen, Open);
+
+    private static List<string> LaterPorts(NodeRole role, ClusterSettings settings, bool hasGateway) =>
+        [
+            .. SharedIp.All.Any(ip => ip.Suits(settings, role)) ? new[] { Keepalived.Vrrp } : [],
+            .. hasGateway ? Traefik.Ports.Select(port => FormattableString.Invariant($"{port}/tcp")) : [],
+        ];
 
     // In the order in which ufw prints them.
     private static string ForUfw(IEnumerable<string> ports, string protocol) =>

@@ -1,7 +1,7 @@
 case $on in
   *ufw*)
-    # With this file, the floating IP's unit adds the rule whenever it reads its settings.
+    # With this file, the unit of a shared address adds the rule whenever it reads its settings.
     mkdir -p /etc/clusterpanel
     : > /etc/clusterpanel/accept-vrrp
-    systemctl reload clusterpanel-floating-ip 2> /dev/null || : ;;
+    for name in floating-ip gateway-ip; do systemctl reload clusterpanel-$name 2> /dev/null || :; done ;;
 esac

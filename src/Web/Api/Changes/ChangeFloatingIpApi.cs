@@ -11,14 +11,14 @@ internal sealed record NewFloatingIp(string? PlanHash, string? FloatingIp) : ICh
 
 internal sealed class ChangeFloatingIpApi() : ChangeApi<NewFloatingIp>("/floating-ip", "Set, change or remove the floating IP of the API")
 {
+    public static string? Address(string field, string? given) =>
+        given switch
+        {
+            null => throw new InvalidInputException(field, ApiMessages.AddressMissing(field)),
+            "" => null,
+            _ => given,
+        };
+
     protected override ClusterChange Change(Cluster cluster, NewFloatingIp body) =>
-        new ChangeFloatingIp(
-            cluster.Id,
-            body.FloatingIp switch
-            {
-                null => throw new InvalidInputException("floatingIp", ApiMessages.FloatingIpMissing),
-                "" => null,
-                var address => address,
-            }
-        );
+        new ChangeFloatingIp(cluster.Id, Address("floatingIp", body.FloatingIp));
 }

@@ -6,7 +6,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="BasedOn">ID of a package whose pod network, add-ons, additional images and programs the new one gets too.</param>
 /// <param name="PodNetwork">calico, flannel or none. Default: that of basedOn, or else calico.</param>
 /// <param name="PodNetworkManifest">Instead of podNetwork: the text of your own manifest.</param>
-/// <param name="AddOns">metrics-server, local-path.</param>
+/// <param name="AddOns">metrics-server, local-path, traefik.</param>
 /// <param name="AddOnManifests">The texts of your own add-ons, by name.</param>
 /// <param name="Images">More images, each with a tag.</param>
 /// <param name="Versions">Other versions of parts, such as runc=1.4.3, and tags of the images etcd, coredns and pause.</param>

@@ -17,6 +17,8 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="AdoptedFrom">The tool that has made an adopted cluster. Null if the panel has created it.</param>
 /// <param name="FloatingIp">The address at which clients outside the cluster reach the API, or null.</param>
 /// <param name="FloatingIpHolders">The Nodes that held that address when they were last seen. It should be one.</param>
+/// <param name="GatewayIp">The address at which clients reach the gateway, or null.</param>
+/// <param name="GatewayIpHolders">The Nodes that held that address when they were last seen. It should be one.</param>
 internal sealed record ClusterAnswer(
     Guid Id,
     string Name,
@@ -33,7 +35,9 @@ internal sealed record ClusterAnswer(
     HealthReport Health,
     string? AdoptedFrom,
     string? FloatingIp,
-    IReadOnlyList<string> FloatingIpHolders
+    IReadOnlyList<string> FloatingIpHolders,
+    string? GatewayIp,
+    IReadOnlyList<string> GatewayIpHolders
 );
 
 /// <summary>A host as a member of a cluster.</summary>

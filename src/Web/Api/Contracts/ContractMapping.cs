@@ -27,7 +27,11 @@ internal static partial class ContractMapping
     public static partial NodeState ToContract(this Core.Monitoring.NodeState node);
 
     public static ClusterAnswer ToContract(this Core.Clusters.Cluster cluster, Core.Monitoring.ClusterView view) =>
-        cluster.ToContract(view.Report, [.. view.FloatingIpHolders.Select(m => m.NodeName)]);
+        cluster.ToContract(
+            view.Report,
+            [.. view.FloatingIpHolders.Select(m => m.NodeName)],
+            [.. view.GatewayIpHolders.Select(m => m.NodeName)]
+        );
 
     [MapNestedProperties(nameof(cluster.Spec))]
     [MapProperty("Spec.ControlPlaneEndpoint", nameof(ClusterAnswer.Endpoint))]
@@ -38,7 +42,8 @@ internal static partial class ContractMapping
     private static partial ClusterAnswer ToContract(
         this Core.Clusters.Cluster cluster,
         Core.Monitoring.HealthReport health,
-        IReadOnlyList<string> floatingIpHolders
+        IReadOnlyList<string> floatingIpHolders,
+        IReadOnlyList<string> gatewayIpHolders
     );
 
     public static partial ClusterMember ToContract(this Core.Clusters.ClusterMember member);

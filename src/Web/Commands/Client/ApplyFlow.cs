@@ -19,6 +19,8 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
         ["apiServerName"] = "--apiserver",
         ["extraSans"] = "--cert-sans",
         ["floatingIp"] = "--floating-ip",
+        ["gatewayIp"] = "--gateway-ip",
+        ["addOns"] = "--add-on",
         ["cniManifest"] = "--network",
         ["podInterface"] = "--interface",
         ["dataDirectory"] = "--data-dir",

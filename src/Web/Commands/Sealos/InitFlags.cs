@@ -25,6 +25,8 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _services = Flags.New<string>("--svccidr", "CIDR", "The Service CIDR [default: 10.96.0.0/16]");
     private readonly Option<string[]> _sans = Flags.New<string[]>("--cert-sans", "NAME", "Additional API server names");
     private readonly Option<string> _floatingIp = Flags.New<string>("--floating-ip", "ADDRESS", "A free address for clients of the API");
+    private readonly Option<string[]> _addOns = Flags.New<string[]>("--add-on", "NAME", "An add-on, such as the gateway traefik");
+    private readonly Option<string> _gatewayIp = Flags.New<string>("--gateway-ip", "ADDRESS", "A free address for clients of the gateway");
     private readonly Option<bool> _withoutCni = Flags.Switch("--without-cni", "Install no pod network");
     private readonly Option<string> _network = Flags.New<string>("--network", "NAME", "calico or flannel [default: the package's]");
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
@@ -51,6 +53,8 @@ internal sealed class InitFlags(Flags flags)
             _services,
             _sans,
             _floatingIp,
+            _addOns,
+            _gatewayIp,
             _withoutCni,
             _network,
             _interface,
@@ -78,6 +82,8 @@ internal sealed class InitFlags(Flags flags)
         spec["virtualIp"] = line.GetValue(_vip);
         spec["extraSans"] = Flags.List(line, _sans) is [_, ..] sans ? sans : null;
         spec["floatingIp"] = line.GetValue(_floatingIp);
+        spec["addOns"] = Flags.List(line, _addOns) is [_, ..] addOns ? addOns : null;
+        spec["gatewayIp"] = line.GetValue(_gatewayIp);
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));
         spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);

@@ -31,7 +31,7 @@ public sealed class FloatingIpFindingsTests
     [Fact]
     public void Judge_ADeploymentChangesTheAddress_IsNoFinding()
     {
-        _cluster.Run(DeploymentKind.ChangeFloatingIp, new RemoveFloatingIp(), 1);
+        _cluster.Run(DeploymentKind.ChangeFloatingIp, new RemoveFloatingIp(SharedIp.Api), 1);
         _cluster.Is(HealthLevel.Healthy);
 
         _cluster.Pass(60);
@@ -40,16 +40,48 @@ public sealed class FloatingIpFindingsTests
     }
 
     [Theory]
-    [InlineData("peers of 10.0.0.12 10.0.0.13 ", false)]
-    [InlineData("peers of  ", true)]
+    [InlineData("floating-ip peers 10.0.0.12 10.0.0.13 ", false)]
+    [InlineData("floating-ip peers  ", true)]
     public void ParseNode_Peers_DriftIfAMasterIsMissing(string line, bool drifts)
     {
         var spec = _cluster.Cluster.Spec;
 
         var drift = HostsHealthScript.ParseNode(spec, spec.Members[0], line).DriftWithList(spec, [.. spec.ControlPlane]);
 
-        Assert.Equal(drifts, drift.What.Any(w => w.Code == FloatingIpMessages.PeersDiffer.Code));
+        Assert.Equal(drifts, drift.What.Any(w => w.Code == FloatingIpMessages.PeersDiffer("").Code));
     }
+
+    [Theory]
+    [InlineData(
+        "",
+        "No node holds the gateway IP 10.0.0.101, so clients that use it cannot reach your applications. "
+            + "One of these needs a running pod of traefik: h4, h5."
+    )]
+    [InlineData(
+        "h4 h5",
+        "Several nodes hold the gateway IP 10.0.0.101: h4, h5. " + "Check that they receive each other's VRRP packets (IP protocol 112)."
+    )]
+    public void Judge_NotOneHolderOfTheGatewayIp_IsAFindingOnceItHasLasted(string holders, string finding)
+    {
+        _cluster.Cluster.Spec = _cluster.Cluster.Spec with { FloatingIp = null, GatewayIp = Samples.GatewayIp };
+        HoldGatewayIp(holders);
+        _cluster.Is(HealthLevel.Healthy);
+
+        _cluster.Pass(10);
+        _cluster.Is(HealthLevel.Degraded, finding);
+
+        HoldGatewayIp("h5");
+        _cluster.Is(HealthLevel.Healthy);
+    }
+
+    private void HoldGatewayIp(string holders) =>
+        _cluster.View = _cluster.View with
+        {
+            Health = _cluster.View.Health! with
+            {
+                GatewayIpHolders = [.. _cluster.Cluster.Spec.Members.IntersectBy(holders.Split(' '), m => m.NodeName)],
+            },
+        };
 
     private void Hold(string holders) =>
         _cluster.View = _cluster.View with

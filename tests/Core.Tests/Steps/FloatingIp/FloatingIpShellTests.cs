@@ -26,11 +26,29 @@ public sealed class FloatingIpShellTests : IDisposable
 
         var result = await _box.RunAsync(
             $"""
-            {Keepalived.Files(spec, spec.Members[0])}
+            {Keepalived.Files(SharedIp.Api, spec, spec.Members[0])}
             mkdir /etc/clusterpanel; wanted_settings > $settings; wanted_script > floating-ip; sh floating-ip check
             """
         );
 
         Assert.Equal((keeps ? 0 : 1, ""), (result.ExitCode, _box.Folder.Read("answers")));
+    }
+
+    [Theory]
+    [InlineData("10.0.0.14", 0)]
+    [InlineData("10.0.0.15", 7)]
+    public async Task Check_OfTheGateway_AsksForItsPing(string responding, int exitCode)
+    {
+        _box.Folder.Program("curl", $"case $* in *http://{responding}:10254/ping) ;; *) exit 7 ;; esac\n");
+        var spec = Samples.Spec() with { GatewayIp = Samples.GatewayIp };
+
+        var result = await _box.RunAsync(
+            $"""
+            {Keepalived.Files(SharedIp.Gateway, spec, spec.Workers.First())}
+            mkdir /etc/clusterpanel; wanted_settings > $settings; wanted_script > gateway-ip; sh gateway-ip check
+            """
+        );
+
+        Assert.Equal((exitCode, ""), (result.ExitCode, result.Error));
     }
 }

@@ -57,7 +57,7 @@ public sealed class FloatingIpStepTests
     {
         var bench = Bench("move-floating-ip").On("h1", "elsewhere", "this master holds it").On("h1", "responds", "");
 
-        Assert.Contains("No other master has taken", bench.RunFails().Message, StringComparison.Ordinal);
+        Assert.Contains("No other node has taken", bench.RunFails().Message, StringComparison.Ordinal);
         Assert.Equal(["h1 hand-over"], bench.Changes);
     }
 

@@ -32,8 +32,11 @@ lasting_paths() {
     /var/lib/etcd-before-rebuild-2* "$(cat /var/lib/clusterpanel/data-directory 2> /dev/null || echo /var/lib)"/etcd-before-rebuild-2* \
     /run/clusterpanel-apilb /etc/clusterpanel/accept-ipip /etc/clusterpanel/ca.crt /etc/clusterpanel/ca.crt.new \
     /etc/clusterpanel/hosts /etc/clusterpanel/hosts.new /etc/clusterpanel/apilb.conf /etc/clusterpanel/apilb.conf.new \
-    /etc/clusterpanel/accept-vrrp /etc/clusterpanel/floating-ip.conf /etc/clusterpanel/floating-ip.conf.new
-  for name in apilb floating-ip hosts keepalived mount-data node-network; do each_new "$1" "/usr/local/lib/clusterpanel/$name"*; done
+    /etc/clusterpanel/accept-vrrp /etc/clusterpanel/floating-ip.conf /etc/clusterpanel/floating-ip.conf.new \
+    /etc/clusterpanel/gateway-ip.conf /etc/clusterpanel/gateway-ip.conf.new
+  for name in apilb floating-ip gateway-ip hosts keepalived mount-data node-network; do
+    each_new "$1" "/usr/local/lib/clusterpanel/$name"*
+  done
   # Nobody knows what the target of a link had, unless the record lists it.
   for link in /opt/cni /opt/cni/bin; do [ ! -L $link ] || grep -qs " $link\$" "$before/modes" || return 0; done
   if [ ! -d /opt/cni/bin ] || has_other_networks || has_own_plugins; then return 0; fi

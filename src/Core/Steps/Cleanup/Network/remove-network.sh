@@ -1,4 +1,6 @@
-. stop-floating-ip.sh
+. stop-sharing-function.sh
+stop_sharing floating-ip
+stop_sharing gateway-ip
 # The load balancer removes its rules and its route itself.
 if [ -e /etc/systemd/system/clusterpanel-apilb.service ]; then
   systemctl disable -q --now clusterpanel-apilb.service || :

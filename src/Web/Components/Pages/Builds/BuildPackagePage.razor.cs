@@ -22,6 +22,7 @@ public sealed partial class BuildPackagePage
     private Dictionary<string, string>? _addOnFiles = [];
     private bool _metrics;
     private bool _storage;
+    private bool _gateway;
     private string? _images;
     private string? _versions;
 
@@ -87,7 +88,15 @@ public sealed partial class BuildPackagePage
             BasedOn = _basis?.Id,
             PodNetwork = _network is Own or Same ? null : _network,
             PodNetworkManifest = _network == Own ? _networkFiles!.Values.Single() : null,
-            AddOns = [.. new[] { _metrics ? BuildRequest.MetricsServer : null, _storage ? BuildRequest.LocalPath : null }.OfType<string>()],
+            AddOns =
+            [
+                .. new[]
+                {
+                    _metrics ? BuildRequest.MetricsServer : null,
+                    _storage ? BuildRequest.LocalPath : null,
+                    _gateway ? BuildRequest.Traefik : null,
+                }.OfType<string>(),
+            ],
             AddOnManifests = _addOnFiles!,
             Images = ListText.Words(_images),
             Versions = ListText.Words(_versions),

@@ -14,7 +14,7 @@ internal sealed partial class AddOnFiles
     private const int Most = 100;
     private const int LongestMiB = 16;
 
-    private readonly SortedDictionary<string, (List<string> Images, bool Pulls)> _found = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, Found> _found = new(StringComparer.Ordinal);
     private string? _ignored;
 
     public void Read(string file, Stream data, long length)
@@ -26,9 +26,12 @@ internal sealed partial class AddOnFiles
         }
 
         var (images, policies) = (new HashSet<string>(), new HashSet<string>());
+        var (chart, isGateway) = (new RenderedChart(), false);
         using var reader = new StreamReader(data, leaveOpen: true);
         while (reader.ReadLine() is { } line)
         {
+            chart.Read(line);
+            isGateway |= line.AsSpan().TrimStart().StartsWith(AddOn.GatewayLabel + ":", StringComparison.Ordinal);
             foreach (var field in FieldPattern().Matches(line.AsSpan().TrimStart() is ['#', ..] ? "" : line).Take(Most))
             {
                 (field.Groups["policy"].Success ? policies : images).Add(field.Groups["value"].Value);
@@ -37,11 +40,11 @@ internal sealed partial class AddOnFiles
 
         List<string> full = [.. images.Select(ImageName.Full).Distinct().Take(Most)];
         var pulls = policies.Count == 0 ? full.Exists(i => i.EndsWith(":latest", StringComparison.Ordinal)) : policies.Contains("Always");
-        _found[name.Groups[1].Value] = (full, pulls);
+        _found[name.Groups[1].Value] = new(full, pulls, isGateway, [.. chart.Notes(file)]);
     }
 
     public IReadOnlyList<AddOn> In(IReadOnlyList<string> images) =>
-        [.. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)]))];
+        [.. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)]) { IsGateway = f.Value.IsGateway })];
 
     public IEnumerable<Message> Notes(IReadOnlyList<string> images)
     {
@@ -50,8 +53,13 @@ internal sealed partial class AddOnFiles
             yield return PackageFileMessages.AddOnIgnored(_ignored, Most, LongestMiB);
         }
 
-        foreach (var (name, (named, pulls)) in _found)
+        foreach (var (name, (named, pulls, _, warnings)) in _found)
         {
+            foreach (var warning in warnings)
+            {
+                yield return warning;
+            }
+
             if (named.Except(images).ToList() is { Count: > 0 } missing)
             {
                 yield return PackageFileMessages.AddOnLacksImages(name, missing);
@@ -68,4 +76,6 @@ internal sealed partial class AddOnFiles
 
     [GeneratedRegex("""(?:^[ -]*|[{,] *)"?image(?<policy>PullPolicy)?"?: *["']?(?<value>\w[\w./:@-]{0,511})""", RegexOptions.ECMAScript)]
     private static partial Regex FieldPattern();
+
+    private sealed record Found(List<string> Images, bool Pulls, bool IsGateway, List<Message> Warnings);
 }

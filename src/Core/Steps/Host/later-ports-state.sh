@@ -1,0 +1,9 @@
+## A node can get these after it has joined.
+case $on in
+  *firewalld*)
+    while read -r line; do
+      grep -qsF "$line" /etc/firewalld/services/clusterpanel.xml || { echo "firewalld lacks $line"; exit 0; }
+    done <<'XML'
+@SERVICE@
+XML
+esac
