@@ -177,6 +177,7 @@ internal static class Samples
             DataDirectory = "/data",
             FloatingIp = FloatingIp,
             GatewayIp = GatewayIp,
+            Images = [FakeImageStore.Image("shop:1.0")],
             WorkloadsOnMasters = true,
             ImageProxy = new("http://proxy.example:3128") { NoProxy = [".example.org"] },
         };
@@ -184,6 +185,7 @@ internal static class Samples
         optional.Run(new MountDataDirectory()).On(odd.Members[0]);
         optional.Run(new CheckRoomForEtcd()).On(odd.Members[0]);
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
+        optional.Run(new LoadImages()).On(odd.Members[0]);
         foreach (var ip in SharedIp.All)
         {
             IStep[] ofAddress = [new CheckFloatingIp(ip), new InstallFloatingIp(ip), new MoveFloatingIp(ip), new RemoveFloatingIp(ip)];

@@ -105,7 +105,10 @@ public sealed class AnswerFuzzTests : IDisposable
             try
             {
                 return HostAnswer.Read("package", "images.tar", () =>
-                    new ImageCheck(ImageArchive.Read(new MemoryStream(tar), () => 0, _ => true, CancellationToken.None), "amd64").Names()
+                    new ImageCheck(
+                        ImageArchive.Read(ImageArchive.Name, new MemoryStream(tar), () => 0, _ => true, CancellationToken.None),
+                        "amd64"
+                    ).Names()
                 );
             }
             catch (PackageProblemException e)

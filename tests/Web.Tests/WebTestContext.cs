@@ -54,6 +54,8 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<IncomingPackageService>();
         Services
             .AddSingleton<IPackagePieces, FakePackagePieces>()
+            .AddSingleton<IImageStore, FakeImageStore>()
+            .AddScoped<ImageService>()
             .AddSingleton<IPackageFolders, FakePackageFolders>()
             .AddSingleton<IIncomingPackages>(Incoming)
             .AddSingleton<PackageIntake>();

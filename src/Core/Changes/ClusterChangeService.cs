@@ -34,6 +34,7 @@ public sealed class ClusterChangeService
         IHostStore hosts,
         MemberReader members,
         IPackageStore packages,
+        IImageStore images,
         QueueingService queue,
         EditWatch edits,
         BackupVault backups,
@@ -60,6 +61,7 @@ public sealed class ClusterChangeService
             backupStore,
             panel,
             new FoundClusterReader(members, hosts, clusters, time),
+            images,
             time
         );
     }

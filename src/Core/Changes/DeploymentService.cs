@@ -15,6 +15,7 @@ public sealed class DeploymentService(
     ILogLineStore log,
     IHostStore hosts,
     IPackageStore packages,
+    IImageStore images,
     IClusterStore clusters,
     QueueingService queue,
     PanelIdentity panel,
@@ -77,7 +78,7 @@ public sealed class DeploymentService(
     public async Task<PlanPreview> PreviewAsync(ClusterRequest request, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
-        var preview = await new CreateClusterPlanner(hosts, packages, clusters).PlanAsync(request, cancellationToken);
+        var preview = await new CreateClusterPlanner(hosts, packages, images, clusters).PlanAsync(request, cancellationToken);
         return preview with { Warnings = [.. preview.Warnings, .. PanelOnNode.Warnings(preview.Plan, panel.Server)] };
     }
 

@@ -3,6 +3,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -22,6 +23,7 @@ internal sealed record PlannerServices(
     IBackupStore BackupStore,
     PanelIdentity Panel,
     FoundClusterReader Found,
+    IImageStore Images,
     TimeProvider Time
 )
 {

@@ -24,6 +24,9 @@ public sealed class ClusterRequest(ClusterSpec? existing = null)
     /// <summary>Names of the package's add-ons to apply.</summary>
     public IReadOnlyList<string> AddOns { get; set; } = [];
 
+    /// <summary>Names of uploaded images for every node.</summary>
+    public IReadOnlyList<string> Images { get; set; } = [];
+
     /// <summary>Hosts that become masters, in the order in which they join.</summary>
     public List<Guid> MasterHostIds { get; set; } = [];
 

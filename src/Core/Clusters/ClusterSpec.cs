@@ -86,6 +86,10 @@ public sealed record ClusterSpec : ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<AddOn>? AddOns { get; init; }
 
+    /// <summary>The owner's images that every node has, the oldest upload first. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<OwnImage>? Images { get; init; }
+
     /// <summary>
     /// The key for <see cref="ClusterSettings.EncryptsSecrets"/>, or null. It stays when that is switched off, because snapshots need it.
     /// </summary>

@@ -48,6 +48,7 @@ public static class ChangeRuntimePlan
             plan.WriteRegistries([]),
             plan.Run(new ImportImages()),
             plan.Run(new CopyDockerImages()),
+            plan.LoadImages([]),
         ];
 
     private static List<StageBuilder> Switch(this PlanBuilder plan, MaintenanceLimits limits, DrainOptions drain) =>

@@ -55,9 +55,14 @@ internal static class CommonStages
         plan.Run(new InstallContainerRuntime()).On(hosts);
         plan.Run(new InstallKubernetes()).On(hosts);
         plan.Run(new ImportImages()).On(hosts);
+        plan.LoadImages(hosts);
         plan.WriteRegistries(hosts);
         plan.WriteFiles(hosts);
     }
+
+    /// <summary>A node works without them, and a panel that has only restored the cluster does not have their archives.</summary>
+    public static StageBuilder LoadImages(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new LoadImages()).On(nodes).AtOnce(5).Optional().When(plan.Input.Spec.Images is not null);
 
     /// <summary>To few hosts at once, because they share the panel's network.</summary>
     public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts, bool withPrograms = true) =>

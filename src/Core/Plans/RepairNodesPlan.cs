@@ -42,6 +42,7 @@ public static class RepairNodesPlan
         plan.WriteProxy(nodes).OneByOne();
         plan.Run(new VerifyKubeletPort()).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);
+        plan.LoadImages(nodes);
         plan.Share(SharedIp.Api, nodes).Optional(false);
         plan.Share(SharedIp.Gateway, nodes).Optional(false);
         plan.StoreEdits(edits, nodes[0]);

@@ -142,14 +142,20 @@ internal sealed class Containerd : IContainerRuntime
 
     // A worker may never run some of its images. containerd unpacks them when a pod first needs them.
     public string Import(PackageManifest package, NodeRole role) =>
+        Import(package.Images, package.Architecture, unpacks: role != NodeRole.Worker)
+        + "\n"
+        + ShellScript.Text("tag-pause-image", ("PAUSE", ShellText.Quote(ImageName.Full(PackageImages.Pause(package)))));
+
+    public string Import(IEnumerable<string> images, string architecture, bool unpacks) =>
         ShellScript.Text(
             "import-images",
-            ("NAMES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Full(i))))),
+            ("NAMES", string.Join(' ', images.Select(i => ShellText.Quote(ListedName(i))))),
             ("IMPORTED", HostDirectories.ImportedImages),
-            ("ARCHITECTURE", package.Architecture),
-            ("IMPORT", role == NodeRole.Worker ? "import --no-unpack" : "import"),
-            ("PAUSE", ShellText.Quote(ImageName.Full(PackageImages.Pause(package))))
+            ("ARCHITECTURE", architecture),
+            ("IMPORT", unpacks ? "import" : "import --no-unpack")
         );
+
+    public string ListedName(string image) => ImageName.Full(image);
 
     public string UsePauseImage(PackageManifest package) =>
         ShellScript.Text("use-pause-image", ("MARK", this.Mark()), ("PAUSE", PackageImages.Pause(package)));

@@ -89,6 +89,12 @@ internal interface IContainerRuntime
     /// <summary>A script that imports the package's images. It needs the functions <c>each_archive</c> and <c>decompress</c>.</summary>
     string Import(PackageManifest package, NodeRole role);
 
+    /// <summary>The same for other images. Unless it unpacks them, the runtime may do so when a pod first needs them.</summary>
+    string Import(IEnumerable<string> images, string architecture, bool unpacks);
+
+    /// <summary>The name of an image as <see cref="ListImages"/> prints it.</summary>
+    string ListedName(string image);
+
     /// <summary>
     /// A script for a runtime that stays during an upgrade. It lets the runtime use the package's pause image, unless others may need its
     /// settings, and sets <c>pause</c> to the one that it uses, or to nothing if kubelet's flags choose it.

@@ -1,4 +1,3 @@
-. sandbox-image-function.sh
 options=$(ctr images import --help 2>&1 || :)
 ctr_import() {
   # The archive does not contain the images of all platforms that its index lists.
@@ -26,8 +25,3 @@ import_archive() {
 trap 'rm -f copy.tar' EXIT
 printf '%s\n' @NAMES@ >> @IMPORTED@
 each_archive import_archive
-# The configuration of an existing containerd can name a pause image that the host cannot download.
-pause=$(sandbox)
-if [ "$pause" ] && ! ctr -n k8s.io images ls -q | grep -qxF "$pause"; then
-  ctr -n k8s.io images tag @PAUSE@ "$pause"
-fi

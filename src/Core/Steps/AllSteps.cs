@@ -23,6 +23,7 @@ public static class AllSteps
             new InstallContainerRuntime(),
             new InstallKubernetes(),
             new ImportImages(),
+            new LoadImages(),
             new ConfigureRegistries(),
             new ConfigureImageProxy(),
             new MountDataDirectory(),

@@ -22,4 +22,7 @@ internal static partial class Log
 
     [LoggerMessage(12, LogLevel.Warning, "Packages of an earlier version of the panel were not read again; the next start retries.")]
     public static partial void UpkeepFailed(ILogger logger, Exception exception);
+
+    [LoggerMessage(13, LogLevel.Warning, "Unused images were not deleted; the next round retries.")]
+    public static partial void ImagesNotDeleted(ILogger logger, Exception exception);
 }

@@ -71,8 +71,8 @@ internal static class PackageFileMessages
 
     public static Message ImageConfiguration => Texts.Get();
 
-    public static Message ImageIncomplete(bool isMissing, string file, Message what, Message image, string platform) =>
-        Texts.Variant(isMissing ? "Missing" : "Cut", [ImageArchive.Name, file, what, image, platform, SaveAgain]);
+    public static Message ImageIncomplete(bool isMissing, string archive, string file, Message what, Message image, string platform) =>
+        Texts.Variant(isMissing ? "Missing" : "Cut", [archive, file, what, image, platform, SaveAgain]);
 
     public static Message MetadataInvalid => Texts.Get();
 

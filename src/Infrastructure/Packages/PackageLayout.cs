@@ -127,7 +127,9 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
         switch (file)
         {
             case Images:
-                ImageArchive = Within(file, () => Packages.ImageArchive.Read(data, position, unpacks, cancellationToken));
+                ImageArchive = Within(file, () =>
+                    Packages.ImageArchive.Read(Packages.ImageArchive.Name, data, position, unpacks, cancellationToken)
+                );
                 break;
             case var runtime when IsRuntime(runtime):
                 Programs[file] = Within(file, () => RuntimeArchive.ReadDaemon(data, $"{Root}/{file}", cancellationToken));

@@ -20,6 +20,10 @@ public static class PackageServices
         services.AddSingleton<IIncomingPackages>(provider => provider.GetRequiredService<IncomingFolder>());
         services.AddSingleton<PackageIntake>();
         services.AddScoped<IncomingPackageService>();
+        services.AddSingleton<ImageFolder>();
+        services.AddSingleton<IImageStore>(provider => provider.GetRequiredService<ImageFolder>());
+        services.AddScoped<ImageService>();
+        services.AddHostedService<ImageUpkeep>();
         services.AddSingleton(provider => new SourceClient(
             provider.GetRequiredService<IOptions<PanelOptions>>().Value.LocalPackageServers
         ));

@@ -31,6 +31,7 @@ internal static class ApiRoutes
         IncomingPackagesApi.Map(api.MapGroup("/packages/incoming").WithTags("Packages"));
         BuildsApi.Map(api.MapGroup("/packages/builds").WithTags("Packages"));
         PackageSourcesApi.Map(api.MapGroup("/packages/sources").WithTags("Packages"));
+        ImagesApi.Map(api.MapGroup("").WithTags("Images"));
         var clusters = api.MapGroup("/clusters").WithTags("Clusters");
         ClustersApi.Map(clusters);
         ClusterStateApi.Map(clusters);

@@ -28,6 +28,7 @@ internal static class ClustersApi
     /// Path of the CNI manifest in the package, required if it has several; "none" to install your own pod network.
     /// </param>
     /// <param name="AddOns">Names from the package's addOns to apply. Default: none.</param>
+    /// <param name="Images">Names from GET /images that every node gets. Default: none.</param>
     /// <param name="LoadBalancer">Ipvs or Nftables. Default: what each worker's kernel supports.</param>
     /// <param name="KubeProxyMode">Mode of kube-proxy: Iptables, Ipvs, or Nftables from Kubernetes 1.33 on. Default: Iptables.</param>
     /// <param name="ExtraSans">Additional names and addresses (SANs) for the API server's certificate.</param>
@@ -77,6 +78,7 @@ internal static class ClustersApi
         string? VirtualIp,
         string? CniManifest,
         IReadOnlyList<string>? AddOns,
+        IReadOnlyList<string>? Images,
         LoadBalancerKind? LoadBalancer,
         KubeProxyMode? KubeProxyMode,
         IReadOnlyList<string>? ExtraSans,

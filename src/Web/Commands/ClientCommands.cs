@@ -7,7 +7,7 @@ namespace ClusterPanel.Web.Commands;
 internal sealed class ClientCommands(LocalPanels local)
 {
     // Only these make a data directory. An empty one would hide that the clusters belong to another user.
-    private static readonly string[] Creating = ["init", "adopt", "apply", "new-key"];
+    private static readonly string[] Creating = ["init", "adopt", "apply", "upload", "new-key"];
 
     // After Ctrl+C, the command gets this long to restore the terminal. One that waits at a prompt never ends.
     private static readonly TimeSpan Tidying = TimeSpan.FromSeconds(1);
@@ -23,6 +23,7 @@ internal sealed class ClientCommands(LocalPanels local)
             new AdoptCommand(this).CreateTakeOver(),
             .. new FloatingIpCommands(this).Create(),
             new AddOnsCommand(this).Create(),
+            new ImageCommands(this).Create(),
             .. new FileCommands(this).Create(),
             new GetCommand(this).Create(),
             .. new ClusterCommands(this).Create(),

@@ -50,6 +50,8 @@ public sealed class ServiceAccessTests
         ["IncomingPackageService.AppendAsync"] = Role.Operator,
         ["IncomingPackageService.FinishAsync"] = Role.Operator,
         ["IncomingPackageService.DeleteAsync"] = Role.Operator,
+        ["ImageService.ListAsync"] = Role.Viewer,
+        ["ImageService.FinishAsync"] = Role.Operator,
         ["PackageService.ForDownloadAsync"] = Role.Operator,
         ["BuildService.ListAsync"] = Role.Viewer,
         ["BuildService.GetAsync"] = Role.Viewer,

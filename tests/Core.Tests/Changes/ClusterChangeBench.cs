@@ -37,6 +37,7 @@ internal sealed class ClusterChangeBench
             hosts,
             new(hosts, Sessions),
             Packages,
+            Images,
             new QueueingService(Store, Time),
             new EditWatch(),
             Vault,
@@ -56,6 +57,8 @@ internal sealed class ClusterChangeBench
         );
         Sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok(Etcd));
     }
+
+    public FakeImageStore Images { get; } = new();
 
     public Cluster Cluster { get; } = Samples.Cluster();
 

@@ -93,6 +93,7 @@ public sealed class ContinuingRoleTests
             store,
             new FakeHostStore([]),
             new FakePackageStore(Samples.Package()),
+            new FakeImageStore(),
             new FakeClusterStore(),
             new QueueingService(store, Time),
             new PanelIdentity(Guid.Empty, "panel"),

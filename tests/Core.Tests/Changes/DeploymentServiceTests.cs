@@ -32,6 +32,7 @@ public sealed class DeploymentServiceTests
             _store,
             _hosts,
             new FakePackageStore(Samples.Package()),
+            new FakeImageStore(),
             _clusters,
             new QueueingService(_store, time),
             new PanelIdentity(Guid.Empty, "panel"),
@@ -100,7 +101,7 @@ public sealed class DeploymentServiceTests
     [Fact]
     public async Task PreviewAsync_VersionIsNewerThanThePanel_WarnsAndPlans()
     {
-        var planner = new CreateClusterPlanner(_hosts, new FakePackageStore(Samples.Package("v1.99.0")), _clusters);
+        var planner = new CreateClusterPlanner(_hosts, new FakePackageStore(Samples.Package("v1.99.0")), new FakeImageStore(), _clusters);
 
         var preview = await planner.PlanAsync(_request, Stop);
 

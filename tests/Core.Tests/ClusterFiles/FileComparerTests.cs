@@ -394,6 +394,18 @@ public sealed class FileComparerTests
     public async Task Compare_NewClusterWithValidTexts_CreatesIt(string field) =>
         Assert.Single((await CompareAsync(new ApplyRequest(NewHead + field))).Changes);
 
+    [Fact]
+    public async Task Compare_OtherImages_LoadsTheUploadedAndRemovesTheUnlisted()
+    {
+        _clusters.Clusters[0].Spec = _clusters.Clusters[0].Spec with { Images = [FakeImageStore.Image("shop:1.0")] };
+
+        var change = Assert.Single((await CompareAsync("  images: [shop:2.0]")).Changes);
+
+        Assert.Equal("-docker.io/library/shop:1.0\n+docker.io/library/shop:2.0\n", change.Difference);
+        var unknown = await Assert.ThrowsAsync<InvalidInputException>(() => CompareAsync("  images: [shop:3.0]"));
+        Assert.Contains("images upload", unknown.Message, StringComparison.Ordinal);
+    }
+
     private Task<FileComparison> CompareAsync(string spec) => CompareAsync(new ApplyRequest(Head + spec));
 
     private Task<FileComparison> CompareAsync(ApplyRequest request) =>
@@ -402,6 +414,7 @@ public sealed class FileComparerTests
             new FakeDeploymentStore(TimeProvider.System, _clusters),
             new FakeHostStore(_hosts),
             _packages,
+            new FakeImageStore { Images = { FakeImageStore.Image("shop:2.0") } },
             new FakeBackupStore(),
             TimeProvider.System
         ).CompareAsync(request, TestContext.Current.CancellationToken);

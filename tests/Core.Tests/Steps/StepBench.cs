@@ -61,6 +61,8 @@ internal sealed class StepBench
 
     public FakePackagePieces Pieces { get; } = new();
 
+    public FakeImageStore Images { get; } = new();
+
     public FakeSessions Sessions { get; } = new();
 
     /// <summary>The hosts that the plan adds to the cluster.</summary>
@@ -169,6 +171,7 @@ internal sealed class StepBench
                 Hosts = new FakeHostStore(),
                 Kubeconfigs = Kubeconfigs,
                 Pieces = Pieces,
+                Images = Images,
                 Log = log,
                 Sessions = pool,
                 Requests = requests,

@@ -32,7 +32,7 @@ public sealed class PackagePiecesTests : IDisposable
         foreach (var piece in pieces.Skip(2))
         {
             using var content = Open(piece);
-            var archive = ImageArchive.Read(content, () => 0, _ => false, Token);
+            var archive = ImageArchive.Read(ImageArchive.Name, content, () => 0, _ => false, Token);
             Assert.Equal([piece.Images[0].Name], new ImageCheck(archive, "amd64").Names());
             Assert.Matches("^sha256:[0-9a-f]{64}$", Assert.Single(piece.Images[0].Ids));
         }
@@ -56,7 +56,7 @@ public sealed class PackagePiecesTests : IDisposable
         Assert.Equal([names.Length - 4, 4], pieces.Select(p => p.Images.Count));
         Assert.All(pieces, p => Assert.InRange(p.Size, 8 << 20, 9 << 20));
         using var content = Open(pieces[1]);
-        Assert.Equal(4, new ImageCheck(ImageArchive.Read(content, () => 0, _ => false, Token), "amd64").Names().Count);
+        Assert.Equal(4, new ImageCheck(ImageArchive.Read(ImageArchive.Name, content, () => 0, _ => false, Token), "amd64").Names().Count);
     }
 
     [Fact]

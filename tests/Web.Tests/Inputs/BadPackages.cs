@@ -5,6 +5,7 @@ internal static class BadPackages
 {
     private static readonly ApiRequest Register = ApiRequest.Post("/packages", """{"path":"/nowhere/kube1.20.2-amd64.tar.gz"}""");
 
+    private static readonly ApiRequest Images = ApiRequest.Post("/clusters/{prod}/images", """{"planHash":"0"}""");
     private static readonly ApiRequest Upload = ApiRequest.Post("/packages/incoming", """{"fileName":"kube1.20.2.tar.gz","size":1000}""");
     private static readonly ApiRequest Fetch = ApiRequest.Post(
         "/packages/incoming",
@@ -46,6 +47,10 @@ internal static class BadPackages
                 .Refused("address for hosts: no such package", 404),
             new ApiRequest("PUT", "/packages/incoming/{package}").Refused("upload: no such upload", 404),
             ApiRequest.Post("/packages/incoming/{package}/finish").Refused("upload's end: no such upload", 404),
+            ApiRequest.Post("/images", """{"uploadId":"{package}"}""").Refused("images: no such upload", 404),
+            ApiRequest.Post("/images").Bad("images: no upload", "uploadId"),
+            Images.Bad("images of a cluster: none", "add"),
+            Images.With("remove", """["$(id)"]""").Bad("images of a cluster: not in it", "remove"),
             ApiRequest.Get("/packages/files?path=relative").Bad("folder of packages: a relative path", "path"),
             ApiRequest.Get("/packages/files").Bad("folder of packages: missing", "path"),
         ];

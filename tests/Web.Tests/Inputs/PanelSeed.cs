@@ -163,6 +163,7 @@ internal sealed class PanelSeed(IServiceProvider services, CancellationToken sto
             services.GetRequiredService<ILogLineStore>(),
             Hosts,
             services.GetRequiredService<IPackageStore>(),
+            services.GetRequiredService<IImageStore>(),
             Clusters,
             new QueueingService(services.GetRequiredService<IDeploymentStore>(), TimeProvider.System),
             services.GetRequiredService<PanelIdentity>(),

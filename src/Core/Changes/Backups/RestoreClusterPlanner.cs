@@ -5,6 +5,7 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
@@ -99,12 +100,16 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         await check.CheckSpaceAsync(nodes.Added.Take(1), change, cancellationToken);
         nodes = nodes with { WithRoom = withRoom };
         var files = archive.Master.OwnerFiles.Select(f => f.Path).Except(SettingFiles.Paths(input.Spec)).ToList();
+        var images = (then.Images ?? [])
+            .Where(i => input.Spec.Images?.Any(p => p.Name == i.Name && services.Images.PathOf(p) is not null) != true)
+            .ToList();
         return RestorePlan.Build(input, present, backup, then, nodes) with
         {
             Warning = ChangesMessages.Together(
                 RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
                 builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MostNamed)) : null,
                 input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.OfRuntime(spec, input.Spec),
+                images.Count > 0 ? ImageMessages.NotRestored(images.Select(i => i.Name)) : null,
                 unread
             ),
         };
@@ -228,6 +233,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             FloatingIp = present.FloatingIp,
             GatewayIp = present.GatewayIp,
             // Workers that are kept have them.
+            Images = present.Images,
             Registries = present.Registries,
             ImageProxy = present.ImageProxy,
         };

@@ -45,6 +45,7 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
             PackageId = package?.Id,
             CniManifest = definition.CniManifest,
             AddOns = definition.AddOns ?? [],
+            Images = definition.Images ?? [],
             Settings = definition.ApplyTo(Defaults(package, definition.CniManifest)),
         };
         NamedHosts.Choose(request, definition, await hosts.ListAsync(cancellationToken));

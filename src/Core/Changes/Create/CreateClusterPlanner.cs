@@ -13,7 +13,7 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Plans the creation of a cluster. Unlike the other planners, it does not start from a cluster that exists.</summary>
-internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packages, IClusterStore clusters)
+internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packages, IImageStore images, IClusterStore clusters)
 {
     public const DeploymentKind Kind = DeploymentKind.CreateCluster;
 
@@ -28,6 +28,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
         var inventory = await hosts.ListAsync(cancellationToken);
         var spec = ClusterSpecBuilder.Build(request, inventory, package, taken);
         spec = await new SettingSecrets(clusters).IdentifyAsync(request.ClusterId, spec, cancellationToken);
+        spec = ImageRules.Add(new(request.ClusterId, spec, package), request.Images, images.List(), "images", []);
         var input = new PlanInput(request.ClusterId, spec, package);
         var own = OwnConfiguration.Read(request.Settings.KubeadmConfiguration, spec.Version, []);
         return new PlanPreview(CreateClusterPlan.Build(input))

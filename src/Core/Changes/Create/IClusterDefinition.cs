@@ -17,6 +17,9 @@ public interface IClusterDefinition : INodesDefinition
     /// <inheritdoc cref="ClusterRequest.AddOns"/>
     IReadOnlyList<string>? AddOns { get; }
 
+    /// <inheritdoc cref="ClusterRequest.Images"/>
+    IReadOnlyList<string>? Images { get; }
+
     /// <summary>These settings, with the values that the user has given in place of theirs.</summary>
     ClusterSettings ApplyTo(ClusterSettings settings);
 }

@@ -68,9 +68,7 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
     /// <summary>A warning if new nodes lack plugins or images of the pod network or of add-ons, or null.</summary>
     public async Task<Message?> WarningAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
     {
-        // Another master may be down, and would delay the plan.
-        var through = (await running.ReadStateAsync(cluster, cancellationToken)).Through;
-        var missing = await FindMissingImagesAsync(input, cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!, cancellationToken);
+        var missing = await FindMissingImagesAsync(cluster, input, cancellationToken);
         return ChangesMessages.Together(
             PodNetworkRules.MissingPlugins(input.Spec, input.Package.Manifest),
             missing.Count == 0 ? null : PodNetworkMessages.ImagesMissingForJoin(missing),
@@ -105,12 +103,11 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
     }
 
     /// <summary>The images of the running pod network that a package lacks. Empty if the master cannot tell.</summary>
-    private async Task<IReadOnlyList<string>> FindMissingImagesAsync(
-        PlanInput input,
-        ClusterMember master,
-        CancellationToken cancellationToken
-    )
+    public async Task<IReadOnlyList<string>> FindMissingImagesAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
     {
+        // Another master may be down, and would delay the plan.
+        var through = (await running.ReadStateAsync(cluster, cancellationToken)).Through;
+        var master = cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!;
         var results = await reader.RunAsync(
             [master],
             PodNetworkMessages.ReadRunning,

@@ -15,6 +15,7 @@ public sealed class FileComparer(
     IDeploymentStore deployments,
     IHostStore hosts,
     IPackageStore packages,
+    IImageStore images,
     IBackupStore backups,
     TimeProvider time
 )
@@ -41,6 +42,8 @@ public sealed class FileComparer(
             throw file.Invalid("spec.masters", ClusterFileMessages.MastersMissing);
         }
 
+        var newImages = (file.Spec.Images ?? []).ExceptBy(cluster?.Spec.Images?.Select(i => i.Name) ?? [], ImageName.Full);
+        InvalidInputException.ThrowIfAny([.. ImageRules.Unknown(newImages, images.List()).Select(e => file.At("spec.images", e))]);
         try
         {
             var comparison = cluster is null
@@ -85,6 +88,7 @@ public sealed class FileComparer(
             PackageId = package?.Id,
             CniManifest = file.Spec.CniManifest,
             AddOns = file.Spec.AddOns ?? [],
+            Images = file.Spec.Images ?? [],
             Settings = FileSettings.Read(file, ClusterResolver.Defaults(package, file.Spec.CniManifest), secrets),
         };
         return (FileHosts.Choose(request, listed), choice);
@@ -171,6 +175,7 @@ public sealed class FileComparer(
                 : settings.Settings(),
             settings.Upgrade(request),
             settings.NeedNewVersion ? settings.Settings() : null,
+            settings.Images(),
             settings.AddOns(),
             settings.GatewayIp(),
             nodes.RemoveOthers(),

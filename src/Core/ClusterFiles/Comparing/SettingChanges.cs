@@ -130,6 +130,14 @@ internal sealed class SettingChanges
             : Of(DeploymentKind.ApplyAddOns, FileChange.Lines([], added), new ApplyAddOns(_id, added, package?.Id));
     }
 
+    public FileChange? Images()
+    {
+        var present = (_now.Images ?? []).Select(i => i.Name).ToList();
+        var wanted = _file.Spec.Images?.Select(ImageName.Full).ToList() ?? present;
+        var change = new ChangeImages(_id, [.. wanted.Except(present)], [.. present.Except(wanted)]);
+        return Of(DeploymentKind.ChangeImages, FileChange.Lines(change.Remove, change.Add), change);
+    }
+
     private static FileChange? Of(DeploymentKind kind, string difference, ClusterChange change) =>
         difference == "" ? null : new(kind.ToString(), kind.Text(), difference) { Change = change };
 

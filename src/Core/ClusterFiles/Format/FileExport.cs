@@ -17,6 +17,7 @@ internal sealed class FileExport(IReadOnlyList<Host> inventory, IReadOnlyList<Cr
             Name = spec.Name,
             CniManifest = spec.CniManifest,
             AddOns = [.. (spec.AddOns ?? []).Select(a => a.Name)],
+            Images = [.. (spec.Images ?? []).Select(i => i.Name)],
             MasterHostIds = [.. spec.ControlPlane.Select(m => m.HostId)],
             WorkerHostIds = [.. spec.Workers.Select(m => m.HostId)],
             Addresses = spec.Members.ToDictionary(m => m.HostId, m => m.Address),
@@ -38,6 +39,7 @@ internal sealed class FileExport(IReadOnlyList<Host> inventory, IReadOnlyList<Cr
             Workers = [.. request.WorkerHostIds.Where(hosts.ContainsKey).Select(Node)],
             CniManifest = request.CniManifest,
             AddOns = FileSettings.Some(request.AddOns),
+            Images = FileSettings.Some(request.Images),
             Backups = backups?.Cron is { } cron ? new(cron, backups.TimeZone) : null,
         };
         return ClusterFile.Write(request.Name, spec);

@@ -78,4 +78,7 @@ public enum DeploymentKind
 
     /// <summary>Sets, changes or removes the floating IP of the gateway.</summary>
     ChangeGatewayIp,
+
+    /// <summary>Loads or removes the owner's images.</summary>
+    ChangeImages,
 }

@@ -45,7 +45,8 @@ public static class DeploymentKinds
                 or DeploymentKind.TakeOverCluster
                 or DeploymentKind.ChangeRuntime
                 or DeploymentKind.ChangeFloatingIp
-                or DeploymentKind.ChangeGatewayIp;
+                or DeploymentKind.ChangeGatewayIp
+                or DeploymentKind.ChangeImages;
 
     /// <summary>
     /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind leaves them alone.

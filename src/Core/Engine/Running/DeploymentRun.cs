@@ -52,6 +52,8 @@ internal sealed class DeploymentRun
 
     public required IPackagePieces Pieces { get; init; }
 
+    public required IImageStore Images { get; init; }
+
     public DateTimeOffset RequestedAt { get; init; }
 
     public required DeploymentLog Log { get; init; }

@@ -26,7 +26,8 @@ public sealed class DeploymentRunner(
     RsaKeys keys,
     BackupVault backups,
     IKubeconfigStore kubeconfigs,
-    IPackagePieces pieces
+    IPackagePieces pieces,
+    IImageStore images
 )
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
@@ -116,6 +117,7 @@ public sealed class DeploymentRunner(
             Hosts = hosts,
             Kubeconfigs = kubeconfigs,
             Pieces = pieces,
+            Images = images,
             RequestedAt = (await store.FindAsync(lease.DeploymentId, stop))?.CreatedAt ?? default,
             Log = log,
             Sessions = pool,

@@ -60,6 +60,9 @@ public sealed class StepContext
     /// <summary>The pieces of the panel's packages.</summary>
     public IPackagePieces Pieces => _scope.Run.Pieces;
 
+    /// <summary>The images that owners have uploaded.</summary>
+    public IImageStore Images => _scope.Run.Images;
+
     internal StreamTransfer Transfer => new(_scope, Stopped);
 
     /// <summary>The cluster's admin kubeconfig.</summary>

@@ -115,10 +115,14 @@ internal sealed class Docker : IContainerRuntime
         ShellScript.Text("missing-docker-image-function", ("IMAGES", string.Join(' ', images.Select(ShellText.Quote))));
 
     // By the package's own names: if the import runs again, the owner may have built or pulled other images meanwhile.
-    public string Import(PackageManifest package, NodeRole role) =>
+    public string ListedName(string image) => ImageName.Familiar(image);
+
+    public string Import(PackageManifest package, NodeRole role) => Import(package.Images, package.Architecture, unpacks: true);
+
+    public string Import(IEnumerable<string> images, string architecture, bool unpacks) =>
         ShellScript.Text(
             "import-docker-images",
-            ("IMAGES", string.Join(' ', package.Images.Select(i => ShellText.Quote(ImageName.Familiar(i))))),
+            ("IMAGES", string.Join(' ', images.Select(i => ShellText.Quote(ListedName(i))))),
             ("IMAGES_BEFORE", HostDirectories.ImagesBefore),
             ("IMPORTED", HostDirectories.ImportedImages)
         );

@@ -18,6 +18,10 @@ internal static class ImagePins
 
     public static bool ExistIn(ClusterSpec spec) => ContainerRuntimes.Of(spec) is Containerd;
 
+    /// <summary>The shell functions <c>pinned</c> and <c>set_pins</c>. Without pins, every image counts as pinned.</summary>
+    public static string Functions(ClusterSpec spec) =>
+        ExistIn(spec) ? ShellScript.Text("pin-functions") : $"pinned() {{ {ContainerRuntimes.Of(spec).ListImages}; }}\nset_pins() {{ :; }}";
+
     /// <summary>Prints the first of the images that is not pinned, and ends the script then.</summary>
     public static string Check(IEnumerable<string> images) =>
         ShellScript.Text("check-pins", ("UNPINNED", Unpinned(images)), ("NOT_PINNED", RuntimeMessages.NotPinned.English));

@@ -40,7 +40,8 @@ internal sealed class UnpinOldImages : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        var old = (await ReadAsync(ListPins, context.Target)).Except(context.Input.Package.Manifest.Images.Select(ImageName.Full)).ToList();
+        var kept = context.Input.Package.Manifest.Images.Select(ImageName.Full).Concat(context.Spec.Images?.Select(i => i.Name) ?? []);
+        var old = (await ReadAsync(ListPins, context.Target)).Except(kept).ToList();
         if (old.Count > 0)
         {
             old = [.. old.Except(await ReadAsync(ListUsed, await context.HealthyControlPlaneAsync()))];

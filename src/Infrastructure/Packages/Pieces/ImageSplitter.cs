@@ -33,6 +33,12 @@ internal sealed partial class ImageSplitter
         {
             var image = ImageDocument.Reference(json.Deserialize<JsonElement>());
             var files = Follow(image.File, 0).ToList();
+            if (image.Name is not null && ImageName.Full(image.Name) != image.Name)
+            {
+                // ctr would keep a short name, under which kubelet does not find the image.
+                json["annotations"]!["io.containerd.image.name"] = ImageName.Full(image.Name);
+            }
+
             _listed.Add(new(OciIndex, json, image.Name is null ? [] : [ImageName.Full(image.Name)], files));
         }
 
@@ -45,11 +51,21 @@ internal sealed partial class ImageSplitter
 
     public static List<PackagePiece> Split(PackageManifest package, Stream archive, PieceWriter writer)
     {
+        var ofWorkers = PackageImages.For(package, NodeRole.Worker);
+        return Split(archive, writer, ofWorkers, package.Images.Except(ofWorkers));
+    }
+
+    /// <summary>Images of different lists get different pieces.</summary>
+    public static List<PackagePiece> Split(Stream archive, PieceWriter writer, params IEnumerable<string>[] lists)
+    {
         using var tar = new TarReader(archive, leaveOpen: true);
         var splitter = new ImageSplitter(tar);
-        var ofWorkers = PackageImages.For(package, NodeRole.Worker);
-        IEnumerable<List<string>> groups = [.. splitter.Group(ofWorkers), .. splitter.Group(package.Images.Except(ofWorkers))];
-        return [.. groups.Select((names, i) => splitter.Write(FormattableString.Invariant($"images-{i + 1}"), names, writer))];
+        return
+        [
+            .. lists
+                .SelectMany(splitter.Group)
+                .Select((names, i) => splitter.Write(FormattableString.Invariant($"images-{i + 1}"), names, writer)),
+        ];
     }
 
     private static GnuTarEntry Text(JsonNode json) =>

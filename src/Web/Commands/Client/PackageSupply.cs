@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Web.Api.Contracts;
 
@@ -37,29 +36,11 @@ internal sealed class PackageSupply(PanelClient api)
     public async Task<PackageAnswer?> FindAsync(Predicate<PackageAnswer> fits) =>
         (await api.ListAsync<PackageAnswer>("/packages")).Find(p => p.Obstacle is null && fits(p));
 
-    // Also on the panel's server, whose service cannot read the files of root.
     private async Task<PackageAnswer> UploadAsync(string path)
     {
-        await using var file = File.Exists(path) ? File.OpenRead(path) : throw new CommandException($"--pkg-url: There is no file {path}.");
-        var sha256 = Convert.ToHexStringLower(await SHA256.HashDataAsync(file, api.Stop));
-        if (await FindAsync(p => p.Sha256 == sha256) is { } known)
-        {
-            return known;
-        }
-
-        Terminal.Say($"Sending {Path.GetFileName(path)} to the panel ({file.Length >> 20} MiB)…");
-        var upload = await api.PostAsync<IncomingAnswer>(
-            "/packages/incoming",
-            new { fileName = Path.GetFileName(path), size = file.Length }
-        );
-        if (upload.Received < file.Length)
-        {
-            file.Position = upload.Received;
-            var rest = new StreamContent(file) { Headers = { ContentRange = new(upload.Received, file.Length - 1, file.Length) } };
-            await api.PutAsync<IncomingAnswer>($"/packages/incoming/{upload.Id}", rest);
-        }
-
-        return await api.PostAsync<PackageAnswer>($"/packages/incoming/{upload.Id}/finish", new { sha256 });
+        var file = await FileUpload.OpenAsync(api, "--pkg-url", path);
+        return await FindAsync(p => p.Sha256 == file.Sha256)
+            ?? await api.PostAsync<PackageAnswer>($"/packages/incoming/{await file.SendAsync()}/finish", new { file.Sha256 });
     }
 
     private async Task<PackageAnswer> DownloadAsync(string address)

@@ -27,6 +27,7 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _floatingIp = Flags.New<string>("--floating-ip", "ADDRESS", "A free address for clients of the API");
     private readonly Option<string[]> _addOns = Flags.New<string[]>("--add-on", "NAME", "An add-on, such as the gateway traefik");
     private readonly Option<string> _gatewayIp = Flags.New<string>("--gateway-ip", "ADDRESS", "A free address for clients of the gateway");
+    private readonly Option<string[]> _images = Flags.New<string[]>("--images", "FILE", "An archive of your own images, from docker save");
     private readonly Option<bool> _withoutCni = Flags.Switch("--without-cni", "Install no pod network");
     private readonly Option<string> _network = Flags.New<string>("--network", "NAME", "calico or flannel [default: the package's]");
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
@@ -55,6 +56,7 @@ internal sealed class InitFlags(Flags flags)
             _floatingIp,
             _addOns,
             _gatewayIp,
+            _images,
             _withoutCni,
             _network,
             _interface,
@@ -84,6 +86,7 @@ internal sealed class InitFlags(Flags flags)
         spec["floatingIp"] = line.GetValue(_floatingIp);
         spec["addOns"] = Flags.List(line, _addOns) is [_, ..] addOns ? addOns : null;
         spec["gatewayIp"] = line.GetValue(_gatewayIp);
+        spec["images"] = line.GetValue(_images) is [_, ..] files ? await ImageCommands.UploadAsync(session.Api, _images.Name, files) : null;
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));
         spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);

@@ -17,7 +17,7 @@ internal static class ManualSections
             "add-ons" or "adopt" or "backups" or "certificates" or "diagnosis" or "etcd" or "notifications" or "packages" => $"{word}.md",
             "add" or "remove" or "maintain" => $"daily-work.md#{word}-nodes",
             "repair" or "replace" => $"daily-work.md#{word}-a-node",
-            "floating-ip" => "floating-ip.md",
+            "floating-ip" or "images" => $"{word}.md",
             "gateway-ip" => "gateway.md",
             "clusters" => "daily-work.md",
             "nodes" => "daily-work.md#find-and-select-nodes",

@@ -198,7 +198,8 @@ internal sealed class RunnerBench
             Samples.Keys,
             Backups.SampleBackup.Vault(),
             new FakeKubeconfigStore(),
-            new FakePackagePieces()
+            new FakePackagePieces(),
+            new FakeImageStore()
         );
         Virtual.Run(Time, () => runner.RunAsync(Lease, Time.GetTimestamp(), shutdown));
     }

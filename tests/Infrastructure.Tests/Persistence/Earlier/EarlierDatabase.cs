@@ -33,7 +33,8 @@ internal static class EarlierDatabase
             new RsaKeys(),
             new(new FakeBackupStore(), new MemoryFolder(), TimeProvider.System),
             panel.Get<IKubeconfigStore>(),
-            new FakePackagePieces()
+            new FakePackagePieces(),
+            new FakeImageStore()
         );
 
         await runner.RunAsync(lease, TimeProvider.System.GetTimestamp(), Stop);

@@ -13,6 +13,9 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
     /// <summary>Irregularities that do not prevent the use of the package.</summary>
     public List<Message> Notes { get; } = [];
 
+    /// <summary>The other architectures that images have stated to <see cref="Names"/>.</summary>
+    public IReadOnlySet<string> OtherArchitectures => _others;
+
     /// <summary>Full names of all images, sorted.</summary>
     /// <exception cref="PackageProblemException">An image cannot be imported. The message names it and what is missing.</exception>
     public IReadOnlyList<string> Names()
@@ -25,7 +28,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
             .ToList();
         if (names.Count == 0)
         {
-            throw new PackageProblemException(PackageFileMessages.NoImages(ImageArchive.Name));
+            throw new PackageProblemException(PackageFileMessages.NoImages(archive.Title));
         }
 
         if (_matching == 0 && _others.Count > 0)
@@ -61,7 +64,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         var document = archive.Document(reference.File);
         if (document is null || depth > 3)
         {
-            throw new PackageProblemException(PackageFileMessages.ImageManifestInvalid(reference.File, ImageArchive.Name, name));
+            throw new PackageProblemException(PackageFileMessages.ImageManifestInvalid(reference.File, archive.Title, name));
         }
 
         if (document.Children.Count == 0)
@@ -79,7 +82,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
                 present.Count > 0
                     ? PackageFileMessages.ForPlatforms(present.Select(c => c.Platform).Distinct())
                     : PackageFileMessages.OnlyPlatformList;
-            throw new PackageProblemException(PackageFileMessages.ImageLacksPlatform(name, ImageArchive.Name, found, _platform));
+            throw new PackageProblemException(PackageFileMessages.ImageLacksPlatform(name, archive.Title, found, _platform));
         }
 
         _matching += match.Platform == _platform ? 1 : 0;
@@ -109,7 +112,9 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         var length = archive.Length(part.File);
         if (length is null || (part.Size is { } size && size != length))
         {
-            throw new PackageProblemException(PackageFileMessages.ImageIncomplete(length is null, part.File, what, image, _platform));
+            throw new PackageProblemException(
+                PackageFileMessages.ImageIncomplete(length is null, archive.Title, part.File, what, image, _platform)
+            );
         }
     }
 }

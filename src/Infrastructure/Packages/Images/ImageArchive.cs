@@ -3,10 +3,10 @@ using System.Text.Json;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
-/// <summary>Reads <c>images.tar</c> as "docker save", "ctr images export" and skopeo write it, in one pass.</summary>
-internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpacks, CancellationToken cancellationToken)
+/// <summary>Reads an archive of images as "docker save", "ctr images export" and skopeo write it, in one pass.</summary>
+internal sealed class ImageArchive(string title, Func<long> position, Func<string, bool> unpacks, CancellationToken cancellationToken)
 {
-    /// <summary>The archive's name in messages.</summary>
+    /// <summary>The archive's path in a package.</summary>
     public const string Name = "kube/images/images.tar";
 
     private const int MaxEntries = 100_000;
@@ -29,6 +29,9 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
     private long _packed;
     private long _unpacked;
 
+    /// <summary>The archive's name in messages.</summary>
+    public string Title => title;
+
     /// <summary>Images that Docker's <c>manifest.json</c> lists.</summary>
     public IReadOnlyList<(IReadOnlyList<string> Names, IReadOnlyList<ImageReference> Parts)> FromDocker { get; private set; } = [];
 
@@ -38,13 +41,19 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
     /// <summary>
     /// Reads the archive. <see cref="PackageLayout"/> describes <paramref name="position"/> and <paramref name="unpacks"/>.
     /// </summary>
-    public static ImageArchive Read(Stream stream, Func<long> position, Func<string, bool> unpacks, CancellationToken cancellationToken)
+    public static ImageArchive Read(
+        string title,
+        Stream stream,
+        Func<long> position,
+        Func<string, bool> unpacks,
+        CancellationToken cancellationToken
+    )
     {
-        var archive = new ImageArchive(position, unpacks, cancellationToken);
+        var archive = new ImageArchive(title, position, unpacks, cancellationToken);
         using var content = new PeekedStream(stream, 2);
         if (content.Beginning is [0x1f, 0x8b])
         {
-            throw new PackageProblemException(PackageFileMessages.ImagesCompressed(Name));
+            throw new PackageProblemException(PackageFileMessages.ImagesCompressed(title));
         }
 
         using var tar = new TarReader(content, leaveOpen: true);
@@ -52,12 +61,12 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         {
             if (entries > MaxEntries)
             {
-                throw new PackageProblemException(PackageFileMessages.TooManyImageFiles(Name, MaxEntries));
+                throw new PackageProblemException(PackageFileMessages.TooManyImageFiles(title, MaxEntries));
             }
 
             if (entry.EntryType != TarEntryType.GlobalExtendedAttributes)
             {
-                archive.Add(entry, EntryName.Clean(entry.Name, Name));
+                archive.Add(entry, EntryName.Clean(entry.Name, title));
             }
         }
 
@@ -90,7 +99,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
     {
         if (entry.EntryType is TarEntryType.SymbolicLink or TarEntryType.HardLink)
         {
-            _links[name] = EntryName.Follow(name, entry.LinkName, entry.EntryType == TarEntryType.HardLink, Name);
+            _links[name] = EntryName.Follow(name, entry.LinkName, entry.EntryType == TarEntryType.HardLink, title);
             return;
         }
 
@@ -132,7 +141,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
     /// <summary>Unpacks a layer without storing it, because hosts will unpack it to their disks.</summary>
     private void CheckLayer(Stream content, string name)
     {
-        using var layer = new GzipContent(content, PackageFileMessages.FileInArchive(name, Name), cancellationToken);
+        using var layer = new GzipContent(content, PackageFileMessages.FileInArchive(name, title), cancellationToken);
 
         // Some programs write a layer as several gzip files in one. The length in the manifest shows whether it is complete.
         layer.CopyTo(Stream.Null, GzipContent.BufferSize);
@@ -140,7 +149,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         _unpacked += layer.Count;
         if (GzipContent.IsBomb(_unpacked, _packed))
         {
-            throw new PackageProblemException(PackageFileMessages.LayersTooLarge(Name, _unpacked / 1048576));
+            throw new PackageProblemException(PackageFileMessages.LayersTooLarge(title, _unpacked / 1048576));
         }
     }
 
@@ -149,7 +158,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         var isIndex = name is "manifest.json" or "index.json";
         if (isIndex && length > MaxDocumentLength)
         {
-            throw new PackageProblemException(PackageFileMessages.ImageListTooLong(name, Name));
+            throw new PackageProblemException(PackageFileMessages.ImageListTooLong(name, title));
         }
 
         if (length > MaxDocumentLength || (_documentBytes += length) > MaxTotalLength)
@@ -176,7 +185,7 @@ internal sealed class ImageArchive(Func<long> position, Func<string, bool> unpac
         }
         catch (JsonException) when (isIndex)
         {
-            throw new PackageProblemException(PackageFileMessages.ImageListInvalid(name, Name));
+            throw new PackageProblemException(PackageFileMessages.ImageListInvalid(name, title));
         }
         catch (JsonException)
         {

@@ -1,0 +1,80 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Checks the owner's images against a cluster.</summary>
+internal static partial class ImageRules
+{
+    /// <summary>The names that no upload has.</summary>
+    public static IEnumerable<Message> Unknown(IEnumerable<string> names, IReadOnlyList<OwnImage> uploaded) =>
+        names.Where(n => uploaded.All(i => i.Name != ImageName.Full(n))).Select(n => ImageMessages.NotUploaded(InputText.Shown(n)));
+
+    /// <summary>The cluster with the newest upload of each name.</summary>
+    /// <param name="input">The cluster, with its package.</param>
+    /// <param name="names">The names.</param>
+    /// <param name="uploaded">All uploaded images.</param>
+    /// <param name="field">The field of the names.</param>
+    /// <param name="ofPodNetwork">The images of the running pod network that the package lacks.</param>
+    /// <exception cref="InvalidInputException">An image is unknown, or does not suit the cluster.</exception>
+    public static ClusterSpec Add(
+        PlanInput input,
+        IReadOnlyList<string> names,
+        IReadOnlyList<OwnImage> uploaded,
+        string field,
+        IEnumerable<string> ofPodNetwork
+    )
+    {
+        var (spec, package, present) = (input.Spec, input.Package.Manifest, input.Spec.Images ?? []);
+        var chosen = uploaded
+            .OrderByDescending(i => i.UploadedAt)
+            .ThenBy(i => i.Architecture != package.Architecture)
+            .IntersectBy(names.Select(ImageName.Full), i => i.Name)
+            .ToList();
+        var taken = package
+            .Images.Concat(ofPodNetwork)
+            .Concat(spec.AddOns?.SelectMany(a => a.Images) ?? [])
+            .Select(ImageName.Full)
+            .ToHashSet();
+
+        // Nodes import an archive as a whole.
+        var arriving = uploaded.Where(i => chosen.Exists(c => (c.Piece, c.Architecture) == (i.Piece, i.Architecture))).ToList();
+        IEnumerable<Message> errors =
+        [
+            .. Unknown(names, uploaded),
+            .. chosen
+                .Where(i => i.Architecture != package.Architecture)
+                .Select(i => ImageMessages.OtherArchitecture(i.Name, i.Architecture, package.Architecture)),
+            .. arriving.Where(i => taken.Contains(i.Name) || IsOfKubeadm(i.Name, package)).Select(i => ImageMessages.OfSystem(i.Name)),
+        ];
+        InvalidInputException.ThrowIfAny([.. errors.Select(e => new FieldError(field, e))]);
+        var replacing = arriving.Where(i => present.Any(p => p.Name == i.Name && p.UploadedAt < i.UploadedAt));
+        return With(spec, chosen.Concat(replacing).UnionBy(present, i => i.Name));
+    }
+
+    public static ClusterSpec With(ClusterSpec spec, IEnumerable<OwnImage> images) =>
+        spec with
+        {
+            Images = images
+                .OrderBy(i => i.UploadedAt)
+                .ThenBy(i => i.Piece, StringComparer.Ordinal)
+                .ThenBy(i => i.Name, StringComparer.Ordinal)
+                .ToList()
+                is [_, ..] sorted
+                ? sorted
+                : null,
+        };
+
+    // With any tag, because an upgrade can need it. Owners have etcd or CoreDNS from other repositories.
+    private static bool IsOfKubeadm(string name, PackageManifest package) =>
+        KubeadmImage().Match(name) is { Success: true } match
+        && (
+            match.Groups["kube"].Success
+            || name[..match.Index] is "registry.k8s.io" or "k8s.gcr.io"
+            || name[..match.Index] == PackageImages.Repository(package)
+        );
+
+    [GeneratedRegex("/(?:(?<kube>kube-(?:apiserver|controller-manager|scheduler|proxy))|etcd|pause|coredns(?:/coredns)?)[:@]")]
+    private static partial Regex KubeadmImage();
+}

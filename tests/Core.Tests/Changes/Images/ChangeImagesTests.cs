@@ -1,0 +1,97 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Plans;
+using static ClusterPanel.Tests.Fakes.FakeImageStore;
+
+namespace ClusterPanel.Core.Tests.Changes;
+
+public sealed class ChangeImagesTests
+{
+    private readonly ClusterChangeBench _bench = new();
+
+    [Theory]
+    [InlineData("shop:1", "arm64", "is for arm64, but the nodes are amd64")]
+    [InlineData("k8s.gcr.io/pause:9", "amd64", "belongs to Kubernetes")]
+    [InlineData("registry.k8s.io/coredns/coredns:v9", "amd64", "belongs to Kubernetes")]
+    [InlineData("mirror.test/kube-apiserver:v1.99.0", "amd64", "belongs to Kubernetes")]
+    public async Task Plan_ImageDoesNotSuit_IsRefused(string name, string architecture, string why)
+    {
+        _bench.Images.Images.AddRange(Image(name, 2, architecture), Image("shop:1"));
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() => PlanAsync([name]));
+
+        Assert.Equal("add", e.Errors[0].Field);
+        Assert.Contains(why, e.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Plan_ArchiveAlsoHasAnImageOfThePackage_IsRefused()
+    {
+        var system = Samples.Package().Manifest.Images[^1];
+        _bench.Images.Images.AddRange(Image("shop:1"), Image(system));
+
+        Assert.Contains(
+            system,
+            (await Assert.ThrowsAsync<InvalidInputException>(() => PlanAsync(["shop:1"]))).Message,
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData("bitnami/etcd:3")]
+    [InlineData("registry.k8s.io/ingress-nginx/controller:v1")]
+    public async Task Plan_NameOnlyResemblesASystemImage_LoadsItIntoAllNodes(string name)
+    {
+        _bench.Images.Images.Add(Image(name));
+
+        var plan = await PlanAsync([name]);
+
+        Assert.Equal([Image(name)], plan.Spec.Images!);
+        Assert.Equal(plan.Spec.Members, Assert.Single(plan.Stages).Hosts.Select(h => h.Member));
+    }
+
+    [Fact]
+    public async Task Plan_ArchiveAlsoHasANewerLatest_ReplacesItAndSaysSo()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Images = [Image("shop:1"), Image("shop")] };
+        _bench.Images.Images.AddRange(Image("shop:2", 2), Image("shop", 2), Image("shop:1"), Image("shop"));
+
+        var plan = await PlanAsync(["shop:2"]);
+
+        Assert.Equal([Image("shop:1"), Image("shop:2", 2), Image("shop", 2)], plan.Spec.Images!);
+        Assert.StartsWith("This replaces docker.io/library/shop:latest.", plan.Warning!.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Plan_RemovesAnImageThatALaterPackageHas_ImportsThatOneAgain()
+    {
+        var name = Samples.Package().Manifest.Images[^1];
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Images = [Image(name)] };
+
+        var plan = await PlanAsync([], name);
+
+        Assert.Null(plan.Spec.Images);
+        Assert.Equal(["load-images", "send-package", "import-images", "delete-staged-files"], plan.Stages.Select(s => s.Step));
+    }
+
+    [Fact]
+    public void AddAndRebuild_ClusterWithImages_LoadThemBeforeTheJoin()
+    {
+        var spec = Samples.Spec() with { Images = [Image("shop:1")] };
+        var input = new PlanInput(Samples.ClusterId, spec, Samples.Package());
+
+        Plan[] plans =
+        [
+            AddNodesPlan.Build(input, [.. spec.Members.SkipLast(1)]),
+            RebuildNodePlan.Build(input, spec.Members[^1], null, new()),
+        ];
+
+        Assert.All(plans, p =>
+            Assert.Equal(["load-images", "join-worker"], p.Stages.Select(s => s.Step).Where(s => s is "load-images" or "join-worker"))
+        );
+    }
+
+    private Task<Plan> PlanAsync(string[] add, params string[] remove) =>
+        _bench.PlanAsync(new ChangeImages(Samples.ClusterId, add, remove));
+}
