@@ -16,10 +16,14 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
 
     private string Password => File.ReadAllText($"{folder}/passwords").Trim().Split('}')[1];
 
-    public static async Task<LabUpstream> UpAsync(string package, params string[] versions)
+    public static Task<LabUpstream> UpAsync(string package, params string[] versions) => StartAsync(NewFolder(), package, versions);
+
+    /// <summary>Also serves the add-on traefik. <see cref="Folder"/> gets the files of <c>lab/real/gateway-parts</c>.</summary>
+    public static async Task<LabUpstream> WithGatewayAsync(string package)
     {
-        var folder = Directory.CreateTempSubdirectory("clusterpanel-upstream-").FullName;
-        return new(folder, (await LabPackage.MakeAsync("upstream", ["up", folder, package, .. versions])).Split('\n'));
+        var folder = NewFolder();
+        await LabPackage.MakeAsync("real/gateway-parts", folder);
+        return await StartAsync(folder, package, []);
     }
 
     /// <summary>Saves these servers as the panel's sources.</summary>
@@ -102,4 +106,9 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
     /// <summary>The values of an option, one on each line.</summary>
     public string Option(string name) =>
         string.Join('\n', options.Where(o => o.StartsWith($"--{name}=", StringComparison.Ordinal)).Select(o => o[$"--{name}=".Length..]));
+
+    private static string NewFolder() => Directory.CreateTempSubdirectory("clusterpanel-upstream-").FullName;
+
+    private static async Task<LabUpstream> StartAsync(string folder, string package, string[] versions) =>
+        new(folder, (await LabPackage.MakeAsync("upstream", ["up", folder, package, .. versions])).Split('\n'));
 }
