@@ -83,6 +83,7 @@ internal static class HostSnapshot
     private static readonly string[] Sysctls =
     [
         "net.ipv4.ip_forward",
+        "net.ipv4.conf.all.accept_redirects",
         "net.ipv4.conf.all.rp_filter",
         "net.bridge.bridge-nf-call-iptables",
         "net.bridge.bridge-nf-call-ip6tables",

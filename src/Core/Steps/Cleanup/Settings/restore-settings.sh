@@ -34,7 +34,8 @@ while read -r u; do systemctl unmask -q "$u" || :; done 2>/dev/null < "$before/m
 swaps_to_restore | while read -r s; do swapon "$s" || echo "swap $s could not be turned on" >&2; done
 while read -r u; do systemctl enable -q "$u" || :; done 2>/dev/null < "$before/units" || :
 . unload-modules.sh
-sysctls_to_restore | while read -r sysctl value; do echo "$value" > "$sysctl" || :; done
+# Twice, because the kernel accepts ICMP redirects again when forwarding ends.
+for _ in 1 2; do sysctls_to_restore | while read -r sysctl value; do echo "$value" > "$sysctl" || :; done; done
 if [ -e "$before/guards" ]; then
   sort -u "$before/guards" | @TURN_GUARDS_ON@
 fi
