@@ -19,6 +19,16 @@ public sealed class LivedInTests
         docker tag {ClusterUse.LabImage} {BuiltHere} || ctr -n k8s.io images tag {ClusterUse.LabImage} {BuiltHere}
         """;
 
+    // The runtime's own command writes the archive. Afterwards, no node has this name.
+    private const string Export = $"""
+        if docker tag {ClusterUse.LabImage} {Loaded}; then docker save {Loaded}; else
+          ctr -n k8s.io images tag {ClusterUse.LabImage} {Loaded} >&2; ctr -n k8s.io images export - {Loaded}
+        fi
+        {Forget}
+        """;
+
+    private const string Forget = $"docker rmi {Loaded} >&2 || ctr -n k8s.io images rm {Loaded} >&2";
+    private const string Loaded = "lab.local/loaded:1";
     private const string BuiltHere = "lab.local/built-here:1";
     private const string Volume = "/var/lib/kubelet/plugins/lived-in/[store 1] pv";
 
@@ -140,6 +150,8 @@ public sealed class LivedInTests
         var lab = scenario.Lab;
         await Task.WhenAll(Names.Select(h => lab.RunAsync(h, AddFlagAndImage)));
         await DoAsync("renew");
+        await LoadImageAsync(user);
+        await lab.RunAsync("h2", Forget);
         await DoAsync("rebuild", "h2");
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h2", "h3"], BuiltHere);
 
@@ -147,6 +159,7 @@ public sealed class LivedInTests
         var backup = (await scenario.Backend.Backups.ListAsync(user.Id, None)).MaxBy(b => b.TakenAt)!;
         await DoAsync("backups", "restore", $"{backup.Id}");
         await ClusterUse.PodsRunAsync(scenario, "h1", Names, BuiltHere);
+        await ClusterUse.PodsRunAsync(scenario, "h1", Names, Loaded);
 
         async Task DoAsync(params string[] command)
         {
@@ -157,6 +170,21 @@ public sealed class LivedInTests
             Assert.Equal("200 200 200", pods);
             // Cleaning has unmounted the volume.
             await LivedIn.PlantAsync(lab, Names);
+        }
+    }
+
+    private static async Task LoadImageAsync(Doctor user)
+    {
+        var archive = Path.GetTempFileName();
+        try
+        {
+            var hosts = Path.Combine(Repository.Root, "lab", "hosts");
+            await Shell.RunAsync("sh", ["-c", "\"$0\" exec h1 sh -ec \"$1\" > \"$2\"", hosts, Export, archive], Limit);
+            await user.SucceedsAsync("images", "load", archive, "--yes");
+        }
+        finally
+        {
+            File.Delete(archive);
         }
     }
 

@@ -118,7 +118,12 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
 
     /// <summary>True if the panel sends a package to hosts in these stages.</summary>
     internal static bool SendsPackage(IEnumerable<Stage> stages) =>
-        stages.SelectMany(s => s.Hosts).SelectMany(h => h.Commands).Any(c => c.Kind == CommandKind.Upload);
+        stages
+            // The owner's images need no package, and a cluster that was taken over has none.
+            .Where(s => s.Step != "load-images")
+            .SelectMany(s => s.Hosts)
+            .SelectMany(h => h.Commands)
+            .Any(c => c.Kind == CommandKind.Upload);
 
     /// <summary>The stages after which their hosts are nodes of the cluster.</summary>
     public IEnumerable<Stage> Joins() => Stages.Where(s => s.Effect == StageEffect.MakesNode);

@@ -26,6 +26,15 @@ public sealed class ChangeImagesTests
     }
 
     [Fact]
+    public async Task Plan_ClusterHasNoPackageOfItsOwn_NeedsNone()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { PackageId = Guid.Empty };
+        _bench.Images.Images.Add(Image("shop:1"));
+
+        Assert.Null((await PlanAsync(["shop:1"])).NeededPackageId());
+    }
+
+    [Fact]
     public async Task Plan_ArchiveAlsoHasAnImageOfThePackage_IsRefused()
     {
         var system = Samples.Package().Manifest.Images[^1];
