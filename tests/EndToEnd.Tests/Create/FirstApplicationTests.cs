@@ -11,6 +11,17 @@ public sealed class FirstApplicationTests
 {
     private const string Kubectl = "kubectl --kubeconfig shop.kubeconfig";
     private const string Image = "docker.io/library/shop:1.0";
+    private const string SpareImage = "docker.io/library/spare:1";
+
+    // The cluster starts with an earlier patch than the manual's, so that it can be upgraded.
+    private const string First = "1.34.0";
+
+    // kubelet then deletes all images that it may, every five minutes.
+    private const string CollectGarbage = """
+        echo 'KUBELET_EXTRA_ARGS=--image-gc-high-threshold=1 --image-gc-low-threshold=0 --minimum-image-ttl-duration=0s' \
+          > /etc/default/kubelet
+        systemctl restart kubelet
+        """;
 
     private const string Chart = """
         mkdir -p chart/templates
@@ -36,7 +47,7 @@ public sealed class FirstApplicationTests
     [Fact]
     public async Task Commands_OnThreeBareServers_LeadToAUrlThatOutlastsChangesAndFailures()
     {
-        await using var upstream = await LabUpstream.WithGatewayAsync(await RealPackage.OfAsync("1.34"));
+        await using var upstream = await LabUpstream.WithGatewayAsync(await RealPackage.OfAsync(First));
         await using var scenario = await Scenario.BeginAsync(4);
         using var api = await scenario.ApiAsync();
         var lab = scenario.Lab;
@@ -51,15 +62,19 @@ public sealed class FirstApplicationTests
         owner = owner with { User = new(scenario, api, (await scenario.Backend.Clusters.ListAsync(None)).Single().Id) };
         await UseTheGatewayAsync(owner);
         await ReplaceTheImageAsync(owner);
+        await owner.RunAsync("mkdir s; tar -C s -xf shop-1.tar; sed -i s/shop:1.0/spare:1/ s/manifest.json; tar -C s -cf spare.tar .");
+        await owner.User.SucceedsAsync("images", "load", $"{upstream.Folder}/spare.tar", "--yes");
         await owner.User.SucceedsAsync("join", "--node", hosts[3].Address, "--yes");
         await lab.RunAsync("h4", $"ctr -n k8s.io images ls -q 'labels.\"io.cri-containerd.pinned\"==pinned' | grep -x {Image}");
         await owner.UntilAsync($"curl -sf http://{hosts[3].Address}/ | grep 'shop 2'");
         await owner.User.IsHealthyAsync();
-        await DisturbTheHolderAsync(owner, hosts);
+        var planned = await UpgradeAsync(owner);
+        await DisturbTheHolderAsync(owner, hosts, planned);
 
         await owner.User.SucceedsAsync("images", "remove", "shop:1.0", "--yes");
         Assert.False(await lab.TryAsync("h1", $"ctr -n k8s.io images ls -q | grep -x {Image}"));
         Assert.Empty(HostSnapshot.Compare(before, await HostSnapshot.TakeAsync(lab, "h4")));
+        Assert.All(planned, figure => Assert.InRange(figure.Value, 0, 1));
     }
 
     // Returns the output of the last command.
@@ -74,6 +89,7 @@ public sealed class FirstApplicationTests
         var commands = Regex.Replace(Block("sh").Replace("\\\n", "", StringComparison.Ordinal), @"10\.0\.0\.(?:10(\d))?", m =>
             m.Groups[1].Success ? $"{network}15{m.Groups[1]}" : network
         );
+        commands = Regex.Replace(commands, @"1\.34\.\d+", First);
         var output = "";
         Assert.InRange(commands.Trim().Split('\n').Length, 1, 6);
         foreach (var command in commands.Trim().Split('\n'))
@@ -143,13 +159,26 @@ public sealed class FirstApplicationTests
         await owner.UntilAsync($"curl -sf http://{owner.Gateway.Address}/ | grep 'shop 2'");
     }
 
-    // The gateway's own answer shows when the address has moved. The application's also depends on its pods.
-    private static async Task DisturbTheHolderAsync(Owner owner, IReadOnlyList<Host> hosts)
+    // Returns the longest time without an answer at each address.
+    private static async Task<Dictionary<string, double>> UpgradeAsync(Owner owner)
     {
-        var (scenario, user, lab) = (owner.Scenario, owner.User, owner.Scenario.Lab);
-        var ping = new SharedAddress(lab, 151, "http://ADDRESS:10254/ping");
+        var (scenario, lab) = (owner.Scenario, owner.Scenario.Lab);
+        var upgrade = new UpgradeCluster(owner.User.Id, [(await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"))).Id]);
+        Dictionary<string, double> gaps = [];
+        gaps["API in an upgrade"] = await new SharedAddress(lab, 150).LongestGapAsync(
+            async () => gaps["gateway in an upgrade"] = await owner.Ping.LongestGapAsync(() => scenario.DoAsync(upgrade, Limit), after: 1),
+            after: 1
+        );
+        await owner.User.NoteAsync(string.Join(", ", gaps.Select(gap => $"{gap.Key}: {gap.Value:0.0} s")));
+        await owner.UntilAsync($"curl -sf http://{owner.Gateway.Address}/ | grep 'shop 2'");
+        return gaps;
+    }
+
+    // The gateway's own answer shows when the address has moved. The application's also depends on its pods.
+    private static async Task DisturbTheHolderAsync(Owner owner, IReadOnlyList<Host> hosts, Dictionary<string, double> planned)
+    {
+        var (scenario, user, lab, ping) = (owner.Scenario, owner.User, owner.Scenario.Lab, owner.Ping);
         string[] nodes = [.. Masters, "h4"];
-        Dictionary<string, double> planned = [];
         var holder = await ping.HolderAsync(nodes);
         var maintain = new MaintainNodes(user.Id, [hosts.Single(h => h.Name == holder).Id], new(new(), null, new(false)));
         await MeasureAsync("it is maintained", ping, () => scenario.DoAsync(maintain, Limit));
@@ -157,15 +186,20 @@ public sealed class FirstApplicationTests
         var replace = $"{Life.Kubectl} -n traefik delete pod --field-selector spec.nodeName={holder}";
         await MeasureAsync("its gateway's pod is replaced", owner.Gateway, () => lab.RunAsync("h1", replace));
 
+        // The failures fill the time until kubelet has deleted the previous version's image, which shows that it has collected.
+        const string Images = "ctr -n k8s.io images ls -q";
+        await lab.RunAsync("h4", $"{Images} | grep kube-proxy:v{First}\n{CollectGarbage}");
+        const string IsReady = "PATH=$PATH:/usr/local/lib/clusterpanel-tools/bin; curl -sf http://127.0.0.1:10254/ping";
+        var slow = await ping.SlowMovesAsync(scenario, user, nodes, "clusterpanel-gateway-ip", "traefik", IsReady);
+        await scenario.UntilHostAsync("h4", $"{Images} | grep -x {Image} && ! {Images} | grep kube-proxy:v{First}", Limit);
+        await lab.RunAsync("h4", $"{Images} | grep -x {SpareImage}; rm /etc/default/kubelet; systemctl restart kubelet");
+
         // The others give the address away until the worker has it.
         await Task.WhenAll(Masters.Select(m => lab.RunAsync(m, "systemctl stop clusterpanel-gateway-ip")));
         await scenario.UntilHostAsync("h4", $"ip -o addr show to {ping.Address} | grep inet", Limit);
         await user.SucceedsAsync(["repair", .. Masters, "--yes"]);
         Assert.Equal("h4", await ping.HolderAsync(nodes));
         await MeasureAsync("it is removed", ping, () => user.SucceedsAsync("clean", "--node", hosts[3].Address, "--yes"));
-
-        const string IsReady = "PATH=$PATH:/usr/local/lib/clusterpanel-tools/bin; curl -sf http://127.0.0.1:10254/ping";
-        var slow = await ping.SlowMovesAsync(scenario, user, Masters, "clusterpanel-gateway-ip", "traefik", IsReady);
 
         await user.IsHealthyAsync();
         var withPod = (await ClusterUse.NodesWithAsync(lab, "h1", "app=shop"))[0];
@@ -178,7 +212,6 @@ public sealed class FirstApplicationTests
         await lab.DoAsync("start", withPod);
         await user.IsHealthyAsync();
         Assert.Empty(slow);
-        Assert.All(planned, figure => Assert.InRange(figure.Value, 0, 1));
 
         async Task MeasureAsync(string what, SharedAddress address, Func<Task> action)
         {
@@ -190,6 +223,8 @@ public sealed class FirstApplicationTests
     // Works on another computer, in the folder with the manual's files.
     private sealed record Owner(Scenario Scenario, LabUpstream Upstream, Doctor User, SharedAddress Gateway)
     {
+        public SharedAddress Ping => new(Scenario.Lab, 151, "http://ADDRESS:10254/ping");
+
         public Task<string> RunAsync(string script) =>
             Scenario.Lab.OutsideAsync(
                 "sh",
