@@ -169,8 +169,20 @@ internal static class Samples
         );
         plan.Run(new SplitPackage()).On(input.Spec.Members[0]);
         plan.Run(new CopyImagesOfNodes()).On(input.Spec.Members[0]);
+        var network = Upgrades.NetworkSamples.Update();
+        plan.Run(new ChangeNetworkObjects(), NetworkScripts.Forward(network)).On(input.Spec.Members[0]);
+        plan.Run(new ReplaceNetworkPod(), NetworkScripts.Of(network)).On(input.Spec.Members[0]);
+        plan.Run(new SettleNetwork(goesBack: false), NetworkScripts.Finish(network)).On(input.Spec.Members[0]);
+        plan.Run(new SettleNetwork(goesBack: true), NetworkScripts.Back(network)).On(input.Spec.Members[0]);
         var onContainerd = plan.For(Input());
-        IStep[] ofRuntimeChange = [new AddContainerd(), new CopyDockerImages(), new SwitchToContainerd()];
+        IStep[] ofRuntimeChange =
+        [
+            new AddContainerd(),
+            new CopyDockerImages(),
+            new SwitchToContainerd(),
+            new CheckRuntimeUpdate(),
+            new UpdateRuntime(),
+        ];
         Array.ForEach(ofRuntimeChange, s => onContainerd.Run(s).On(input.Spec.Members[0]));
         var odd = input.Spec with
         {
@@ -179,6 +191,7 @@ internal static class Samples
             GatewayIp = GatewayIp,
             Images = [FakeImageStore.Image("shop:1.0")],
             WorkloadsOnMasters = true,
+            Hardening = Strict,
             ImageProxy = new("http://proxy.example:3128") { NoProxy = [".example.org"] },
         };
         var optional = plan.For(new(ClusterId, odd, input.Package));
@@ -186,6 +199,7 @@ internal static class Samples
         optional.Run(new CheckRoomForEtcd()).On(odd.Members[0]);
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
         optional.Run(new LoadImages()).On(odd.Members[0]);
+        optional.Run(new HardenHost()).On(odd.Members[0]);
         foreach (var ip in SharedIp.All)
         {
             IStep[] ofAddress = [new CheckFloatingIp(ip), new InstallFloatingIp(ip), new MoveFloatingIp(ip), new RemoveFloatingIp(ip)];
@@ -318,6 +332,8 @@ internal static class Samples
             )
             .DistinctBy(s => s.Step);
     }
+
+    public static HardeningProfile Strict => new(HardeningLevel.Strict) { KubernetesMinor = 25 };
 
     public static OfflinePackage PackageWithEtcdUpdate() =>
         OtherPackage("v1.34.3", m => m with { Images = [.. m.Images, "registry.k8s.io/etcd:3.5.32-0"] });

@@ -10,6 +10,9 @@ public sealed record BackupState(BackupSchedule Schedule, DateTimeOffset? Verifi
     // A backup waits for another deployment of its cluster.
     private static readonly TimeSpan Grace = TimeSpan.FromHours(2);
 
+    /// <summary>When a change of settings has last stored the cluster's Secrets in another way, or null.</summary>
+    public DateTimeOffset? SecretsRewrittenAt { get; init; }
+
     /// <summary>True if a scheduled backup should have started long ago.</summary>
     public bool IsOverdue(DateTimeOffset now) => HasKey && now - Schedule.DueAt > Grace;
 }

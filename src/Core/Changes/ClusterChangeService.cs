@@ -212,7 +212,10 @@ public sealed class ClusterChangeService
         var accepted = AcceptedRisks.Of(change);
         var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
         // In other changes than those of the settings, it shows the kept edits by hand.
-        plan = plan with { Difference = SettingsDifference.Of(cluster.Spec, plan.Spec) is { Length: > 0 } difference ? difference : null };
+        plan = plan with
+        {
+            Difference = SettingsDifference.Of(cluster.Spec, plan.Spec) is { Length: > 0 } difference ? difference : plan.Difference,
+        };
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);

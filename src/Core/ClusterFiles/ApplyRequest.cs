@@ -29,4 +29,10 @@ public sealed record ApplyRequest(string File)
 
     /// <summary>How many workers are upgraded at once, or null for one.</summary>
     public int? WorkersAtOnce { get; init; }
+
+    /// <summary>True if an upgrade also updates the runtime and the add-ons.</summary>
+    public bool UpdateParts { get; init; }
+
+    /// <summary>True if the package's parts then also replace newer ones.</summary>
+    public bool AllowDowngrade { get; init; }
 }

@@ -92,6 +92,10 @@ public record ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool EncryptsSecrets { get; init; }
 
+    /// <summary>Secure settings beneath all others, or null for kubeadm's defaults.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public HardeningProfile? Hardening { get; init; }
+
     /// <summary>Mirrors, CAs and logins of container registries, for all nodes. Null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<Registry>? Registries { get; init; }

@@ -14,10 +14,18 @@ public sealed record PartialSettings
     public IReadOnlyList<(string Path, ClusterSecret? Content)>? Files { get; init; }
     public PartialAuditLog? AuditLog { get; init; }
     public bool? EncryptsSecrets { get; init; }
+    public HardeningLevel? Hardening { get; init; }
     public IReadOnlyList<Registry>? Registries { get; init; }
     public ImageProxy? ImageProxy { get; init; }
 
-    public ClusterSettings ApplyTo(ClusterSettings stored) =>
+    public ClusterSettings ApplyTo(ClusterSettings stored)
+    {
+        // What hardening switches on depends on the owner's flags, and the other fields win.
+        var own = Merge(stored);
+        return Hardening is { } level ? Merge(HardeningProfile.Choose(own, level)) : own;
+    }
+
+    private ClusterSettings Merge(ClusterSettings stored) =>
         stored with
         {
             KubeadmConfiguration = Filled(KubeadmConfiguration ?? stored.KubeadmConfiguration),

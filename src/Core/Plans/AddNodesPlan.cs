@@ -43,7 +43,7 @@ public static class AddNodesPlan
     {
         if (masters.Count > 0)
         {
-            plan.PatchKubelets(masters).Suffixed("-masters");
+            plan.PatchKubelets(masters, "-masters");
             plan.Label(masters).Named("labels-of-masters");
             plan.Run(new ConfigureKubectl()).On(masters);
             plan.Run(new IssueKubeletCertificates()).On(masters).Named("kubelet-certificates-of-masters");

@@ -58,6 +58,7 @@ public static class ChangeRuntimePlan
             plan.Run(new DrainNode(), drain).When(plan.Input.Spec.Members.Count > 1),
             plan.Run(new SwitchToContainerd()),
             plan.WriteRegistries([]).Suffixed("-without-docker").Titled(RuntimeChangeMessages.RemoveDockerLogins),
+            plan.Harden([]),
             plan.Run(new UncordonNode()),
             plan.Run(new VerifyNode()),
         ];

@@ -40,6 +40,7 @@ public static class RepairNodesPlan
         plan.Run(new IssueKubeletCertificates()).On(nodes);
         plan.WriteRegistries(nodes).OneByOne();
         plan.WriteProxy(nodes).OneByOne();
+        plan.Harden(nodes);
         plan.Run(new VerifyKubeletPort()).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);
         plan.LoadImages(nodes);

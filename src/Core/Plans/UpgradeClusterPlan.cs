@@ -28,6 +28,7 @@ public static class UpgradeClusterPlan
     /// <param name="drain">How nodes are drained.</param>
     /// <param name="edits">What happens to edits by hand.</param>
     /// <param name="backsUp">True if the upgrade begins with a backup.</param>
+    /// <param name="parts">What the last package updates beside Kubernetes, or null.</param>
     public static Plan Build(
         Guid clusterId,
         ClusterSpec current,
@@ -37,7 +38,8 @@ public static class UpgradeClusterPlan
         WorkerWave wave,
         DrainOptions drain,
         EditHandling? edits = null,
-        bool backsUp = false
+        bool backsUp = false,
+        PartsUpdate? parts = null
     )
     {
         var stages = new List<Stage>();
@@ -49,10 +51,11 @@ public static class UpgradeClusterPlan
         var milestones = new List<Milestone>();
         foreach (var (hop, package) in packages.Index())
         {
-            var spec = current with { Version = package.Manifest.Version, PackageId = package.Id };
+            var update = (hop == packages.Count - 1 ? parts : null) ?? new([], [], false, null);
+            var spec = update.In(current) with { Version = package.Manifest.Version, PackageId = package.Id };
             // At the end, etcd's leadership is with the first master. It is therefore the last one of the next version.
             IReadOnlyList<ClusterMember> order = [.. masters.Skip(hop % masters.Count), .. masters.Take(hop % masters.Count)];
-            var part = Stages(new PlanInput(clusterId, spec, package), order, workers, wave, drain, edits);
+            var part = Stages(new PlanInput(clusterId, spec, package), order, workers, wave, drain, edits, update);
             edits = edits is null ? null : edits with { Values = [], Undone = [] };
             stages.AddRange(packages.Count == 1 ? part : part.Select(s => Of(hop, spec, s)));
             milestones.Add(new(stages.Count, spec));
@@ -70,7 +73,8 @@ public static class UpgradeClusterPlan
         IReadOnlyList<ClusterMember> workers,
         WorkerWave wave,
         DrainOptions drain,
-        EditHandling? edits
+        EditHandling? edits,
+        PartsUpdate update
     )
     {
         var all = input.Spec.Members;
@@ -87,6 +91,7 @@ public static class UpgradeClusterPlan
         plan.Run(new ConfigureRegistries()).On(all).OneByOne().When(ConfigureRegistries.IsNeeded(input.Spec));
         plan.WriteMissingFiles(masters);
         plan.Run(new CheckSettings(), SettingsCheck.Upgrade).On(all);
+        plan.CheckRuntimes(update);
 
         // From here on, the deployment does not pause until all masters have the new version.
         // Edits by hand are checked last, because somebody can make them during a pause.
@@ -96,7 +101,7 @@ public static class UpgradeClusterPlan
         plan.RevertDnsImage(edits, masters[0]);
         plan.Then().Run(new ConfigureUpgrade()).On(masters[0]).OneByOne();
         plan.HideKubeadmAddOns(masters[0]);
-        plan.Then().UpgradeMasters(masters, drain, edits);
+        plan.Then().UpgradeMasters(masters, drain, edits, update);
         plan.Then().ListAllMasters().On(workers);
         // Only kubeadm 1.21 labels existing masters (kubernetes/kubeadm#2375). 1.24 adds its new taint only where it finds the old one.
         plan.SwitchWorkloads(masters, when: input.Spec is { WorkloadsOnMasters: true, Version.Minor: 21 });
@@ -112,19 +117,28 @@ public static class UpgradeClusterPlan
         cordon.Cordons().Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
         plan.CheckEdits(edits, workers, isUpgrade: true).Suffixed("-workers");
         plan.MoveFrom(SharedIp.Gateway, workers);
+        plan.UpdateWorkers(update, wave, drain);
         plan.Run(new UpgradeNode(), drain).On(workers).AtOnce(wave.AtOnce).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
 
         plan.Then().UpdateKubectl().On(masters);
+        plan.Harden(all);
         plan.Run(new VerifyNode()).On(all);
         plan.Run(new UnpinOldImages()).On(all).When(ImagePins.ExistIn(input.Spec));
         plan.Run(new VerifyUpgrade()).On(masters);
         plan.ThenSpreadDns();
+        plan.UpdateAddOns(update, optional: true);
         plan.Then().FreeDisks(all);
         return plan.Stages();
     }
 
     // Clients would notice that an API server or its etcd restarts, so the workers' load balancers skip that master.
-    private static void UpgradeMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, DrainOptions drain, EditHandling? edits)
+    private static void UpgradeMasters(
+        this PlanBuilder plan,
+        IReadOnlyList<ClusterMember> masters,
+        DrainOptions drain,
+        EditHandling? edits,
+        PartsUpdate update
+    )
     {
         if (EtcdUpdate.In(plan.Input.Package.Manifest) is not null)
         {
@@ -141,6 +155,12 @@ public static class UpgradeClusterPlan
             plan.Then().CheckEdits(edits, [master], isUpgrade: true).InTurnOf(master).When(master != masters[0]);
             plan.Then().Run(new MoveDnsPods()).InTurnOf(master).When(plan.Input.Spec.Members.Count > 1);
             plan.Then().Unlist(master);
+            // Before kubeadm writes the configuration of the next kubelet, because this can restart the present one.
+            if (update.Nodes.Contains(master))
+            {
+                plan.UpdateMaster(master, update, drain);
+            }
+
             plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);
             // kubeadm replaces its add-ons with the first master, and from 1.28 on with the last.
             if (master == masters[plan.Input.Spec.Version.IsAtLeast(1, 28) ? ^1 : 0])

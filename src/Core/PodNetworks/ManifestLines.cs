@@ -54,6 +54,10 @@ internal sealed class ManifestLines
         inserted.AddRange(texts);
     }
 
+    /// <summary>The text with the changes.</summary>
+    public string Text() =>
+        string.Join('\n', _lines.SelectMany((line, i) => _inserted.GetValueOrDefault(i, []).Append(_changed.GetValueOrDefault(i, line))));
+
     /// <summary>The changes in the unified diff format without its two header lines. Empty if there are none.</summary>
     public string Diff()
     {

@@ -72,11 +72,14 @@ public sealed partial class PodNetworkManifest
         package.CniTexts?.TryGetValue(path, out var text) == true ? new PodNetworkManifest(text) : null;
 
     /// <summary>The panel's changes for a cluster in the unified diff format. Empty if there are none.</summary>
-    public string Fit(ClusterSpec spec)
+    public string Fit(ClusterSpec spec) => Fitted(spec).Diff();
+
+    /// <summary>The manifest with these changes.</summary>
+    internal ManifestLines Fitted(ClusterSpec spec)
     {
         var lines = new ManifestLines(_text);
         Known(lines)?.Fit(spec);
-        return lines.Diff();
+        return lines;
     }
 
     /// <summary>

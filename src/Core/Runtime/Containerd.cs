@@ -117,24 +117,31 @@ internal sealed class Containerd : IContainerRuntime
     public HostFix? SetAside { get; } =
         new(ShellScript.Text("set-containerd-aside"), ShellScript.Text("return-containerd"), RuntimeMessages.ReplaceContainerd);
 
-    public string Install(PlanInput input)
-    {
-        var kube = HostDirectories.Unpacked(input.Package);
-        var pause = PackageImages.Pause(input.Package.Manifest);
-        var release = input.Spec.Version.Release;
-        var (oldest, newest) = Usable(release);
-        return ShellScript.Text(
+    public string Install(PlanInput input) =>
+        ShellScript.Text(
             "install-containerd",
+            [
+                .. OfBundle(input),
+                ("MARK", this.Mark()),
+                ("PAUSE", PackageImages.Pause(input.Package.Manifest)),
+                ("SYSTEMD_CGROUP", SystemdCgroup(input.Spec.CgroupDriver)),
+            ]
+        );
+
+    /// <summary>For scripts that unpack the package's archive, and include <c>check-containerd-function.sh</c>.</summary>
+    public static (string, object)[] OfBundle(PlanInput input)
+    {
+        var (kube, release) = (HostDirectories.Unpacked(input.Package), input.Spec.Version.Release);
+        var (oldest, newest) = Usable(release);
+        return
+        [
             ("VERSION", input.Spec.Version),
             ("OLDEST", oldest),
             ("NEWEST", newest),
             ("USABLE", RuntimeMessages.UsableContainerd(release.OldestContainerd, release.FirstUnusableContainerd)),
             ("BUNDLE", ShellText.Quote($"{kube}/{input.Package.Manifest.RuntimeArchive}")),
-            ("MARK", this.Mark()),
             ("KUBE", kube),
-            ("PAUSE", pause),
-            ("SYSTEMD_CGROUP", SystemdCgroup(input.Spec.CgroupDriver))
-        );
+        ];
     }
 
     public string MissingFunction(IEnumerable<string> images) =>

@@ -13,11 +13,7 @@ default_settings() {
 values() {
   sed '/^# clusterpanel begin/,/^# clusterpanel end/d' | with_pause_image | grep -v -e SystemdCgroup -e '^ *[[#]' | tr -d ' \n'
 }
-reads_settings() {
-  containerd config dump > /dev/null || return
-  # containerd 2 still starts with these runtimes, but can run no pod.
-  [ "${number:-0}" -lt 2000 ] || ! grep -E '^ *runtime_type *=.*io.containerd.(runc.v1|runtime.v1.linux)' "$settings" >&2
-}
+. reads-settings-function.sh
 : > @MARK@
 # Not directly to /, where tar would replace links to other disks by directories, and change owners and modes. The rest of the archive is
 # not installed: a pod network that has the same addresses on every host, and files for a cloud.

@@ -8,6 +8,9 @@ public static class AllSteps
     /// <summary>Key of the step that applies an add-on. Pages offer another way out if it fails.</summary>
     public const string AddOnKey = "add-on";
 
+    /// <summary>Key of the step that stores all Secrets again. Backups from before it can lack their key.</summary>
+    public const string RewriteSecretsKey = "rewrite-secrets";
+
     /// <summary>Every step. Add new ones here.</summary>
     public static StepCatalog Catalog { get; } =
         new([
@@ -74,6 +77,7 @@ public static class AllSteps
             new UpdateApiServerNames(),
             new ConfigureControlPlane(),
             new ConfigureKubelet(),
+            new HardenHost(),
             new ConfigureKubeadmAddOn(),
             new RemoveKubeadmAddOn(),
             new StoreSettings(),
@@ -125,5 +129,11 @@ public static class AllSteps
             new AddContainerd(),
             new CopyDockerImages(),
             new SwitchToContainerd(),
+            new CheckRuntimeUpdate(),
+            new UpdateRuntime(),
+            new ChangeNetworkObjects(),
+            new ReplaceNetworkPod(),
+            new SettleNetwork(goesBack: false),
+            new SettleNetwork(goesBack: true),
         ]);
 }

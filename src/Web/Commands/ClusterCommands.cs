@@ -43,6 +43,8 @@ internal sealed class ClusterCommands(ClientCommands commands)
                     _flags.Version,
                     _flags.Package,
                     _flags.WorkersAtOnce,
+                    _flags.UpdateParts,
+                    _flags.AllowDowngrade,
                     _flags.DrainMinutes,
                     _flags.Cluster,
                     _flags.Force,
@@ -51,7 +53,14 @@ internal sealed class ClusterCommands(ClientCommands commands)
                 ],
                 UpgradeAsync,
                 "upgrade --version 1.34",
-                "upgrade --pkg-url kube1.34.3.tar.gz"
+                "upgrade --pkg-url kube1.34.3.tar.gz --update-parts"
+            ),
+            commands.New(
+                "update-pod-network",
+                "Update the pod network, one node at a time",
+                [_flags.Package, _flags.Cluster, .. _flags.OfChanges],
+                UpdatePodNetworkAsync,
+                "update-pod-network --pkg-url kube1.34.3.tar.gz"
             ),
             commands.New(
                 "change-runtime",
@@ -125,8 +134,10 @@ internal sealed class ClusterCommands(ClientCommands commands)
     {
         var (cluster, version) = (await session.ClusterAsync(), session.Line.GetValue(_flags.Version));
         var package = await new PackageSupply(session.Api).BringAsync(session.Line.GetValue(_flags.Package));
+        var (updateParts, allowDowngrade) = (session.Line.GetValue(_flags.UpdateParts), session.Line.GetValue(_flags.AllowDowngrade));
         var wanted = version
             ?? package?.Version
+            ?? (updateParts ? cluster.Version : null)
             ?? throw new CommandException($"Cluster {cluster.Name} runs {cluster.Version}. Name another with --version or --pkg-url.");
 
         // A worker that was skipped still has the old version, which the panel's record does not show.
@@ -134,19 +145,48 @@ internal sealed class ClusterCommands(ClientCommands commands)
         var targets = $"{cluster.Version}.".StartsWith($"v{wanted.TrimStart('v')}.", StringComparison.Ordinal)
             ? await session.Api.GetAsync<List<UpgradeTargetAnswer>>($"{route}s")
             : [];
-        await (
-            targets.Find(t => t.Version == cluster.Version) is { } rest
-                ? session.ChangeAsync(
-                    route,
-                    new
-                    {
-                        packages = rest.Hops,
-                        accept = session.Accepted,
-                        drainMinutes = session.Line.GetValue(_flags.DrainMinutes),
-                    }
-                )
-                : new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id })
-        );
+        var rest = targets.Find(t => t.Version == cluster.Version);
+        var (accept, drainMinutes) = (session.Accepted, session.Line.GetValue(_flags.DrainMinutes));
+        if (rest is not null)
+        {
+            await session.ChangeAsync(
+                route,
+                new
+                {
+                    packages = rest.Hops,
+                    accept,
+                    drainMinutes,
+                    updateParts,
+                    allowDowngrade,
+                }
+            );
+        }
+        else if (updateParts && wanted.TrimStart('v') == cluster.Version.TrimStart('v'))
+        {
+            var workersAtOnce = session.Line.GetValue(_flags.WorkersAtOnce);
+            await session.ChangeAsync(
+                $"/clusters/{cluster.Id}/parts",
+                new
+                {
+                    packageId = package?.Id,
+                    accept,
+                    drainMinutes,
+                    workersAtOnce,
+                    allowDowngrade,
+                }
+            );
+        }
+        else
+        {
+            await new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id });
+        }
+    }
+
+    private async Task UpdatePodNetworkAsync(Session session)
+    {
+        var cluster = await session.ClusterAsync();
+        var package = await new PackageSupply(session.Api).BringAsync(session.Line.GetValue(_flags.Package));
+        await session.ChangeAsync($"/clusters/{cluster.Id}/pod-network", new { packageId = package?.Id, accept = session.Accepted });
     }
 
     private async Task ChangeRuntimeAsync(Session session)

@@ -28,6 +28,8 @@ internal sealed class FileCommands(ClientCommands commands)
                     _flags.PoweredOff,
                     _flags.DrainMinutes,
                     _flags.WorkersAtOnce,
+                    _flags.UpdateParts,
+                    _flags.AllowDowngrade,
                     .. commands.Hosts.Options,
                     .. _flags.OfChanges,
                 ],

@@ -11,6 +11,7 @@ internal sealed class GetCommand(ClientCommands commands)
     private readonly Argument<string> _what = new Argument<string>("WHAT") { HelpName = "WHAT" }.AcceptOnlyFromAmong(
         "clusters",
         "nodes",
+        "parts",
         "hosts",
         "packages",
         "deployments",
@@ -25,7 +26,7 @@ internal sealed class GetCommand(ClientCommands commands)
     public Command Create() =>
         commands.New(
             "get",
-            "List clusters, nodes, hosts, packages, deployments, backups or personal kubeconfigs",
+            "List clusters, nodes, parts, hosts, packages, deployments, backups or personal kubeconfigs",
             [_what, _output, commands.Flags.Cluster],
             RunAsync,
             "get clusters",
@@ -36,7 +37,7 @@ internal sealed class GetCommand(ClientCommands commands)
     {
         var (api, what) = (session.Api, session.Line.GetRequiredValue(_what));
         var cluster =
-            what is "nodes" or "kubeconfigs" || session.Line.GetValue(commands.Flags.Cluster) is not null
+            what is "nodes" or "parts" or "kubeconfigs" || session.Line.GetValue(commands.Flags.Cluster) is not null
                 ? await session.ClusterAsync()
                 : null;
         switch (what)
@@ -56,6 +57,12 @@ internal sealed class GetCommand(ClientCommands commands)
                     : throw new CommandException(state.Error ?? "The panel has not read the nodes yet.", CommandException.Failed);
                 Print(nodes, "NAME STATUS ROLE VERSION ADDRESS", n =>
                     [n.Name, Status(n), n.Role == NodeRole.Worker ? "worker" : "master", n.Version, n.Address]
+                );
+                break;
+            case "parts":
+                var parts = api.GetAsync<List<ClusterPartAnswer>>($"/clusters/{cluster!.Id}/parts");
+                Print(await Terminal.WaitAsync("Reading the versions…", parts), "PART RUNNING PACKAGE", p =>
+                    [p.Name, string.Join(", ", p.Running.Select(r => r.Version + (r.IsOwn ? " (your own)" : ""))), p.Offered]
                 );
                 break;
             case "hosts":

@@ -127,6 +127,8 @@ public sealed class ServiceAccessTests
         ["DiagnosisService.ReadPodLogAsync"] = Role.Operator,
         ["UpgradeService.TargetsAsync"] = Role.Operator,
         ["UpgradeService.WayAsync"] = Role.Operator,
+        ["UpgradeService.PartsAsync"] = Role.Operator,
+        ["UpgradeService.SameVersionAsync"] = Role.Operator,
         ["UpgradeService.MissingAsync"] = Role.Operator,
         ["UpgradeService.CheckAsync"] = Role.Operator,
         ["BackupService.IsSetUpAsync"] = Role.Viewer,

@@ -324,6 +324,7 @@ public sealed class FileComparerTests
             WithoutKubeProxy = Any(true, false),
             WithoutCoreDns = Any(true, false),
             WorkloadsOnMasters = Any(true, false),
+            Hardening = Any<HardeningProfile?>(null, new(HardeningLevel.Standard), new(HardeningLevel.Strict)),
             Files = Any<MasterFile[]?>(null, [new("/etc/kubernetes/files/a", secret)]),
             AuditLog = Any(
                 null,

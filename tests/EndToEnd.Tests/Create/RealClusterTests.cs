@@ -20,7 +20,7 @@ public sealed partial class RealClusterTests
         await AddCredentialAsync(browser, scenario);
         await browser.AddHostsAsync(scenario.Lab.Hosts);
         await (RealPackage.Own is null ? BuildPackageAsync(browser, scenario, package) : browser.RegisterPackageAsync(package));
-        await browser.StartCreationAsync("first", ["h1"], ["h2"]);
+        await browser.StartCreationAsync("first", ["h1"], ["h2"], encrypts: false);
         await browser.FinishedAsync();
         await AssertLogIsWholeAsync(browser.Page, scenario.Password);
         await Assertions.Expect(browser.Button("Create the recovery key")).ToBeVisibleAsync();
@@ -33,6 +33,7 @@ public sealed partial class RealClusterTests
         await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         await OwnersEdits.AreNoneAsync(scenario, id);
         await OwnersEdits.MakeAsync(scenario, ["h1"], "h2");
+        await Hardened.AssertAsync(scenario.Lab, "h1", "h2");
         await LivedIn.PlantAsync(scenario.Lab, "h1");
         await CreateRecoveryKeyAsync(browser);
         await BackUpAndRestoreAsync(browser, scenario, id);
@@ -47,6 +48,7 @@ public sealed partial class RealClusterTests
 
         await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"]);
+        await Hardened.AssertAsync(scenario.Lab, "h1", "h2");
         await LivedIn.HasSurvivedAsync(scenario.Lab, "h1");
         await CertificateFiles.AreLongAsync(scenario, ["h1"], ["h2"]);
         browser.AssertClean();
@@ -77,6 +79,7 @@ public sealed partial class RealClusterTests
         await browser.AddNodesAsync("workers", "h5");
         await browser.ShowsReadyAsync(5);
         await browser.ShootAsync("cluster");
+        await Hardened.AssertAsync(scenario.Lab, "h1", "h3", "h5");
         await RenewAsync(browser);
         await AssertUsableFromOutsideAsync(scenario, await DownloadKubeconfigAsync(browser, scenario.DataDirectory));
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"]);

@@ -14,7 +14,7 @@ public sealed class ClustersApiTests
           "virtualIp": "10.3.0.1", "extraSans": ["k8s.blue.test"], "podInterface": "bond0", "podMtu": 1400, "loadBalancer": "Ipvs",
           "kubeProxyMode": "Nftables", "certificateYears": 7, "etcdQuotaGiB": 4, "allowCgroupV1": true, "kubeadmConfiguration": "a: b",
           "encryptsSecrets": true, "withoutKubeProxy": true, "withoutCoreDns": true, "workloadsOnMasters": true,
-          "auditLog": {"policy": "c: d", "maxAgeDays": 1, "maxBackups": 2, "maxSizeMiB": 3},
+          "auditLog": {"policy": "c: d", "maxAgeDays": 1, "maxBackups": 2, "maxSizeMiB": 3}, "hardening": "Strict",
           "patches": [{"target": "etcd", "text": "e: f", "type": "Merge", "nodes": ["m1"]}],
           "dataDirectory": "/data", "imageProxy": {"url": "http://proxy.test", "user": "ci", "password": "secret", "noProxy": [".test"]},
           "floatingIp": "10.0.0.100", "gatewayIp": "10.0.0.101", "files": [{"path": "/etc/g/h", "content": "secret"}],
@@ -32,6 +32,7 @@ public sealed class ClustersApiTests
         var expected = JsonNode.Parse(
             EverySetting
                 .Replace("allowCgroupV1", "allowsCgroupV1", StringComparison.Ordinal)
+                .Replace("\"Strict\"", """{"level": "Strict", "number": 1, "kubernetesMinor": 0}""", StringComparison.Ordinal)
                 .Replace("\"secret\"", """{"id": ""}""", StringComparison.Ordinal)
         );
         Assert.Equal(typeof(ClusterSettings).GetProperties().Length, settings.AsObject().Count);

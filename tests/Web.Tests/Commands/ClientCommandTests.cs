@@ -51,6 +51,8 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
     [InlineData(Init + " --workloads-on-masters --dry-run", 0, "workloadsOnMasters: true(.|\n)*Set labels and taints")]
     [InlineData(Init + " --floating-ip 100.64.0.9", 2, "--floating-ip: .* is in 100.64.0.0/10")]
     [InlineData("floating-ip none --cluster prod --dry-run", 0, "Remove the floating IP")]
+    [InlineData(Init + " --hardening standard --dry-run", 0, "hardening: standard(.|\n)*Harden the host")]
+    [InlineData(Init + " --dry-run", 0, "--hardening standard")]
     [InlineData("gateway-ip 10.0.0.101 --cluster prod --dry-run", 2, "needs the add-on traefik")]
     [InlineData("images load /missing.tar --cluster prod", 2, "FILE: There is no file /missing.tar")]
     [InlineData("images remove shop:1 --cluster prod", 2, "has no image docker.io/library/shop:1")]

@@ -54,6 +54,11 @@ internal static class BadNodes
         "/clusters/{prod}/runtime",
         """{"planHash":"0","drainMinutes":5,"accept":["docker-setting:proxy"]}"""
     );
+    public static readonly ApiRequest Parts = ApiRequest.Post(
+        "/clusters/{prod}/parts",
+        """{"planHash":"0","workersAtOnce":1,"maxUnavailable":1,"drainMinutes":5,"allowDowngrade":true}"""
+    );
+    public static readonly ApiRequest PodNetwork = ApiRequest.Post("/clusters/{prod}/pod-network", """{"planHash":"0","accept":["a"]}""");
     public static readonly ApiRequest AddOns = ApiRequest.Post("/clusters/{prod}/add-ons", """{"planHash":"0","addOns":["shop"]}""");
 
     public static readonly ApiRequest Quota = ApiRequest.Post("/clusters/{prod}/etcd/quota", """{"planHash":"0","etcdQuotaGiB":4}""");
@@ -189,6 +194,10 @@ internal static class BadNodes
             AddOns.WithText("packageId", $"{Guid.Empty}").Bad("Add-ons applied: unknown package", "packageId"),
             Runtime.Without("planHash").Bad("runtime: no hash", "planHash"),
             Runtime.With("drainMinutes", "0").Bad("runtime: no time to drain", "drainMinutes"),
+            Parts.Without("planHash").Bad("parts: no hash", "planHash"),
+            Parts.With("drainMinutes", "0").Bad("parts: no time to drain", "drainMinutes"),
+            Parts.With("workersAtOnce", "0").Bad("parts: no worker at once", "workersAtOnce"),
+            PodNetwork.Without("planHash").Bad("pod network: no hash", "planHash"),
             TakeOver.Without("planHash").Bad("take-over of a cluster: no hash", "planHash"),
             FreeSpace.Without("planHash").Bad("freed space: no hash", "planHash"),
             ServerNames.Without("extraSans").Bad("names of the API servers: missing", "extraSans"),

@@ -11,6 +11,7 @@ internal static class BadSettings
         ("encryptsSecrets", "\"yes\""),
         ("withoutCoreDns", "1"),
         ("workloadsOnMasters", "1"),
+        ("hardening", "\"most\""),
         ("auditLog", "true"),
         ("auditLog", """{"maxAgeDays":0}"""),
         ("auditLog", """{"policy":"kind: Pod"}"""),

@@ -19,14 +19,7 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
         }
 
         var spec = await running.ReadSpecAsync(cluster, cancellationToken);
-        var package = (await joining.FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault(p =>
-            change.PackageId is null || p.Id == change.PackageId
-        );
-        if (package is not { Obstacle: null })
-        {
-            throw new InvalidInputException("packageId", package?.Obstacle ?? AddOnMessages.PackageUnfit(spec));
-        }
-
+        var package = await joining.ChoosePackageAsync(spec, change.PackageId, cancellationToken);
         var errors = new List<FieldError>();
         var addOns = AddOnRules.Choose(package, change.Names, errors);
         InvalidInputException.ThrowIfAny(errors);

@@ -100,6 +100,7 @@ public static class ClusterSpecBuilder
             ],
             HasKeptMasters = true,
             ExtraSans = sans,
+            Hardening = HardenedSettings.For(request.Settings.Hardening, package.Manifest.Version),
             Runtime = package.Manifest.Runtime,
             CgroupDriver = ContainerRuntimes.DriverFor(package.Manifest.Runtime, hosts.Select(h => h.Facts!)),
             AddOns = addOns.Count > 0 ? addOns : null,

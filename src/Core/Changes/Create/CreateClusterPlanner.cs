@@ -44,6 +44,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
                 .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<Message>(),
                 .. MasterWorkloads.HasNodeForPods(spec) ? Array.Empty<Message>() : [MasterWorkloadMessages.NoNodeForPods],
                 .. AddOnRules.Warnings(spec),
+                .. spec is { Hardening: null, IsSimulator: false } ? [HardeningMessages.NotChosen] : HardenedSettings.Gaps(spec),
                 .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
                 .. FloatingIpRules.Warning(spec) is { } floating ? [floating] : Array.Empty<Message>(),
             ],

@@ -4,6 +4,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.PodNetworks;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -58,6 +59,15 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
         (await packages.ListFittingAsync(spec, hosts, cancellationToken))
             .Where(p => p.Manifest.Version == spec.Version)
             .OrderBy(p => p.Id != spec.PackageId);
+
+    /// <summary>One of those, or without an ID the first.</summary>
+    /// <exception cref="InvalidInputException">The package does not fit, or cannot be used.</exception>
+    public async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, Guid? id, CancellationToken cancellationToken) =>
+        (await FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault(p => id is null || p.Id == id) switch
+        {
+            { Obstacle: null } package => package,
+            var other => throw new InvalidInputException("packageId", other?.Obstacle ?? AddOnMessages.PackageUnfit(spec)),
+        };
 
     /// <summary>A firewall's rules are written as a whole, and only the package knows the ports of the pod network.</summary>
     /// <exception cref="InvalidInputException">No such package is registered.</exception>

@@ -43,12 +43,14 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             wanted.WorkloadsOnMasters && !stored.WorkloadsOnMasters && Traefik.IsIn(stored)
                 ? await services.Joining.PackageForFirewallsAsync(stored, cancellationToken)
                 : null;
+        var master = stored.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
+        var hardening = await new HardeningCheck(services.Members, master).CheckAsync(settings, cancellationToken);
         var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits, package);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
         var upgrade = UpgradePath.IsIncomplete(stored.Members, stored, state.Nodes)
             ? ChangeSettingsMessages.UpgradeRemains(stored.Version.ToString())
             : null;
-        return plan with { Warning = ChangesMessages.Together(upgrade, plan.Warning, ignored) };
+        return plan with { Warning = ChangesMessages.Together(upgrade, plan.Warning, hardening, ignored) };
     }
 
     // The older kubeadm of another master cannot read a configuration that the first has converted.
@@ -82,6 +84,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             Files = settings.Files,
             AuditLog = settings.AuditLog,
             EncryptsSecrets = settings.EncryptsSecrets,
+            Hardening = HardenedSettings.For(settings.Hardening, stored.Version),
             Registries = settings.Registries,
             ImageProxy = settings.ImageProxy,
         };

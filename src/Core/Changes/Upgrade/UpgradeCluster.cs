@@ -24,5 +24,11 @@ public sealed record UpgradeCluster(
     /// <summary>The most workers that can be upgraded together.</summary>
     public const int MostWorkersAtOnce = 50;
 
+    /// <summary>True if the last package also updates the runtime and the add-ons, as in <see cref="UpdateParts"/>.</summary>
+    public bool UpdatesParts { get; init; }
+
+    /// <summary>True if its parts then also replace newer ones.</summary>
+    public bool AllowDowngrade { get; init; }
+
     internal override ChangePlanner NewPlanner(PlannerServices services) => new UpgradeClusterPlanner(services);
 }

@@ -17,7 +17,8 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MostWorkersAtOnce, change.MaxUnavailable, errors);
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         LeavingMembers.CheckDrain(drain, errors);
-        var nodes = (await services.Running.ReadStateAsync(cluster, cancellationToken)).Nodes;
+        var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
+        var nodes = state.Nodes;
         if (spec.Runtime == RuntimeKind.Docker && nodes.Any(n => n.UsesContainerd && spec.Members.Any(m => m.NodeName == n.Name)))
         {
             throw new ConflictException(AdoptionMessages.RuntimesDiffer);
@@ -35,6 +36,8 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var repositories = await services.Upgrades.ListRepositoriesAsync(cancellationToken);
         var edits = await found.ForUpgradeAsync(change, packages[^1].Manifest.Version, repositories, cancellationToken);
         var lacksKey = !await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
+        var running = change.UpdatesParts ? await RunningParts.ReadAsync(spec, state, services.Members, cancellationToken) : null;
+        var parts = running is null ? null : PartsChoice.Of(spec, running, packages[^1].Manifest, change.AllowDowngrade);
         return UpgradeClusterPlan.Build(
             cluster.Id,
             edits.Spec with
@@ -47,14 +50,16 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
             WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable),
             drain,
             edits,
-            backsUp: !spec.IsSimulator && !lacksKey
+            backsUp: !spec.IsSimulator && !lacksKey,
+            parts
         ) with
         {
             Warning = ChangesMessages.Together(
                 spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
                 !spec.IsSimulator && lacksKey ? BackupChangeMessages.UpgradeWithoutBackup : null,
                 KubernetesReleases.Notice(packages[^1].Manifest.Version),
-                AddOnRules.MissingImages(spec, packages[^1]),
+                AddOnRules.MissingImages(parts?.In(spec) ?? spec, packages[^1]),
+                parts is null && spec.Runtime == RuntimeKind.Containerd ? PartMessages.PartsStay : parts?.Notice,
                 edits.Notice
             ),
         };

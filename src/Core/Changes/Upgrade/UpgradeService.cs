@@ -66,6 +66,31 @@ public sealed class UpgradeService(
         return UpgradeLeg.Way(spec, [.. usable], KubernetesReleases.Supported(time)[0].Minor);
     }
 
+    /// <summary>The packages of the version that the cluster runs, its own first. They can update its other parts.</summary>
+    /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
+    public async Task<IReadOnlyList<OfflinePackage>> SameVersionAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        var spec = await _running.ReadSpecAsync(await clusters.RequireAsync(clusterId, cancellationToken), cancellationToken);
+        var fitting = await _path.ListFittingAsync(spec, cancellationToken);
+        return [.. fitting.Where(p => p.Manifest.Version == spec.Version && p.Obstacle is null).OrderBy(p => p.Id != spec.PackageId)];
+    }
+
+    /// <summary>The parts of a cluster, each with its running versions and that of a package.</summary>
+    /// <param name="clusterId">ID of the cluster.</param>
+    /// <param name="packageId">ID of the package, or null for the cluster's.</param>
+    /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
+    public async Task<IReadOnlyList<ClusterPart>> PartsAsync(Guid clusterId, Guid? packageId, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        var cluster = await clusters.RequireAsync(clusterId, cancellationToken);
+        cluster.ThrowUnlessReady();
+        cluster.ThrowIfAdopted();
+        var state = await _running.ReadStateAsync(cluster, cancellationToken);
+        var running = await RunningParts.ReadAsync(cluster.Spec, state, reader, cancellationToken);
+        return running.Beside((await packages.FindAsync(packageId ?? cluster.Spec.PackageId, cancellationToken))?.Manifest);
+    }
+
     /// <summary>
     /// The checks of an upgrade to a package, failed ones first. Reads hosts and cluster, and changes nothing. The deployment checks the
     /// same again before each hop.

@@ -108,7 +108,11 @@ internal sealed class SettingChanges
                 [$"version: {_now.Version}"],
                 _hops.Select(p => $"package: {p.FileName} (SHA-256 {p.Sha256[..16]})").Prepend($"version: {way}")
             ) + (cgroups ? "+allowCgroupV1: true\n" : "");
-        var change = new UpgradeCluster(_id, [.. _hops.Select(p => p.Id)], request.WorkersAtOnce ?? 1, request.DrainMinutes, null, cgroups);
+        var change = new UpgradeCluster(_id, [.. _hops.Select(p => p.Id)], request.WorkersAtOnce ?? 1, request.DrainMinutes, null, cgroups)
+        {
+            UpdatesParts = request.UpdateParts,
+            AllowDowngrade = request.AllowDowngrade,
+        };
         return Upgrades ? Of(DeploymentKind.UpgradeCluster, difference, change) : null;
     }
 

@@ -28,6 +28,7 @@ internal static class FileSettings
             FloatingIp = settings.FloatingIp,
             GatewayIp = settings.GatewayIp,
             EtcdQuotaGiB = settings.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB,
+            Hardening = settings.Hardening?.Level,
             EncryptsSecrets = settings.EncryptsSecrets,
             WithoutKubeProxy = settings.WithoutKubeProxy ? true : null,
             WithoutCoreDns = settings.WithoutCoreDns ? true : null,
@@ -100,6 +101,7 @@ internal static class FileSettings
             WorkloadsOnMasters = spec.WorkloadsOnMasters,
             Files = spec.Files?.Select(f => (f.Path, content(f.ContentFrom) is { } given ? ClusterSecret.Of(given) : null)).ToList(),
             AuditLog = spec.AuditLog,
+            Hardening = spec.Hardening,
             EncryptsSecrets = spec.EncryptsSecrets,
             Registries = spec
                 .Registries?.Select(r => new Registry(r.Host)

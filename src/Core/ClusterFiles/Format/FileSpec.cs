@@ -29,6 +29,7 @@ internal sealed record FileSpec
     public int? EtcdQuotaGiB { get; init; }
     public IReadOnlyList<string>? AddOns { get; init; }
     public IReadOnlyList<string>? Images { get; init; }
+    public HardeningLevel? Hardening { get; init; }
     public bool? EncryptsSecrets { get; init; }
     public bool? WithoutKubeProxy { get; init; }
     public bool? WithoutCoreDns { get; init; }

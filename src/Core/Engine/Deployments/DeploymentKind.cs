@@ -81,4 +81,10 @@ public enum DeploymentKind
 
     /// <summary>Loads or removes the owner's images.</summary>
     ChangeImages,
+
+    /// <summary>Updates containerd, runc, the CNI plugins and add-ons.</summary>
+    UpdateParts,
+
+    /// <summary>Updates the pod network.</summary>
+    UpdatePodNetwork,
 }

@@ -46,7 +46,9 @@ public static class DeploymentKinds
                 or DeploymentKind.ChangeRuntime
                 or DeploymentKind.ChangeFloatingIp
                 or DeploymentKind.ChangeGatewayIp
-                or DeploymentKind.ChangeImages;
+                or DeploymentKind.ChangeImages
+                or DeploymentKind.UpdateParts
+                or DeploymentKind.UpdatePodNetwork;
 
     /// <summary>
     /// True if it changes nodes, so that a deployment that stopped before it can no longer be resumed. Any other kind leaves them alone.

@@ -42,6 +42,11 @@ internal static class SettingFiles
             files[AuditSettings.PolicyPath(audit)] = AuditSettings.Policy(audit);
         }
 
+        if (HardenedSettings.AdmissionFile(spec) is var (path, text))
+        {
+            files[path] = text;
+        }
+
         if (spec.EncryptionKey is not null)
         {
             files[EncryptionSettings.Decrypting] = EncryptionSettings.Text(key, encrypts: false);

@@ -51,6 +51,12 @@ public static class KubeadmPatches
     internal static string Function(ClusterSpec spec, ClusterMember node)
     {
         var calls = Of(spec, node).Where(p => !StaticPods.Contains(p.Target)).Select(p => $"next_patch {p.Target} {Type(p)} {Quote(p)}");
+        if (HardenedSettings.ReservesMemory(spec))
+        {
+            // Each host knows its own size.
+            calls = calls.Prepend(ShellScript.Text("reserve-memory", ("RESERVED", HardenedSettings.ReservationFunction)));
+        }
+
         return ShellScript.Text("patch-functions", ("CALLS", string.Join("\n  ", calls.DefaultIfEmpty(":")))) + "\n";
     }
 
@@ -62,7 +68,8 @@ public static class KubeadmPatches
     internal static bool Differ(string target, SettingsChange change, ClusterMember node) =>
         !For(target, change.Before, node).SequenceEqual(For(target, change.After, node));
 
-    private static IEnumerable<KubeadmPatch> Of(ClusterSpec spec, ClusterMember node) => (spec.Patches ?? []).Where(p => p.AppliesTo(node));
+    private static IEnumerable<KubeadmPatch> Of(ClusterSpec spec, ClusterMember node) =>
+        new[] { HardenedSettings.KubeletPatch(spec) }.OfType<KubeadmPatch>().Concat((spec.Patches ?? []).Where(p => p.AppliesTo(node)));
 
     // A line of the text must not end the here-document in which a background command reaches its host.
     private static string Quote(KubeadmPatch patch) =>

@@ -10,7 +10,10 @@ internal static class EffectiveConfiguration
     public static string? Of(ClusterSpec spec)
     {
         var disabled = KubeadmAddOn.All.Where(a => !a.IsIn(spec) && KubeadmApi.IsV1Beta4(spec.Version)).ToList();
-        if (disabled.Count == 0 && spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null })
+        if (
+            disabled.Count == 0
+            && spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null, Hardening: null }
+        )
         {
             return spec.KubeadmConfiguration;
         }
@@ -22,6 +25,15 @@ internal static class EffectiveConfiguration
         foreach (var (name, value) in AuditSettings.Flags(spec.AuditLog).Concat(EncryptionSettings.Flags(spec)).ExceptBy(own, f => f.Name))
         {
             AddFlag(cluster, name, value);
+        }
+
+        foreach (var (component, name, value) in HardenedSettings.Flags(spec))
+        {
+            if (cluster.Find($"{component}.extraArgs")?.Pairs.Any(f => f.Name == name) != true)
+            {
+                var flag = Map(("extraArgs", List(Map(("name", Text(name)), ("value", Text(value))))));
+                cluster.Add(component.Split('.').Reverse().Aggregate(flag, (inner, key) => Map((key, inner))));
+            }
         }
 
         foreach (var (component, field) in ChangedComponents.All)
@@ -60,7 +72,10 @@ internal static class EffectiveConfiguration
 
     private static IEnumerable<ConfigurationNode> Volumes(ClusterSpec spec, string component)
     {
-        if (component == ChangedComponents.ApiServer && (spec.AuditLog is not null || EncryptionSettings.Flags(spec).Any()))
+        if (
+            component == ChangedComponents.ApiServer
+            && (spec.AuditLog is not null || EncryptionSettings.Flags(spec).Any() || HardenedSettings.EnforcesBaseline(spec))
+        )
         {
             yield return Volume("settings", SettingFiles.Folder, "Directory", readOnly: true);
         }

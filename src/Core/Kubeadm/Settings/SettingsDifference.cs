@@ -33,6 +33,7 @@ public static class SettingsDifference
         {
             new { settings.Registries },
             new { settings.ImageProxy },
+            new { settings.Hardening },
             new { settings.AuditLog },
             new { settings.EncryptsSecrets },
             new { settings.WithoutKubeProxy },

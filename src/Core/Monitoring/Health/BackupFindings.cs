@@ -1,4 +1,6 @@
 using ClusterPanel.Core.Backups;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -29,6 +31,12 @@ internal static class BackupFindings
             },
             _ => null,
         };
+
+    /// <summary>A note, because hardening encrypts Secrets for owners who may not know what that means for copies of etcd.</summary>
+    public static HealthFinding? OfEncryptionKey(ClusterSpec spec, BackupState? state) =>
+        spec is { Hardening: not null, EncryptsSecrets: true } && (state?.VerifiedAt is null || state.VerifiedAt < state.SecretsRewrittenAt)
+            ? new($"{Key}/encryption-key", HealthLevel.Healthy, HardeningMessages.KeyWithoutBackup) { Remedy = Remedy.Backups }
+            : null;
 
     /// <summary>A note while the loss of one node would take the cluster's backups with it.</summary>
     public static HealthFinding? OfPanelNode(ClusterView view) =>

@@ -38,6 +38,11 @@ internal static class UpkeepFindings
             yield return backups;
         }
 
+        if (BackupFindings.OfEncryptionKey(spec, view.Backups) is { } key)
+        {
+            yield return key;
+        }
+
         if (BackupFindings.OfPanelNode(view) is { } onNode)
         {
             yield return onNode;

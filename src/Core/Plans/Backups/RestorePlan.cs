@@ -103,6 +103,7 @@ public static class RestorePlan
         plan.JoinWorkers(bare.Workers());
         plan.CompleteMasters(bare.Masters(), nodes.Kept);
         plan.Then().Run(new RewriteSecrets()).On(first).OneByOne().When(spec.EncryptsSecrets && !then.EncryptsSecrets);
+        plan.Harden([.. kept, .. nodes.Kept.Workers()]).Suffixed("-restored");
         plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
         plan.Run(new FinishRejoin()).On(renewed);

@@ -50,6 +50,12 @@ public static class ChangeSettingsPlan
         plan.Then().CheckEdits(edits, change.After.Members.Where(change.Rewrites).Union([masters[0]]));
         plan.StoreEdits(edits, masters[0]);
         plan.MoveStrayManifests(edits);
+        // API servers that verify kubelets could otherwise read no logs.
+        plan.Then()
+            .Run(new IssueKubeletCertificates())
+            .On(change.After.Members)
+            .OneByOne()
+            .When(change is { Before.Hardening: null, After.Hardening: not null });
         plan.IntroduceKey(change);
         plan.ConfigureMasters(masters, change, edits: edits);
         plan.Then().Run(new RewriteSecrets()).On(masters[0]).OneByOne().When(change.RewritesSecrets);

@@ -10,8 +10,16 @@ internal static class KubeletStages
     private const string Kubelet = "kubelet";
 
     /// <summary>For nodes that kubeadm has just configured.</summary>
-    public static StageBuilder PatchKubelets(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
-        plan.Run(new ConfigureKubelet()).On(nodes.Where(n => KubeadmPatches.For(KubeadmPatches.Kubelet, plan.Input.Spec, n).Any()));
+    public static void PatchKubelets(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes, string suffix = "")
+    {
+        var patched = nodes.Where(n => KubeadmPatches.For(KubeadmPatches.Kubelet, plan.Input.Spec, n).Any());
+        plan.Harden(nodes).Suffixed(suffix);
+        plan.Run(new ConfigureKubelet()).On(patched).Suffixed(suffix);
+    }
+
+    /// <summary>After kubelet's files were written anew, and before it first starts with the settings of hardening.</summary>
+    public static StageBuilder Harden(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new HardenHost()).On(nodes).When(plan.Input.Spec.Hardening is not null);
 
     /// <summary>One worker tries the settings. The masters follow one by one, and then a tenth of the other workers at a time.</summary>
     public static void ConfigureKubelets(this PlanBuilder plan, SettingsChange change)
@@ -19,6 +27,7 @@ internal static class KubeletStages
         var nodes = change.After.Members.Where(n => Changes(n, change)).ToList();
         var (workers, before) = (nodes.Workers(), new EarlierSettings(change.Before.KubeadmConfiguration));
         var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
+        plan.Then().Harden(nodes);
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");
         plan.Then().Run(new ConfigureKubelet(), before).On(nodes.Masters()).OneByOne().Suffixed("-masters");
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Skip(1)).StartsWave(new WorkerWave(atOnce, atOnce));

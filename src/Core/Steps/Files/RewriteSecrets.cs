@@ -10,7 +10,7 @@ internal sealed class RewriteSecrets : IStep
 {
     private static readonly BackgroundCommand Rewrite = new("rewrite");
 
-    public string Key => "rewrite-secrets";
+    public string Key => AllSteps.RewriteSecretsKey;
 
     public Message Title => FileStepMessages.RewriteSecretsTitle;
 

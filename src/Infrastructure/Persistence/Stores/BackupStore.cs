@@ -7,6 +7,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Notifications;
 using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using ClusterPanel.Infrastructure.Secrets;
 using Microsoft.EntityFrameworkCore;
@@ -161,6 +162,12 @@ internal sealed class BackupStore(
                 d.Reason,
             })
             .ToListAsync(cancellationToken);
+        var rewritten = await db
+            .Deployments.Where(d => d.Kind == DeploymentKind.ChangeSettings)
+            .Where(d => db.Attempts.Any(a => a.DeploymentId == d.Id && a.Stage == AllSteps.RewriteSecretsKey))
+            .GroupBy(d => d.ClusterId)
+            .Select(g => new { g.Key, At = g.Max(d => d.EndedAt) })
+            .ToDictionaryAsync(g => g.Key, g => g.At, cancellationToken);
         return
         [
             .. schedules
@@ -171,7 +178,10 @@ internal sealed class BackupStore(
                     verified.GetValueOrDefault(id),
                     failed.Find(d => d.ClusterId == id) is { } last ? (last.Id, last.Reason) : null,
                     HasKey: true
-                )),
+                )
+                {
+                    SecretsRewrittenAt = rewritten.GetValueOrDefault(id),
+                }),
         ];
     }
 

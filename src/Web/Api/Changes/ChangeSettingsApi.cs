@@ -13,6 +13,7 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="ImageProxy">The HTTP proxy through which nodes pull images.</param>
 /// <param name="AuditLog">The audit log of the API servers.</param>
 /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
+/// <param name="Hardening">None, Standard or Strict. It switches on auditLog and encryptsSecrets unless the request has them.</param>
 /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
 /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
 /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
@@ -28,6 +29,7 @@ internal sealed record NewClusterSettings(
     ImageProxySetting? ImageProxy,
     AuditLogSetting? AuditLog,
     bool? EncryptsSecrets,
+    Contracts.HardeningLevel? Hardening,
     bool? WithoutKubeProxy,
     bool? WithoutCoreDns,
     bool? WorkloadsOnMasters,

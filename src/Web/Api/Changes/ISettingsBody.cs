@@ -10,6 +10,7 @@ internal interface ISettingsBody
     ImageProxySetting? ImageProxy { get; }
     AuditLogSetting? AuditLog { get; }
     bool? EncryptsSecrets { get; }
+    HardeningLevel? Hardening { get; }
     bool? WithoutKubeProxy { get; }
     bool? WithoutCoreDns { get; }
     bool? WorkloadsOnMasters { get; }

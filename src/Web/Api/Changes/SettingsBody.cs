@@ -17,6 +17,7 @@ internal static class SettingsBody
             ImageProxy = body.ImageProxy is { } proxy ? Read(proxy) : null,
             AuditLog = body.AuditLog is { } log ? new(log.Enabled, log.Policy, log.MaxAgeDays, log.MaxBackups, log.MaxSizeMiB) : null,
             EncryptsSecrets = body.EncryptsSecrets,
+            Hardening = body.Hardening?.ToCore(),
             WithoutKubeProxy = body.WithoutKubeProxy,
             WithoutCoreDns = body.WithoutCoreDns,
             WorkloadsOnMasters = body.WorkloadsOnMasters,

@@ -27,6 +27,8 @@ internal sealed class UpgradeClusterApi : ChangeApi
     /// <param name="Window">When the deployment works on hosts. Default: always.</param>
     /// <param name="Approval">True if another user must approve the deployment before it starts.</param>
     /// <param name="Accept">Names of the risks of the upgrade checks that you accept, also in the dry run.</param>
+    /// <param name="UpdateParts">True if an upgrade also updates containerd, runc, the CNI plugins and the add-ons.</param>
+    /// <param name="AllowDowngrade">True if the package's parts then also replace newer ones.</param>
     internal sealed record Upgrade(
         string? PlanHash,
         IReadOnlyList<string>? Packages,
@@ -36,7 +38,9 @@ internal sealed class UpgradeClusterApi : ChangeApi
         bool? AllowCgroupV1,
         WindowBody? Window,
         bool Approval,
-        IReadOnlyList<string>? Accept
+        IReadOnlyList<string>? Accept,
+        bool? UpdateParts,
+        bool? AllowDowngrade
     );
 
     public override void Map(RouteGroupBuilder group)
@@ -116,6 +120,8 @@ internal sealed class UpgradeClusterApi : ChangeApi
         {
             Start = WindowBody.StartOf(body.Window, body.Approval),
             Accepted = body.Accept ?? [],
+            UpdatesParts = body.UpdateParts == true,
+            AllowDowngrade = body.AllowDowngrade == true,
         };
         return await DoAsync(change, body.PlanHash, dryRun, changes, stop);
     }

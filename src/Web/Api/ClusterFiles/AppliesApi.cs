@@ -126,6 +126,8 @@ internal static class AppliesApi
             AcceptedWarnings = SettingsBody.WithoutNull("acceptedWarnings", body.AcceptedWarnings) ?? [],
             DrainMinutes = body.DrainMinutes ?? basis.DrainMinutes,
             WorkersAtOnce = body.WorkersAtOnce ?? basis.WorkersAtOnce,
+            UpdateParts = body.UpdateParts ?? basis.UpdateParts,
+            AllowDowngrade = body.AllowDowngrade ?? basis.AllowDowngrade,
         };
     }
 }

@@ -14,6 +14,8 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="AcceptedWarnings">warningCodes from the dry run. A change with another such warning does not start.</param>
 /// <param name="ClusterId">clusterId from the dry run. Required to start.</param>
 /// <param name="PlanHash">hash from the dry run. Required to start.</param>
+/// <param name="UpdateParts">True if an upgrade also updates containerd, runc, the CNI plugins and the add-ons.</param>
+/// <param name="AllowDowngrade">True if the package's parts then also replace newer ones.</param>
 internal sealed record ApplyBody(
     string? File = null,
     Guid? Continues = null,
@@ -25,7 +27,9 @@ internal sealed record ApplyBody(
     IReadOnlyList<string>? Accept = null,
     IReadOnlyList<string>? AcceptedWarnings = null,
     Guid? ClusterId = null,
-    string? PlanHash = null
+    string? PlanHash = null,
+    bool? UpdateParts = null,
+    bool? AllowDowngrade = null
 );
 
 /// <summary>A cluster file whose hosts are to be added.</summary>

@@ -131,6 +131,10 @@ internal static partial class ContractMapping
 
     public static partial Core.Clusters.PatchType ToCore(this PatchType type);
 
+    public static partial HardeningLevel ToContract(this Core.Clusters.HardeningLevel level);
+
+    public static partial Core.Clusters.HardeningLevel ToCore(this HardeningLevel level);
+
     // Otherwise the generator calls ToString, which uses the language of the reader.
     private static string English(Core.Message message) => message.English;
 }

@@ -7,6 +7,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="ImageProxy">The proxy for image pulls. Its url is empty if there is none.</param>
 /// <param name="AuditLog">The audit log of the API servers.</param>
 /// <param name="EncryptsSecrets">True if Secrets are encrypted in etcd with the panel's key.</param>
+/// <param name="Hardening">The secure settings beneath your own.</param>
 /// <param name="WithoutKubeProxy">True if the cluster has no kube-proxy.</param>
 /// <param name="WithoutCoreDns">True if the cluster has no CoreDNS.</param>
 /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
@@ -19,6 +20,7 @@ internal sealed record ClusterSettingsAnswer(
     ImageProxySetting ImageProxy,
     AuditLogSetting AuditLog,
     bool EncryptsSecrets,
+    HardeningLevel Hardening,
     bool WithoutKubeProxy,
     bool WithoutCoreDns,
     bool WorkloadsOnMasters,
@@ -36,6 +38,7 @@ internal sealed record ClusterSettingsAnswer(
             new(settings.ImageProxy?.Url ?? "", settings.ImageProxy?.User, null, settings.ImageProxy?.NoProxy ?? []),
             new(settings.AuditLog is not null, audit.Policy ?? "", audit.MaxAgeDays, audit.MaxBackups, audit.MaxSizeMiB),
             settings.EncryptsSecrets,
+            settings.Hardening?.Level.ToContract() ?? HardeningLevel.None,
             settings.WithoutKubeProxy,
             settings.WithoutCoreDns,
             settings.WorkloadsOnMasters,
@@ -87,4 +90,12 @@ internal enum PatchType
     Strategic,
     Merge,
     Json,
+}
+
+/// <summary>How far a cluster is hardened.</summary>
+internal enum HardeningLevel
+{
+    None,
+    Standard,
+    Strict,
 }

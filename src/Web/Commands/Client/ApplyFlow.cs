@@ -66,6 +66,8 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
             Accept = session.Accepted,
             DrainMinutes = session.Line.GetValue(session.Flags.DrainMinutes),
             WorkersAtOnce = session.Line.GetValue(session.Flags.WorkersAtOnce),
+            UpdateParts = session.Line.GetValue(session.Flags.UpdateParts) ? true : null,
+            AllowDowngrade = session.Line.GetValue(session.Flags.AllowDowngrade) ? true : null,
         };
         var diff = await SupplyAsync(body);
         diff.Notes.Where(_ => showsNotes).ToList().ForEach(note => Terminal.Say($"Note: {note}"));

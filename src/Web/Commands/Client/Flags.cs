@@ -26,6 +26,10 @@ internal sealed class Flags
 
     public Option<int?> WorkersAtOnce { get; } = New<int?>("--workers-at-once", "N", "Workers to upgrade at once [default: 1]");
 
+    public Option<bool> UpdateParts { get; } = Switch("--update-parts", "Also update containerd, runc, the CNI plugins and the add-ons");
+
+    public Option<bool> AllowDowngrade { get; } = Switch("--allow-downgrade", "Let the package's parts also replace newer ones");
+
     public Option<int> Verbosity { get; } = New<int>("--vlog", "N", "Above 0, print the hosts' output too");
 
     public Option<string> Version { get; } = New<string>("--version", "VERSION", "Kubernetes: v1.34.3, or 1.34 for any patch");

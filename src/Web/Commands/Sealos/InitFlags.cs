@@ -34,6 +34,9 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<int?> _mtu = Flags.New<int?>("--mtu", "N", "The MTU of pods [default: what the network allows]");
     private readonly Option<string> _data = Flags.New<string>("--data-dir", "PATH", "A directory on another disk, for images and data");
     private readonly Option<bool> _workloads = Flags.Switch("--workloads-on-masters", "Let masters run ordinary pods too");
+    private readonly Option<string> _hardening = Flags
+        .New<string>("--hardening", "LEVEL", "none, standard or strict [default: none]")
+        .AcceptOnlyFromAmong("none", "standard", "strict");
     private readonly Option<bool?> _ipip = new("--ipip") { Hidden = true };
     private readonly Option<bool> _bgp = new("--bgp") { Hidden = true };
     private readonly (Option<string> Option, string Why)[] _needless =
@@ -63,6 +66,7 @@ internal sealed class InitFlags(Flags flags)
             _mtu,
             _data,
             _workloads,
+            _hardening,
             _ipip,
             _bgp,
             .. _needless.Select(n => n.Option),
@@ -92,6 +96,7 @@ internal sealed class InitFlags(Flags flags)
         spec["podMtu"] = line.GetValue(_mtu);
         spec["dataDirectory"] = line.GetValue(_data)?.TrimEnd('/');
         spec["workloadsOnMasters"] = line.GetValue(_workloads) ? true : null;
+        spec["hardening"] = line.GetValue(_hardening);
         if (template is not null)
         {
             SealosTemplate.AddTo(spec, template, masters, Network(line) ?? "calico");

@@ -27,6 +27,8 @@ internal static class ManualSections
             "deployments" => "daily-work.md#control-a-deployment",
             "settings" => "cluster-settings.md",
             "upgrade" => "upgrades.md",
+            "parts" => "updates.md",
+            "pod-network" => "updates.md#the-pod-network",
             "history" => "health.md#history",
             "restore" => "backups.md#restore",
             "recover" => "etcd.md#recover-from-a-lost-quorum",

@@ -78,7 +78,7 @@ public sealed class UpgradeClusterPlannerTests
     {
         Run(version, next);
 
-        Assert.Equal(advice, (await _bench.PlanAsync(Change(next))).Warning?.English.Split(", ")[^1]);
+        Assert.Equal(advice, (await WarningAsync(next))?.Split(", ")[^1]);
     }
 
     [Theory]
@@ -144,7 +144,7 @@ public sealed class UpgradeClusterPlannerTests
         _bench.Cluster.Spec = Samples.Spec(masters: masters);
         _bench.Etcd = Etcdctl.Running([.. Enumerable.Range(1, masters).Select(i => ($"h{i}", "3.4.13"))]);
 
-        Assert.Equal(warning, (await _bench.PlanAsync(Change("v1.21.2"))).Warning);
+        Assert.Equal(warning, await WarningAsync("v1.21.2"));
     }
 
     [Fact]
@@ -207,4 +207,8 @@ public sealed class UpgradeClusterPlannerTests
     private UpgradeCluster Change(params string[] versions) => new(Samples.ClusterId, [.. versions.Select(Id)]);
 
     private Guid Id(string version) => _bench.Packages.Packages.First(p => p.Manifest.Version.ToString() == version).Id;
+
+    // Beside the sentence that every upgrade without the other parts has.
+    private async Task<string?> WarningAsync(string version) =>
+        (await _bench.PlanAsync(Change(version))).Warning!.English.Split('\n').SingleOrDefault(s => s != PartMessages.PartsStay.English);
 }

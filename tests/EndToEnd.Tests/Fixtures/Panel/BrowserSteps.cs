@@ -34,7 +34,14 @@ internal static class BrowserSteps
         await browser.ShootAsync("packages");
     }
 
-    public static async Task StartCreationAsync(this Browser browser, string name, string[] masters, string[] workers, string? addOn = null)
+    public static async Task StartCreationAsync(
+        this Browser browser,
+        string name,
+        string[] masters,
+        string[] workers,
+        string? addOn = null,
+        bool encrypts = true
+    )
     {
         var page = browser.Page;
         await page.GotoAsync("/clusters/new");
@@ -57,6 +64,12 @@ internal static class BrowserSteps
         await browser.ShootAsync("wizard-2-nodes");
         await browser.Button("Next").ClickAsync();
         await Assertions.Expect(browser.Button("Change network and certificates")).ToBeVisibleAsync();
+        if (!encrypts)
+        {
+            await page.Locator("[aria-label^=Encryption] .disclosure").ClickAsync();
+            await page.GetByLabel("Encrypt Secrets in etcd").UncheckAsync();
+        }
+
         await browser.ShootAsync("wizard-3-network");
         await browser.Button("Run preflight").ClickAsync();
         await browser.AcceptWarningsAsync();

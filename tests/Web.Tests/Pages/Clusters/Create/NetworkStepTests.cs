@@ -24,19 +24,23 @@ public sealed class NetworkStepTests : CreateClusterPageContext
         Assert.Contains(limit, page.Find($"#{Field(page, label).Id}-error").TextContent, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task Encryption_SwitchedOn_IsInThePlan()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Hardening_AsProposedOrWithoutEncryption_IsInThePlan(bool encrypts)
     {
         var page = await OpenAsync();
         ToNetwork(page);
         page.Find("[aria-label^=Encryption] .disclosure").Click();
-        page.Find("[aria-label^=Encryption] input").Change(true);
+        page.Find("[aria-label^=Encryption] input").Change(encrypts);
 
         await ClickAsync(page, "Run preflight");
         await UntilAsync(() => Assert.False(Button(page, "Review plan").HasAttribute("disabled")));
         await ClickAsync(page, "Review plan");
 
-        Assert.Equal("+encryptsSecrets: true", page.Find("[aria-label='Additional settings'] .diff").TextContent);
+        var settings = page.Find("[aria-label='Additional settings'] .diff").TextContent;
+        Assert.Contains("standard", settings, StringComparison.OrdinalIgnoreCase);
+        Assert.Equal(encrypts, settings.Contains("+encryptsSecrets: true", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -71,6 +71,9 @@ public sealed class CreateClusterModel
     /// <summary>True if the user or a file has said whether masters run workloads. Until then, it follows the roles.</summary>
     internal bool HasChosenWorkloads { get; set; }
 
+    /// <summary>True once hardening was proposed, or a file or an existing cluster has decided on it.</summary>
+    internal bool HasChosenHardening { get; set; }
+
     internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(IsEligible)];
 
     /// <summary>The eligible hosts, and the first of the others.</summary>
@@ -101,7 +104,7 @@ public sealed class CreateClusterModel
     public void BeginFor(Cluster cluster, IReadOnlyList<Cluster> clusters, IReadOnlyList<Host> hosts)
     {
         ClusterOfHost = Cluster.ByHost(clusters);
-        Request = ClusterResolver.Joining(cluster);
+        (Request, HasChosenHardening) = (ClusterResolver.Joining(cluster), true);
         SetHosts(hosts);
     }
 
@@ -111,7 +114,7 @@ public sealed class CreateClusterModel
         (Request, FileSchedule, BacksUp, Preflight, Preview) = (request, schedule, schedule is not null, null, null);
         Errors.Clear();
         (ToBuild, IsProposal, Omitted, Intake) = (null, false, Omitted.None, Eligible.Count == 0 ? new() : null);
-        HasChosenWorkloads = true;
+        (HasChosenWorkloads, HasChosenHardening) = (true, true);
         Chosen.Except(Eligible.Select(h => h.Id)).ToList().ForEach(id => Choose(id, null));
         if (Package is not null)
         {
@@ -146,6 +149,12 @@ public sealed class CreateClusterModel
         if (untouched)
         {
             Request.Settings = Request.Settings with { PodSubnet = ClusterResolver.Defaults(Package, manifest).PodSubnet };
+        }
+
+        // The simulator has nothing to harden.
+        if (!HasChosenHardening && Package is { Manifest.IsSimulator: false })
+        {
+            (Request.Settings, HasChosenHardening) = (HardeningProfile.Choose(Request.Settings, HardeningLevel.Standard), true);
         }
 
         // The page has these fields only for networks that the panel knows.

@@ -26,6 +26,7 @@ public sealed partial class UpgradePage
     private string? _minutes = new DrainOptions().Minutes.ToString(CultureInfo.InvariantCulture);
     private string? _problem;
     private bool _allowsCgroupV1;
+    private bool _updatesParts = true;
 
     [Inject]
     public required UpgradeService Upgrades { get; init; }
@@ -96,6 +97,12 @@ public sealed partial class UpgradePage
         return CheckAsync();
     }
 
+    private void UpdateParts(bool updates)
+    {
+        _updatesParts = updates;
+        Plan();
+    }
+
     private void Accept(IReadOnlyList<string> names)
     {
         _accepted = names;
@@ -158,6 +165,10 @@ public sealed partial class UpgradePage
         _change =
             _target is null || _errors.Any
                 ? null
-                : new UpgradeCluster(Id, _target.Hops, width, minutes, unavailable, AllowsCgroupV1) { Accepted = _accepted };
+                : new UpgradeCluster(Id, _target.Hops, width, minutes, unavailable, AllowsCgroupV1)
+                {
+                    Accepted = _accepted,
+                    UpdatesParts = _updatesParts,
+                };
     }
 }

@@ -61,6 +61,10 @@ public sealed record Phase(string Title, IReadOnlyList<Stage> Stages)
             (DeploymentKind.MaintainNodes, _) => stage.Hosts.Any(h => h.Member.Role == NodeRole.ControlPlane)
                 ? StepPhase.MaintainMasters
                 : StepPhase.MaintainWorkers,
+            (DeploymentKind.UpdateParts, null or StepPhase.Verify) when stage.Effect == StageEffect.Cordons => stage.Hosts[0].Member.Role
+            == NodeRole.ControlPlane
+                ? StepPhase.MaintainMasters
+                : StepPhase.MaintainWorkers,
             (DeploymentKind.RepairNodes, not StepPhase.Verify) => StepPhase.Repair,
             var (_, own) => own,
         };

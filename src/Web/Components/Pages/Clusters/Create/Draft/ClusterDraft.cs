@@ -20,6 +20,8 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
 
     public bool HasChosenWorkloads { get; init; }
 
+    public bool HasChosenHardening { get; init; }
+
     public IReadOnlyList<string> AcceptedCodes { get; init; } = [];
 
     public static ClusterDraft Of(CreateClusterModel model)
@@ -58,6 +60,7 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
             FileSchedule = model.FileSchedule,
             IsProposal = model.IsProposal,
             HasChosenWorkloads = model.HasChosenWorkloads,
+            HasChosenHardening = model.HasChosenHardening,
             AcceptedCodes = model.AcceptedCodes,
         };
     }
@@ -70,6 +73,7 @@ internal sealed record ClusterDraft(ClusterRequest Request, HostIntake? Intake, 
         model.BeginWith(request, FileSchedule is null ? null : FileSchedule with { ClusterId = request.ClusterId });
         (model.ToBuild, model.BacksUp, model.AcceptedCodes) = (ToBuild, BacksUp, AcceptedCodes);
         (model.IsProposal, model.Omitted, model.HasChosenWorkloads) = (IsProposal, Omitted, HasChosenWorkloads);
+        model.HasChosenHardening = HasChosenHardening;
         model.Intake = Intake is { Text.Length: > 0 } || (Omitted & Omitted.Hosts) != Omitted.None ? Intake : model.Intake;
         model.ChooseNewPackage(Packages);
     }

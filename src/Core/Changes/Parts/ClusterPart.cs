@@ -1,0 +1,82 @@
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>A program or add-on of a cluster, with its running versions and that of a package.</summary>
+/// <param name="Kind">Which change updates it.</param>
+/// <param name="Name">Its name, such as <c>runc</c>.</param>
+/// <param name="Running">Each version that runs. Empty if none does, or none could be read.</param>
+/// <param name="Offered">The package's version. Null if the package lacks the part, or does not state its version.</param>
+public sealed record ClusterPart(PartKind Kind, string Name, IReadOnlyList<RunningVersion> Running, string? Offered)
+{
+    /// <summary>The most important of the comparisons between the package and what runs.</summary>
+    public PartState State => Running.Select(Compare).DefaultIfEmpty(PartState.Absent).Min();
+
+    /// <summary>Those of <see cref="Running"/> that an update replaces, or may replace.</summary>
+    public IEnumerable<RunningVersion> Replaced(bool allowsDowngrade) =>
+        Running.Where(r =>
+            Compare(r) switch
+            {
+                PartState.Outdated => true,
+                PartState.Newer => allowsDowngrade,
+                // Nodes ask the programs themselves.
+                PartState.Unknown => Kind == PartKind.Runtime,
+                _ => false,
+            }
+        );
+
+    private PartState Compare(RunningVersion running) =>
+        running.IsOwners ? PartState.Owners
+        : Offered == running.Version ? PartState.Current
+        : (PartVersion.Number(running.Version), PartVersion.Number(Offered)) switch
+        {
+            ({ } old, { } offered) when old > offered => PartState.Newer,
+            ({ } old, { } offered) => old < offered ? PartState.Outdated : PartState.Current,
+            _ => PartState.Unknown,
+        };
+}
+
+/// <summary>A version of a part.</summary>
+/// <param name="Version">The version, or <c>?</c> if its program does not print one.</param>
+/// <param name="Nodes">The names of the nodes that have it. Empty for a part of the whole cluster.</param>
+/// <param name="IsOwners">True if the panel has not installed it.</param>
+public sealed record RunningVersion(string Version, IReadOnlyList<string> Nodes, bool IsOwners = false);
+
+/// <summary>What a part belongs to.</summary>
+public enum PartKind
+{
+    /// <summary>Kubernetes and etcd, which only an upgrade changes.</summary>
+    Kubernetes,
+
+    /// <summary>containerd, runc and the CNI plugins.</summary>
+    Runtime,
+
+    /// <summary>Docker, which the panel replaces with containerd instead of updating it.</summary>
+    Docker,
+
+    /// <summary>The pod network.</summary>
+    PodNetwork,
+
+    /// <summary>An add-on.</summary>
+    AddOn,
+}
+
+/// <summary>How a running part compares with that of a package, the most important first.</summary>
+public enum PartState
+{
+    /// <summary>The package's is newer.</summary>
+    Outdated,
+
+    /// <summary>One of the versions is not known.</summary>
+    Unknown,
+
+    /// <summary>The running one is newer.</summary>
+    Newer,
+
+    /// <summary>The owner has installed it.</summary>
+    Owners,
+
+    /// <summary>Both have the same version.</summary>
+    Current,
+
+    /// <summary>It does not run.</summary>
+    Absent,
+}

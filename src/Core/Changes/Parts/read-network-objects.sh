@@ -1,0 +1,4 @@
+. environment.sh
+@KUBECTL@ get --ignore-not-found -o yaml -f - <<'OBJECTS'
+@OBJECTS@
+OBJECTS

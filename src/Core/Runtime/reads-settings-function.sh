@@ -1,0 +1,6 @@
+## "reads_settings" fails unless the containerd in PATH can use the file $settings. It follows check_containerd.
+reads_settings() {
+  containerd config dump > /dev/null || return
+  # containerd 2 still starts with these runtimes, but can run no pod.
+  [ "${number:-0}" -lt 2000 ] || ! grep -E '^ *runtime_type *=.*io.containerd.(runc.v1|runtime.v1.linux)' "$settings" >&2
+}

@@ -1,0 +1,7 @@
+## kubeadm and the panel write these files anew in a join and in an upgrade.
+delay_file=/etc/systemd/logind.conf.d/99-kubelet.conf delay='@DELAY@'
+open_files() {
+  find -H /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/10-kubeadm.conf /var/lib/kubelet/config.yaml \
+    /var/lib/etcd -maxdepth 0 -perm /077 2> /dev/null || :
+}
+lacks_delay() { [ "$delay" ] && [ ! -e $delay_file ]; }

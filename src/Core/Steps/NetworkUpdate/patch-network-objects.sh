@@ -1,0 +1,2 @@
+. patch-function.sh
+@COMMANDS@

@@ -1,0 +1,3 @@
+. runtime-update-functions.sh
+choose_parts
+check_parts
