@@ -56,7 +56,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey ? "resume" : "logs -f",
             Remedy.Backups => finding.Code switch
             {
-                "Health.BackupFailed" or "Health.BackupOverdue" => "backups create",
+                "Health.BackupFailed" or "Health.BackupOverdue" or "Hardening.KeyWithoutBackup" => "backups create",
                 "Health.BackupsNeedKey" => NewKey,
                 "Health.BackupsOnPanelNode" => null,
                 _ => "backups restore ID",
