@@ -1,6 +1,4 @@
 using ClusterPanel.Core.Access;
-using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Backups;
 
@@ -56,8 +54,4 @@ public interface IBackupStore
     /// <summary>Forgets a target and the backups on it. Their files stay.</summary>
     /// <exception cref="ConflictException">A schedule uses it.</exception>
     Task DeleteTargetAsync(BackupTarget target, AuditEntry entry, CancellationToken cancellationToken);
-
-    /// <summary>Adds a cluster that only a backup knows of, with the secrets of its settings.</summary>
-    /// <exception cref="ConflictException">Another cluster has its name, or one of its hosts.</exception>
-    Task AddClusterAsync(Cluster cluster, AdminKubeconfig kubeconfig, AuditEntry entry, CancellationToken cancellationToken);
 }

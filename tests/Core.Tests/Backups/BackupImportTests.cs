@@ -25,7 +25,7 @@ public sealed class BackupImportTests
             CredentialId = Samples.CredentialId,
         };
         var (clusters, hosts, folder) = (new FakeClusterStore(), new FakeHostStore([known]), new MemoryFolder());
-        var store = new FakeBackupStore(clusters);
+        var store = new FakeBackupStore();
         var import = new BackupImport(
             new FakeAccess(),
             SampleBackup.Vault(store, folder),

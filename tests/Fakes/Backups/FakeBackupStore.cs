@@ -2,12 +2,10 @@ using System.Collections.Concurrent;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
-using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Tests.Fakes;
 
-public sealed class FakeBackupStore(FakeClusterStore? clusters = null) : IBackupStore
+public sealed class FakeBackupStore : IBackupStore
 {
     public string? RecoveryKey { get; set; }
 
@@ -72,10 +70,4 @@ public sealed class FakeBackupStore(FakeClusterStore? clusters = null) : IBackup
 
     public Task DeleteTargetAsync(BackupTarget target, AuditEntry entry, CancellationToken cancellationToken) =>
         Task.FromResult(Targets.TryRemove(target.Id, out _));
-
-    public Task AddClusterAsync(Cluster cluster, AdminKubeconfig kubeconfig, AuditEntry entry, CancellationToken cancellationToken)
-    {
-        clusters!.Add(cluster);
-        return clusters.SaveKubeconfigAsync(cluster.Id, kubeconfig, cancellationToken);
-    }
 }

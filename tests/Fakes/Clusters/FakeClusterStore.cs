@@ -26,6 +26,12 @@ public sealed class FakeClusterStore : IClusterStore
     /// <summary>The content of the settings' secrets, by their IDs.</summary>
     public ConcurrentDictionary<string, byte[]> Secrets { get; } = new();
 
+    public Task AddAsync(Cluster cluster, AdminKubeconfig kubeconfig, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        Add(cluster);
+        return SaveKubeconfigAsync(cluster.Id, kubeconfig, cancellationToken);
+    }
+
     public Task<byte[]> FingerprintAsync(byte[] content, CancellationToken cancellationToken) => Task.FromResult(SHA256.HashData(content));
 
     public Task<byte[]?> OpenSecretAsync(Guid id, string secretId, CancellationToken cancellationToken) =>

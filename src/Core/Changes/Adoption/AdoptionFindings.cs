@@ -26,22 +26,22 @@ internal static class AdoptionFindings
 
     private static IEnumerable<(Message, Message)> Facts(FoundCluster cluster)
     {
-        var (first, stacked) = (cluster.First, cluster.Masters.Count(m => m["etcd-data"] is not null));
+        var (first, stacked) = (cluster.First, cluster.Masters.Count(m => m.HasEtcd));
         yield return (AdoptionMessages.Maker, cluster.Maker);
-        yield return ("Kubernetes", List(cluster.All("version")));
-        yield return ("kubelet", List(cluster.All("kubelet")));
+        yield return ("Kubernetes", List(cluster.All(n => n.ApiVersion)));
+        yield return ("kubelet", List(cluster.All(n => n.KubeletVersion)));
         yield return (AdoptionMessages.Runtime, List([.. cluster.Nodes.Select(RuntimeOf).Distinct()]));
-        yield return ("etcd", stacked == 0 ? AdoptionMessages.EtcdExternal : AdoptionMessages.EtcdStacked(cluster.All("etcd")));
-        yield return (AdoptionMessages.Endpoint, first["endpoint"] ?? AdoptionMessages.NotFound);
+        yield return ("etcd", stacked == 0 ? AdoptionMessages.EtcdExternal : AdoptionMessages.EtcdStacked(cluster.All(n => n.EtcdVersion)));
+        yield return (AdoptionMessages.Endpoint, first.Endpoint ?? AdoptionMessages.NotFound);
         yield return (
             AdoptionMessages.LoadBalancing,
-            cluster.All("balancer") is [_, ..] programs ? List([.. programs, .. cluster.All("virtual-ip")])
+            cluster.All(n => n.Balancers) is [_, ..] programs ? List([.. programs, .. cluster.All(n => n.VirtualIp)])
             : cluster.EndpointIsMaster ? AdoptionMessages.NoBalancing
             : cluster.NamedMaster is { } master ? AdoptionMessages.NameOfMaster(cluster.Endpoint!.Host, master)
             : AdoptionMessages.BalancedElsewhere
         );
-        yield return (AdoptionMessages.PodNetwork, List([.. first.Values["network"].Take(1), .. first.Values["pods"]]));
-        yield return ("Service CIDR", List(cluster.All("services")));
+        yield return (AdoptionMessages.PodNetwork, List([.. first.CniFiles.Take(1).Append(first.PodSubnet).OfType<string>()]));
+        yield return ("Service CIDR", List(cluster.All(n => n.ServiceSubnet)));
         if (FirstToEnd(cluster) is { } leaf && CertificateFindings.FirstAuthorityToEnd(cluster.Certificates) is { } authority)
         {
             yield return (AdoptionMessages.Certificates, AdoptionMessages.CertificatesEnd(leaf.Ends, authority.Ends));
@@ -69,12 +69,12 @@ internal static class AdoptionFindings
             yield return AdoptionMessages.ApiDown;
         }
 
-        if (cluster.Where(n => n["kubelet-state"] != "active") is [_, ..] stopped)
+        if (cluster.NamesWhere(n => !n.KubeletIsActive) is [_, ..] stopped)
         {
             yield return AdoptionMessages.KubeletStopped(stopped);
         }
 
-        if (cluster.Missing.Except(cluster.All("master-peer")).ToList() is [_, ..] missing)
+        if (cluster.Missing.Except(cluster.All(n => n.MasterPeers)).ToList() is [_, ..] missing)
         {
             yield return AdoptionMessages.NodesLeftOut(missing);
         }
@@ -94,20 +94,20 @@ internal static class AdoptionFindings
             yield return notice;
         }
 
-        if (cluster.Where(n => n["package"] == "free") is [_, ..] free)
+        if (cluster.NamesWhere(n => n.HasUnheldPackages) is [_, ..] free)
         {
             yield return AdoptionMessages.PackagesNotHeld(free);
         }
 
-        foreach (var tool in cluster.All("lacks").Intersect(AdoptionObstacles.MayBeMissing))
+        foreach (var tool in cluster.All(n => n.Lacks).Intersect(AdoptionObstacles.MayBeMissing))
         {
-            var nodes = cluster.Where(n => n.Values["lacks"].Contains(tool));
+            var nodes = cluster.NamesWhere(n => n.Lacks.Contains(tool));
             yield return HostTools.OfPanel.Contains(tool)
                 ? ToolMessages.OnlyWithTakeOver(nodes, tool)
                 : AdoptionMessages.Lacks(nodes, tool);
         }
 
-        if (cluster.Where(n => n["timer"] is not null) is [_, ..] timed)
+        if (cluster.NamesWhere(n => n.HasRenewalTimer) is [_, ..] timed)
         {
             yield return AdoptionMessages.RenewalTimer(timed);
         }
@@ -115,27 +115,27 @@ internal static class AdoptionFindings
 
     private static IEnumerable<Message> BeforeTakeOver(FoundCluster cluster)
     {
-        if (cluster.First["pods"] is not { } range)
+        if (cluster.First.PodSubnet is not { } range)
         {
             yield return TakeOverMessages.PodCidrMissing;
         }
-        else if (cluster.All("kubeadm-pods") is ["none"])
+        else if (cluster.Nodes.Any(n => n.KubeadmLacksPodSubnet))
         {
             yield return TakeOverMessages.PodCidrOnlyInFlag(range);
         }
 
         (IReadOnlyList<string> Nodes, Func<IEnumerable<string>, Message> Text)[] needs =
         [
-            (cluster.Where(n => n["kubelet-state"] != "active"), TakeOverMessages.NodesNotReady),
+            (cluster.NamesWhere(n => !n.KubeletIsActive), TakeOverMessages.NodesNotReady),
             (cluster.Missing, TakeOverMessages.NodesWithoutHost),
-            (cluster.Where(n => n["programs"] is null), TakeOverMessages.ProgramsMissing),
+            (cluster.NamesWhere(n => !n.HasPrograms), TakeOverMessages.ProgramsMissing),
         ];
         foreach (var (nodes, text) in needs.Where(n => n.Nodes.Count > 0))
         {
             yield return text(nodes);
         }
 
-        foreach (var worker in cluster.Where(n => !n.IsMaster && !CanBalance(n.Host.Facts!.With(HostTools.OfPanel))))
+        foreach (var worker in cluster.NamesWhere(n => !n.IsMaster && !CanBalance(n.Host.Facts!.With(HostTools.OfPanel))))
         {
             yield return ChangesMessages.NftablesUnavailable(worker);
         }
@@ -151,9 +151,9 @@ internal static class AdoptionFindings
         }
 
         var removed = Enumerable.Concat(
-            from flag in cluster.All("flag")
+            from flag in cluster.All(n => n.Flags)
             select (Name: $"--{flag}", Minor: RemovedNames.ControlPlaneFlags.GetValueOrDefault(flag)),
-            from gate in cluster.All("gate")
+            from gate in cluster.All(n => n.FeatureGates)
             select (Name: gate, Minor: RemovedNames.FeatureGates.GetValueOrDefault(gate))
         );
 
@@ -172,7 +172,7 @@ internal static class AdoptionFindings
     {
         if (node.Runtime?.ToString().ToLowerInvariant() is not { } program)
         {
-            return node["kubelet-container-runtime-endpoint"]!;
+            return node.RuntimeEndpoint!;
         }
 
         var installed = node.Host.Facts!.Runtimes.FirstOrDefault(r => r.Program.StartsWith(program, StringComparison.Ordinal));

@@ -13,7 +13,7 @@ internal static class AdoptionObstacles
     public static IReadOnlyList<string> MayBeMissing => [.. HostTools.OfPanel, "tar"];
 
     public static IEnumerable<Message> Of(FoundCluster cluster) =>
-        cluster.Where(n => n.Values["maker"].Contains("ClusterPanel")) is [_, ..] managed
+        cluster.NamesWhere(n => n.Makers.Contains("ClusterPanel")) is [_, ..] managed
             ? OfLayout(cluster).Prepend(AdoptionMessages.ManagedByPanel(managed))
             : OfLayout(cluster);
 
@@ -23,25 +23,18 @@ internal static class AdoptionObstacles
 
     private static IEnumerable<(IReadOnlyList<string> Nodes, Func<IReadOnlyList<string>, Message> Text)> OfNodes(FoundCluster cluster)
     {
-        yield return (cluster.Where(n => n.IsMaster && n["etcd-data"] is null), AdoptionMessages.EtcdNotStacked);
-        yield return (cluster.Where(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
-        yield return (cluster.Where(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
-        yield return (cluster.Where(n => n["panel-data"] is not null), AdoptionMessages.PanelDataInTheWay);
-        foreach (var lacking in cluster.All("lacks").Except(MayBeMissing))
+        yield return (cluster.NamesWhere(n => n.IsMaster && !n.HasEtcd), AdoptionMessages.EtcdNotStacked);
+        yield return (cluster.NamesWhere(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
+        yield return (cluster.NamesWhere(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
+        yield return (cluster.NamesWhere(n => n.HasPanelData), AdoptionMessages.PanelDataInTheWay);
+        foreach (var lacking in cluster.All(n => n.Lacks).Except(MayBeMissing))
         {
-            yield return (cluster.Where(n => n.Values["lacks"].Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
+            yield return (cluster.NamesWhere(n => n.Lacks.Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
         }
 
-        (string Path, Func<FoundNode, bool> IsOther)[] paths =
-        [
-            ("/etc/kubernetes/pki", n => n["linked"] is not null || (n.IsMaster && n["client-ca"] != "/etc/kubernetes/pki/ca.crt")),
-            ("/var/lib/etcd", n => n["etcd-data"] is not (null or "/var/lib/etcd") || n["etcd-volume"] is not null),
-            ("/var/lib/kubelet", n => n["kubelet-root-dir"]?.TrimEnd('/') is not (null or "/var/lib/kubelet")),
-            ("/var/lib/kubelet/config.yaml", n => n["kubelet-config"] != "/var/lib/kubelet/config.yaml"),
-        ];
-        foreach (var (path, isOther) in paths)
+        foreach (var path in cluster.All(n => n.MovedPaths))
         {
-            yield return (cluster.Where(isOther), nodes => AdoptionMessages.OtherPath(nodes, path));
+            yield return (cluster.NamesWhere(n => n.MovedPaths.Contains(path)), nodes => AdoptionMessages.OtherPath(nodes, path));
         }
 
         var members = cluster.Members;
@@ -55,16 +48,16 @@ internal static class AdoptionObstacles
     private static IEnumerable<Message> OfWhole(FoundCluster cluster)
     {
         var first = cluster.First;
-        if (cluster.Missing.Intersect(cluster.All("master-peer")).ToList() is [_, ..] masters)
+        if (cluster.Missing.Intersect(cluster.All(n => n.MasterPeers)).ToList() is [_, ..] masters)
         {
             yield return AdoptionMessages.MastersMissing(masters);
         }
 
         if (cluster.Version?.IsAtLeast(1, OldestMinor) != true)
         {
-            yield return AdoptionMessages.VersionUnusable(first["version"] ?? "?", OldestMinor);
+            yield return AdoptionMessages.VersionUnusable(first.ApiVersion ?? "?", OldestMinor);
         }
-        else if (cluster.All("version") is [_, _, ..] versions)
+        else if (cluster.All(n => n.ApiVersion) is [_, _, ..] versions)
         {
             yield return AdoptionMessages.VersionsDiffer(versions);
         }
@@ -74,17 +67,17 @@ internal static class AdoptionObstacles
             yield return AdoptionMessages.RuntimesDiffer;
         }
 
-        if (!Ipv4Networks.TryParse(first["services"], out _) || (first["pods"] is { } pods && !Ipv4Networks.TryParse(pods, out _)))
+        if (!Ipv4Networks.TryParse(first.ServiceSubnet, out _) || (first.PodSubnet is { } pods && !Ipv4Networks.TryParse(pods, out _)))
         {
-            yield return AdoptionMessages.NetworksNotIPv4([.. cluster.All("pods"), .. cluster.All("services")]);
+            yield return AdoptionMessages.NetworksNotIPv4([.. cluster.All(n => n.PodSubnet), .. cluster.All(n => n.ServiceSubnet)]);
         }
 
-        if (cluster.Port is null || cluster.All("port").Count > 1 || cluster.Endpoint is null)
+        if (cluster.Port is null || cluster.All(n => n.ApiPort).Count > 1 || cluster.Endpoint is null)
         {
             yield return AdoptionMessages.EndpointUnusable;
         }
 
-        if (first["kubelet-config"] == "/var/lib/kubelet/config.yaml" && !DnsName.IsDomain(first["domain"] ?? ""))
+        if (first.DnsDomain is { } domain && !DnsName.IsDomain(domain))
         {
             yield return AdoptionMessages.DomainUnusable(first.Name);
         }

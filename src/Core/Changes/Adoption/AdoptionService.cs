@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Access;
-using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -15,7 +14,6 @@ public sealed class AdoptionService(
     IHostStore inventory,
     MemberReader reader,
     IClusterStore clusters,
-    IBackupStore store,
     TimeProvider time
 )
 {
@@ -86,8 +84,8 @@ public sealed class AdoptionService(
             CreatedAt = time.GetUtcNow(),
             ReadyAt = time.GetUtcNow(),
         };
-        var entry = actor.Did("cluster.adopt", ChangesMessages.AuditedCluster(cluster), null, string.Join(", ", found.Where(_ => true)));
-        await store.AddClusterAsync(cluster, found.First.Administrator!, entry, cancellationToken);
+        var entry = actor.Did("cluster.adopt", ChangesMessages.AuditedCluster(cluster), null, string.Join(", ", found.Names));
+        await clusters.AddAsync(cluster, found.First.Administrator!, entry, cancellationToken);
         return cluster;
     }
 

@@ -16,14 +16,14 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
 
     public IEnumerable<FoundNode> Masters => Nodes.Where(n => n.IsMaster);
 
-    public bool ApiResponds => Masters.Any(m => m["api"] is not null);
+    public bool ApiResponds => Masters.Any(m => m.ApiResponds);
 
     /// <summary>The addresses of all Nodes. Without the API, they come from files, and can include some that have left.</summary>
     public IReadOnlyList<string> Peers =>
         [
             .. Masters
-                .Where(m => !ApiResponds || m["api"] is not null)
-                .SelectMany(m => m.Values["peer"])
+                .Where(m => !ApiResponds || m.ApiResponds)
+                .SelectMany(m => m.Peers)
                 .Where(Ipv4Networks.IsIPv4)
                 .Distinct()
                 .Order(StringComparer.Ordinal),
@@ -45,35 +45,39 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
     public IReadOnlyList<NodeCertificate> Certificates =>
         [.. Nodes.SelectMany(n => n.Certificates, (node, certificate) => certificate with { HostName = node.Name })];
 
-    public string Maker => All("maker").FirstOrDefault("kubeadm");
+    public string Maker => All(n => n.Makers).FirstOrDefault("kubeadm");
 
     /// <summary>The version of the first master's API server, or null if its image does not tell it.</summary>
-    public KubernetesVersion? Version => KubernetesVersion.TryParse(First["version"], out var version) ? version : null;
+    public KubernetesVersion? Version => KubernetesVersion.TryParse(First.ApiVersion, out var version) ? version : null;
 
-    public int? Port => ushort.TryParse(First["port"], CultureInfo.InvariantCulture, out var port) && port > 0 ? port : null;
+    public int? Port => ushort.TryParse(First.ApiPort, CultureInfo.InvariantCulture, out var port) && port > 0 ? port : null;
 
     /// <summary>The server in the administrator's kubeconfig, or null if that is no IPv4 address or DNS name.</summary>
     public Uri? Endpoint =>
-        Uri.TryCreate(First["endpoint"], UriKind.Absolute, out var url) && (Ipv4Networks.IsIPv4(url.Host) || DnsName.IsServer(url.Host))
+        Uri.TryCreate(First.Endpoint, UriKind.Absolute, out var url) && (Ipv4Networks.IsIPv4(url.Host) || DnsName.IsServer(url.Host))
             ? url
             : null;
 
     /// <summary>True if clients know the cluster by a master's own address, as they do without <c>controlPlaneEndpoint</c>.</summary>
-    public bool EndpointIsMaster => Masters.Any(m => m["master"] == Endpoint?.Host);
+    public bool EndpointIsMaster => Masters.Any(m => m.MasterAddress == Endpoint?.Host);
 
     /// <summary>The master's address to which the endpoint's name leads on all nodes, or null.</summary>
     public string? NamedMaster =>
         !EndpointIsMaster
-        && All("resolves").Select(r => r.Split(' ')).Where(r => r[0] == Endpoint?.Host).ToList() is [[_, var address]]
-        && Masters.Any(m => m["master"] == address)
+        && All(n => n.ServerAddresses).Select(r => r.Split(' ')).Where(r => r[0] == Endpoint?.Host).ToList() is [[_, var address]]
+        && Masters.Any(m => m.MasterAddress == address)
             ? address
             : null;
 
-    /// <summary>The distinct values of a key on all nodes.</summary>
-    public IReadOnlyList<string> All(string key) => [.. Nodes.SelectMany(n => n.Values[key]).Distinct()];
+    public IReadOnlyList<string> Names => [.. Nodes.Select(n => n.Name)];
 
-    /// <summary>The names of the nodes that meet a condition.</summary>
-    public IReadOnlyList<string> Where(Func<FoundNode, bool> condition) => [.. Nodes.Where(condition).Select(n => n.Name)];
+    /// <summary>The distinct values of all nodes.</summary>
+    public IReadOnlyList<string> All(Func<FoundNode, IEnumerable<string>> values) => [.. Nodes.SelectMany(values).Distinct()];
+
+    /// <inheritdoc cref="All(Func{FoundNode, IEnumerable{string}})"/>
+    public IReadOnlyList<string> All(Func<FoundNode, string?> value) => [.. Nodes.Select(value).OfType<string>().Distinct()];
+
+    public IReadOnlyList<string> NamesWhere(Func<FoundNode, bool> condition) => [.. Nodes.Where(condition).Select(n => n.Name)];
 
     /// <summary>Needs a cluster without <see cref="AdoptionObstacles"/>, which check every value that reaches a script.</summary>
     public ClusterSpec Spec(string name) =>
@@ -86,17 +90,17 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
             Version = Version!,
             Members = Members,
             Runtime = First.Runtime!.Value,
-            CgroupDriver = First["cgroup-driver"] == "systemd" ? CgroupDriver.Systemd : CgroupDriver.Cgroupfs,
+            CgroupDriver = First.CgroupDriver,
             // The panel verifies API servers by this name, which kubeadm puts into all their certificates.
             ApiServerName = "kubernetes",
             ApiServerPort = Port!.Value,
-            VirtualIp = All("virtual-ip").FirstOrDefault(Ipv4Networks.IsIPv4, ""),
+            VirtualIp = All(n => n.VirtualIp).FirstOrDefault(Ipv4Networks.IsIPv4, ""),
             // Kubeconfigs can use it. lvscare's name resolves only on the nodes.
-            ExtraSans = !EndpointIsMaster && Endpoint.Port == Port && !All("balancer").Contains("lvscare") ? [Endpoint.Host] : [],
-            PodSubnet = First["pods"] ?? "",
-            ServiceSubnet = First["services"]!,
-            DnsDomain = First["domain"]!,
-            WithoutKubeProxy = !All("pod").Contains("kube-proxy"),
-            WithoutCoreDns = !All("pod").Contains("coredns"),
+            ExtraSans = !EndpointIsMaster && Endpoint.Port == Port && !All(n => n.Balancers).Contains("lvscare") ? [Endpoint.Host] : [],
+            PodSubnet = First.PodSubnet ?? "",
+            ServiceSubnet = First.ServiceSubnet!,
+            DnsDomain = First.DnsDomain!,
+            WithoutKubeProxy = !Nodes.Any(n => n.HasRunKubeProxy),
+            WithoutCoreDns = !Nodes.Any(n => n.HasRunCoreDns),
         };
 }

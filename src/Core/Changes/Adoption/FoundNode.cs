@@ -18,6 +18,7 @@ namespace ClusterPanel.Core.Changes;
 internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IReadOnlyList<NodeCertificate> Certificates)
 {
     private const string NodePrefix = "CN=system:node:";
+    private const string KubeletConfig = "/var/lib/kubelet/config.yaml";
     private const int LongestValue = 253;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(50);
@@ -27,7 +28,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
     /// <summary>The credentials in a master's <c>admin.conf</c>. Null on workers, and if that file is invalid.</summary>
     public AdminKubeconfig? Administrator { get; init; }
 
-    public bool IsMaster => Values.Contains("master");
+    public bool IsMaster => MasterAddress is not null;
 
     /// <summary>The hostname can have changed since it joined, but its certificate has not.</summary>
     public string Name =>
@@ -39,7 +40,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
 
     /// <summary>Null for a runtime that the panel does not know, such as CRI-O or cri-dockerd.</summary>
     public RuntimeKind? Runtime =>
-        this["kubelet-container-runtime-endpoint"] switch
+        RuntimeEndpoint switch
         {
             null when this["kubelet-network-plugin"] == "cni" => RuntimeKind.Docker,
             null => RuntimeKind.Containerd,
@@ -47,8 +48,100 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
             _ => null,
         };
 
-    /// <summary>The first value with this key, or null.</summary>
-    public string? this[string key] => Values[key].FirstOrDefault();
+    public string? RuntimeEndpoint => this["kubelet-container-runtime-endpoint"];
+
+    /// <summary>The tools whose traces it has.</summary>
+    public IEnumerable<string> Makers => Values["maker"];
+
+    public string? KubeletVersion => this["kubelet"];
+
+    public bool KubeletIsActive => this["kubelet-state"] == "active";
+
+    public bool KubeletAllowsSwap => Values.Contains("swap");
+
+    public CgroupDriver CgroupDriver => this["cgroup-driver"] == "systemd" ? CgroupDriver.Systemd : CgroupDriver.Cgroupfs;
+
+    /// <summary>Null if kubelet's configuration is not where kubeadm puts it.</summary>
+    public string? DnsDomain => HasUsualKubeletConfig ? this["domain"] ?? "" : null;
+
+    /// <summary>True if kubeadm and kubelet are in one of the usual folders.</summary>
+    public bool HasPrograms => Values.Contains("programs");
+
+    /// <summary>True if an update of the system's packages would replace kubelet.</summary>
+    public bool HasUnheldPackages => this["package"] == "free";
+
+    public bool HasRenewalTimer => Values.Contains("timer");
+
+    public bool HasPanelData => Values.Contains("panel-data");
+
+    /// <summary>The files and programs that the panel needs and does not find.</summary>
+    public IEnumerable<string> Lacks => Values["lacks"];
+
+    /// <summary>The programs on it that balance requests to the API.</summary>
+    public IEnumerable<string> Balancers => Values["balancer"];
+
+    /// <summary>The address that lvscare serves.</summary>
+    public string? VirtualIp => this["virtual-ip"];
+
+    /// <summary>The name of kubelet's server with each of its addresses, after a blank.</summary>
+    public IEnumerable<string> ServerAddresses => Values["resolves"];
+
+    public IEnumerable<string> CniFiles => Values["network"];
+
+    public bool HasRunKubeProxy => Values["pod"].Contains("kube-proxy");
+
+    public bool HasRunCoreDns => Values["pod"].Contains("coredns");
+
+    /// <summary>The usual paths of kubeadm that it does not use.</summary>
+    public IEnumerable<string> MovedPaths =>
+        new (string Path, bool IsMoved)[]
+        {
+            ("/etc/kubernetes/pki", Values.Contains("linked") || (IsMaster && this["client-ca"] != "/etc/kubernetes/pki/ca.crt")),
+            ("/var/lib/etcd", this["etcd-data"] is not (null or "/var/lib/etcd") || Values.Contains("etcd-volume")),
+            ("/var/lib/kubelet", this["kubelet-root-dir"]?.TrimEnd('/') is not (null or "/var/lib/kubelet")),
+            (KubeletConfig, !HasUsualKubeletConfig),
+        }
+            .Where(p => p.IsMoved)
+            .Select(p => p.Path);
+
+    /// <summary>The address of its API server. Like the properties below, only masters have it.</summary>
+    public string? MasterAddress => this["master"];
+
+    public string? ApiPort => this["port"];
+
+    public string? ApiVersion => this["version"];
+
+    public bool ApiResponds => Values.Contains("api");
+
+    /// <summary>The server in <c>admin.conf</c>.</summary>
+    public string? Endpoint => this["endpoint"];
+
+    public string? ServiceSubnet => this["services"];
+
+    /// <summary>The controller manager's, which kubeadm need not know.</summary>
+    public string? PodSubnet => this["pods"];
+
+    public bool KubeadmLacksPodSubnet => Values.Contains("kubeadm-pods");
+
+    public bool HasEtcd => Values.Contains("etcd-data");
+
+    public string? EtcdVersion => this["etcd"];
+
+    /// <summary>The names of the control plane's flags.</summary>
+    public IEnumerable<string> Flags => Values["flag"];
+
+    public IEnumerable<string> FeatureGates => Values["gate"];
+
+    /// <summary>The addresses of the Nodes that it knows.</summary>
+    public IEnumerable<string> Peers => Values["peer"];
+
+    public IEnumerable<string> MasterPeers => Values["master-peer"];
+
+    private ILookup<string, string> Values { get; } = Values;
+
+    private bool HasUsualKubeletConfig => this["kubelet-config"] == KubeletConfig;
+
+    private string? this[string key] => Values[key].FirstOrDefault();
 
     /// <summary>Null if the host is no node.</summary>
     /// <exception cref="HostException">The host does not respond, or its answer is invalid.</exception>
@@ -106,7 +199,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
             Host.Id,
             Host.Name,
             Name,
-            this["master"]
+            MasterAddress
                 ?? this["kubelet-node-ip"]
                 ?? AddressesOf(Host).FirstOrDefault(known.Contains)
                 ?? ClusterMember.AddressOf(Host, new())

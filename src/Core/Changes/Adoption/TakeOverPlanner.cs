@@ -44,7 +44,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         {
             WorkloadsOnMasters = spec.ControlPlane.All(m => labels.TryGetValue(m.NodeName, out var own) && MasterWorkloads.TakesPods(own)),
         };
-        var withSwap = found.Nodes.Where(n => n["swap"] is not null).Select(n => n.Host.Id);
+        var withSwap = found.Nodes.Where(n => n.KubeletAllowsSwap).Select(n => n.Host.Id);
         var nodes = new FoundOnNodes(adopted, TakenOverSpec.OtherServerNames(spec, found), [.. withSwap]);
         return TakeOverPlan.Build(new(cluster.Id, spec, null), nodes, edits with { Spec = spec }) with
         {
@@ -54,7 +54,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
 
     private static string PodSubnet(string ofKubeadm, FoundCluster found, string? entered)
     {
-        if (ofKubeadm.Length == 0 && found.First["pods"] is { } flag)
+        if (ofKubeadm.Length == 0 && found.First.PodSubnet is { } flag)
         {
             throw new ConflictException(TakeOverMessages.PodCidrOnlyInFlag(flag));
         }
@@ -82,7 +82,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             yield return TakeOverMessages.BalancerStays(spec.TakenOver.Endpoint, spec.ControlPlaneEndpoint);
         }
 
-        if (found.Where(n => n["kubelet"] != $"{spec.Version}") is [_, ..] others)
+        if (found.NamesWhere(n => n.KubeletVersion != $"{spec.Version}") is [_, ..] others)
         {
             yield return TakeOverMessages.KubeletsDiffer(others, $"{spec.Version}");
         }
@@ -105,8 +105,8 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         ThrowIfAny([.. nodes.Where(n => n.Ready != true).Select(n => n.Name)], TakeOverMessages.NodesNotReady);
         var members = cluster.Spec.Members.IntersectBy(nodes.Select(n => n.Name), m => m.NodeName);
         var found = await services.Found.ReadAsync(members.Select(m => m.HostId), cluster.Id, stop);
-        ThrowIfAny([.. nodes.Select(n => n.Name).Except(found.Where(_ => true))], TakeOverMessages.NodesWithoutHost);
-        ThrowIfAny(found.Where(n => n["programs"] is null), TakeOverMessages.ProgramsMissing);
+        ThrowIfAny([.. nodes.Select(n => n.Name).Except(found.Names)], TakeOverMessages.NodesWithoutHost);
+        ThrowIfAny(found.NamesWhere(n => !n.HasPrograms), TakeOverMessages.ProgramsMissing);
         return AdoptionObstacles.OfLayout(found).ToList() is [_, ..] obstacles
             ? throw new ConflictException(Message.Join(" ", obstacles))
             : found;

@@ -9,9 +9,6 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Chooses the endpoint and the virtual IP with which an adopted cluster becomes an ordinary one.</summary>
 internal static class TakenOverSpec
 {
-    // kubeadm's default Service CIDR, 10.96.0.0/12, contains the panel's usual virtual IP.
-    private static readonly string[] VirtualIps = [new ClusterSettings().VirtualIp, "10.112.97.2", "172.31.97.2", "192.168.97.2"];
-
     /// <exception cref="InvalidInputException">Field "virtualIp" is invalid.</exception>
     public static ClusterSpec Of(ClusterSpec adopted, FoundCluster found, string? virtualIp)
     {
@@ -37,7 +34,7 @@ internal static class TakenOverSpec
         return spec with
         {
             VirtualIp = hasLvscare ? adopted.VirtualIp : ChooseVirtualIp(spec, found, virtualIp),
-            TakenOver = new(maker, endpoint, hasLvscare || isMaster || named is not null ? null : found.All("balancer"))
+            TakenOver = new(maker, endpoint, hasLvscare || isMaster || named is not null ? null : found.All(n => n.Balancers))
             {
                 NamedMaster = named,
             },
@@ -60,7 +57,7 @@ internal static class TakenOverSpec
 
     private static string ChooseVirtualIp(ClusterSpec spec, FoundCluster found, string? wanted)
     {
-        var chosen = wanted ?? VirtualIps.FirstOrDefault(a => !Errors(a).Any(), VirtualIps[0]);
+        var chosen = wanted ?? VirtualIps.FirstFree(VirtualIps.SecondInTakeOver, a => !Errors(a).Any()) ?? VirtualIps.Usual;
         InvalidInputException.ThrowIfAny([.. Errors(chosen)]);
         return chosen;
 

@@ -149,7 +149,7 @@ public sealed class BackupImport(
             CreatedAt = now,
             ReadyAt = now,
         };
-        await store.AddClusterAsync(
+        await clusters.AddAsync(
             cluster,
             kubeconfig,
             actor.Did("cluster.import", ChangesMessages.AuditedCluster(cluster)),

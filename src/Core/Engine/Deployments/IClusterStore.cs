@@ -16,6 +16,10 @@ public interface IClusterStore
     /// <summary>The cluster with this ID, or null.</summary>
     Task<Cluster?> FindAsync(Guid id, CancellationToken cancellationToken);
 
+    /// <summary>Adds a cluster that no deployment creates, as an adoption or a backup describes it.</summary>
+    /// <exception cref="ConflictException">Another cluster has its name, or one of its hosts.</exception>
+    Task AddAsync(Cluster cluster, AdminKubeconfig kubeconfig, AuditEntry entry, CancellationToken cancellationToken);
+
     /// <summary>The decrypted credentials of the cluster's administrator. Null until kubeadm init has succeeded.</summary>
     /// <exception cref="ConflictException">An earlier version of the panel has stored a kubeconfig that cannot be used.</exception>
     Task<AdminKubeconfig?> OpenKubeconfigAsync(Guid id, CancellationToken cancellationToken);

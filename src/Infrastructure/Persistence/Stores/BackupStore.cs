@@ -6,7 +6,6 @@ using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Notifications;
-using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using ClusterPanel.Infrastructure.Secrets;
@@ -241,15 +240,6 @@ internal sealed class BackupStore(
 
         await db.Backups.Where(r => r.TargetId == target.Id).ExecuteDeleteAsync(cancellationToken);
         await db.DeleteAsync(db.BackupTargets.Where(r => r.Id == target.Id), entry, time, cancellationToken);
-    }
-
-    public async Task AddClusterAsync(Cluster cluster, AdminKubeconfig kubeconfig, AuditEntry entry, CancellationToken cancellationToken)
-    {
-        await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        db.ClusterSecrets.Add(new() { ClusterId = cluster.Id, Kubeconfig = ClusterStore.Protect(protector, cluster.Id, kubeconfig) });
-        await db.AddSecretsAsync(cluster.Id, cluster.Spec.NewSecrets(), protector, cancellationToken);
-        db.Note(entry, time);
-        await db.SaveWithClusterAsync(cluster, cancellationToken);
     }
 
     public async Task NotifyAsync(Notification news, CancellationToken cancellationToken)

@@ -46,6 +46,15 @@ internal sealed class ClusterStore(
         return await db.Clusters.AsNoTracking().SingleOrDefaultAsync(c => c.Id == id, cancellationToken);
     }
 
+    public async Task AddAsync(Cluster cluster, AdminKubeconfig kubeconfig, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        db.ClusterSecrets.Add(new() { ClusterId = cluster.Id, Kubeconfig = Protect(cluster.Id, kubeconfig) });
+        await db.AddSecretsAsync(cluster.Id, cluster.Spec.NewSecrets(), protector, cancellationToken);
+        db.Note(entry, time);
+        await db.SaveWithClusterAsync(cluster, cancellationToken);
+    }
+
     public async Task<AdminKubeconfig?> OpenKubeconfigAsync(Guid id, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
@@ -70,7 +79,7 @@ internal sealed class ClusterStore(
 
     public async Task SaveKubeconfigAsync(Guid id, AdminKubeconfig kubeconfig, CancellationToken cancellationToken)
     {
-        var encrypted = Protect(protector, id, kubeconfig);
+        var encrypted = Protect(id, kubeconfig);
         await factory.InTransactionAsync(
             async db =>
             {
@@ -89,9 +98,6 @@ internal sealed class ClusterStore(
             cancellationToken
         );
     }
-
-    public static byte[] Protect(SecretProtector protector, Guid id, AdminKubeconfig kubeconfig) =>
-        protector.Protect(SecretKind.Kubeconfig, id, kubeconfig.Text(AnyServer, AnyPort));
 
     public async Task DropKubeconfigAsync(Guid id, CancellationToken cancellationToken)
     {
@@ -197,4 +203,7 @@ internal sealed class ClusterStore(
 
     private static IQueryable<HostRecordRow> RecordsOf(AppDbContext db, Guid id, Guid hostId) =>
         db.HostRecords.Where(r => r.HostId == hostId && db.ClusterHosts.Any(h => h.ClusterId == id && h.HostId == hostId));
+
+    private byte[] Protect(Guid id, AdminKubeconfig kubeconfig) =>
+        protector.Protect(SecretKind.Kubeconfig, id, kubeconfig.Text(AnyServer, AnyPort));
 }

@@ -151,13 +151,14 @@ internal sealed class InitFlags(Flags flags)
     // Sealos' own Service CIDR contains its virtual IP, which a Service could then get.
     private static string? OtherVirtualIp(params string?[] subnets)
     {
-        string[] choices = [new ClusterSettings().VirtualIp, "10.255.97.2", "172.31.97.2"];
-        var free = choices.FirstOrDefault(ip =>
+        var free = VirtualIps.FirstFree(VirtualIps.SecondInInit, ip =>
             !subnets.Any(s => IPNetwork.TryParse(s, out var subnet) && subnet.Contains(IPAddress.Parse(ip)))
         );
-        if (free is not null && free != choices[0])
+        if (free is not null && free != VirtualIps.Usual)
         {
-            Terminal.Say($"Note: The virtual IP is {free}, because a Service or pod could get {choices[0]}. Choose another with --vip.");
+            Terminal.Say(
+                $"Note: The virtual IP is {free}, because a Service or pod could get {VirtualIps.Usual}. Choose another with --vip."
+            );
         }
 
         return free;

@@ -17,7 +17,7 @@ public sealed class AdoptionServiceTests : IDisposable
     {
         var (access, time) = (new FakeAccess(), new Microsoft.Extensions.Time.Testing.FakeTimeProvider(Samples.Now));
         var hosts = new HostService(access, _hosts, new FakeCredentialStore(Samples.CredentialId), _sessions, new FakeTryLimits(), time);
-        _service = new(access, hosts, _hosts, new(_hosts, _sessions), _clusters, new FakeBackupStore(_clusters), time);
+        _service = new(access, hosts, _hosts, new(_hosts, _sessions), _clusters, time);
         _nodes.Serve(_sessions);
     }
 
