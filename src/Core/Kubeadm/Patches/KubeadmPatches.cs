@@ -10,7 +10,8 @@ namespace ClusterPanel.Core.Kubeadm;
 /// </summary>
 /// <remarks>
 /// kubeadm has patches since Kubernetes 1.19. Up to 1.21, an argument names the folder. Since 1.22, it is in the configuration, and 1.23
-/// accepts that argument no longer (https://github.com/kubernetes/kubernetes/pull/104065).
+/// accepts that argument no longer (https://github.com/kubernetes/kubernetes/pull/104065). Earlier versions have kustomize instead, which
+/// only the panel's own patch of etcd uses.
 /// </remarks>
 public static class KubeadmPatches
 {
@@ -28,6 +29,11 @@ public static class KubeadmPatches
     /// <summary>Lines of a script after which the folder has exactly the patches for a master's static pods.</summary>
     internal static string Write(ClusterSpec spec, ClusterMember master, string folder = Folder)
     {
+        if (!HasPatches(spec))
+        {
+            return $"rm -rf {folder}\n{ShellScript.Text("kustomize-etcd", ("FOLDER", folder))}\n";
+        }
+
         // kubeadm applies them in the order of their names.
         var files = Of(spec, master)
             .Where(p => StaticPods.Contains(p.Target))
@@ -41,7 +47,10 @@ public static class KubeadmPatches
         HasFolder(spec) ? $" --{(spec.Version.IsAtLeast(1, 22) ? "" : "experimental-")}patches {folder}" : "";
 
     /// <summary>The same for an init or join whose configuration has no <see cref="Field"/>.</summary>
-    internal static string ArgumentOfNewMaster(ClusterSpec spec) => spec.Version.IsAtLeast(1, 22) ? "" : Argument(spec);
+    internal static string ArgumentOfNewMaster(ClusterSpec spec) =>
+        spec.Version.IsAtLeast(1, 22) ? ""
+        : HasPatches(spec) ? Argument(spec)
+        : $" --experimental-kustomize {Folder}";
 
     /// <summary>The field of InitConfiguration and JoinConfiguration that names the folder, or an empty text.</summary>
     internal static string Field(ClusterSpec spec) =>
@@ -79,11 +88,13 @@ public static class KubeadmPatches
     private static string Type(KubeadmPatch patch) =>
         patch is { Target: Kubelet, Type: PatchType.Strategic } ? "merge" : patch.Type.ToString().ToLowerInvariant();
 
+    private static bool HasPatches(ClusterSpec spec) => spec.Version.IsAtLeast(1, 19);
+
     private static bool HasFolder(ClusterSpec spec) =>
-        PatchesEtcd(spec) || (spec.Version.IsAtLeast(1, 19) && spec.Patches?.Any(p => StaticPods.Contains(p.Target)) == true);
+        PatchesEtcd(spec) || (HasPatches(spec) && spec.Patches?.Any(p => StaticPods.Contains(p.Target)) == true);
 
     // With the panel's own patch, etcd's probes ignore alarms from the beginning, and no new master restarts it for EtcdText.RelaxProbes.
     // The pod also requests no ephemeral storage, because of which a new kubelet could reject it (EtcdText.Watch). Only kubeadm 1.20 and
     // 1.21 request it (https://github.com/kubernetes/kubernetes/pull/102673).
-    private static bool PatchesEtcd(ClusterSpec spec) => spec.Version.Release.RestartsEtcdOnAlarm && spec.Version.IsAtLeast(1, 19);
+    private static bool PatchesEtcd(ClusterSpec spec) => spec.Version.Release.RestartsEtcdOnAlarm && HasPatches(spec);
 }

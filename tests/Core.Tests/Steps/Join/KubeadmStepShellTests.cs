@@ -79,6 +79,7 @@ public sealed class KubeadmStepShellTests : IDisposable
 
     // Every other run of kubeadm would have to find the cluster again, while the next master waits.
     [Theory]
+    [InlineData(Samples.DockerVersion, " --experimental-kustomize /var/lib/clusterpanel/kubeadm/patches")]
     [InlineData(Samples.OldVersion, " --experimental-patches /var/lib/clusterpanel/kubeadm/patches")]
     [InlineData(Samples.NewVersion, "")]
     public async Task JoinMaster_AnyVersion_RunsKubeadmOnce(string version, string arguments)
