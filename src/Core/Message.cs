@@ -86,12 +86,13 @@ public sealed record Message : IFormattable
 
     private string Concat(string[] parts) => string.Concat(parts) == English ? English : MessageSpacing.Concat(parts);
 
-    // With {0:upper} or {0:lower}, a template changes the first letter of a message that it includes.
+    // With {0:upper} or {0:lower}, a template changes the first letter of a message that it includes. {0:is|are} is the word for a count.
     string IFormattable.ToString(string? format, IFormatProvider? formatProvider) =>
         (format, formatProvider is CultureInfo language ? In(language) : ToString()) switch
         {
             ("upper", [var first, .. var rest]) => char.ToUpperInvariant(first) + rest,
             ("lower", [var first, .. var rest]) => char.ToLowerInvariant(first) + rest,
+            (_, var text) when format?.Split('|') is [var one, var several] => text == "1" ? one : several,
             (_, var text) => text,
         };
 }

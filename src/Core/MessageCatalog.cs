@@ -72,7 +72,7 @@ public sealed partial class MessageCatalog(string className)
             _ => value?.ToString() ?? "",
         };
 
-    [GeneratedRegex(@"\{([0-9]+):([^}]+)\}", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"\{([0-9]+):([^}|]+)\}", RegexOptions.CultureInvariant)]
     private static partial Regex Format();
 
     [GeneratedRegex(@"(\{[0-9]+(?::[^}]+)?\})", RegexOptions.CultureInvariant)]

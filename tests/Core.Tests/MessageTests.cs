@@ -15,6 +15,12 @@ public sealed class MessageTests
     private static Message Full => Texts.Get();
     private static Message Untranslated => Texts.Get();
 
+    [Theory]
+    [InlineData(0, "0 pods are ready.")]
+    [InlineData(1, "1 pod is ready.")]
+    [InlineData(11, "11 pods are ready.")]
+    public void English_Count_ChoosesItsWords(int count, string text) => Assert.Equal(text, Texts.Get([count], "Counted").English);
+
     [Fact]
     public void Json_JoinedAndNested_IsShownLaterInEitherLanguage()
     {

@@ -13,12 +13,11 @@ public sealed record ClusterCertificates(
     DateTimeOffset ReadAt
 )
 {
-    /// <summary>Certificates that are valid for less time than the cluster's setting.</summary>
-    /// <param name="years">The cluster's setting.</param>
-    public IReadOnlyList<NodeCertificate> MadeForLess(int years)
+    /// <summary>Certificates that are valid for less time than the cluster's setting. Nobody has chosen that of an adopted one.</summary>
+    public IReadOnlyList<NodeCertificate> MadeForLess(ClusterSpec spec)
     {
         var authority = All.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
-        return [.. All.Where(c => c.IsShort(years, authority))];
+        return [.. All.Where(c => spec.Adopted is null && c.IsShort(spec.CertificateYears, authority))];
     }
 
     /// <summary>The certificate in a file that expires first, or null if none was read.</summary>

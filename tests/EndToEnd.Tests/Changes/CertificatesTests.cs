@@ -72,7 +72,7 @@ public sealed class CertificatesTests
             "kubeadm config print init-defaults > /tmp/defaults.yaml && kubeadm certs renew all --config /tmp/defaults.yaml"
         );
         var read = await scenario.Backend.Certificates.ReadAsync((await ClusterAsync())!, None);
-        var shorter = read.MadeForLess(99);
+        var shorter = read.MadeForLess((await ClusterAsync())!.Spec);
         Assert.Equal(
             [
                 "admin.conf",

@@ -296,7 +296,7 @@ public sealed class LifeOfAClusterTests
 
         Assert.Contains("is not finished", second.Message, StringComparison.Ordinal);
         Assert.Contains(
-            "PodDisruptionBudget default/guard blocks the eviction: 1 of its pods are healthy, 1 are required.",
+            "PodDisruptionBudget default/guard blocks the eviction: 1 of its pods is healthy, 1 is required.",
             ended.Reason?.English,
             StringComparison.Ordinal
         );

@@ -119,6 +119,28 @@ public sealed class OpenPageTests : IAsyncDisposable
     }
 
     [Fact]
+    public async Task Page_CannotConnect_SaysSoUntilItCan()
+    {
+        Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
+        await using var panel = new PanelProcess(_data, null);
+        await panel.StartAsync();
+        await using var browser = await Browser.OpenAsync(panel.Address);
+        await browser.MakeAdministratorAsync(panel.SetupCode!);
+        var page = browser.Page;
+        await page.RouteAsync("**/_blazor/negotiate*", route => route.AbortAsync());
+
+        await page.GotoAsync("/hosts");
+
+        await Assertions.Expect(page.GetByText("Connecting to the panel…")).ToBeVisibleAsync();
+        await Assertions.Expect(page.GetByText("no connection to the panel")).ToBeVisibleAsync(new() { Timeout = 30_000 });
+        await page.ScreenshotAsync(new() { Path = Path.Combine(Repository.Output, "no-connection.png") });
+        await page.UnrouteAllAsync();
+        await browser.Link("Reload the page").ClickAsync();
+        await Assertions.Expect(browser.Button("Add hosts")).ToBeVisibleAsync();
+        await Assertions.Expect(page.Locator(".connecting")).ToBeHiddenAsync();
+    }
+
+    [Fact]
     public async Task Field_ChangedWhileTheConnectionIsBroken_ReachesThePanelAfterwards()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");

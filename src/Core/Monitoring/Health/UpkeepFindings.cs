@@ -21,7 +21,7 @@ internal static class UpkeepFindings
                 Remedy = ending.Any(c => c.RenewedAs is not null) ? Remedy.RenewCertificates : null,
             };
         }
-        else if (OnNodes(spec, view.Certificates?.MadeForLess(spec.CertificateYears)) is [_, ..] shorter)
+        else if (OnNodes(spec, view.Certificates?.MadeForLess(spec)) is [_, ..] shorter)
         {
             yield return new(
                 "certificates/short",

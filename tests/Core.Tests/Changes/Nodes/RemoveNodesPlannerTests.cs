@@ -161,7 +161,7 @@ public sealed class RemoveNodesPlannerTests
     [InlineData(
         "h2!",
         "h3!",
-        "h1 cannot be removed. etcd has lost its quorum: 1 of 3 members are healthy, but 2 are required to commit changes."
+        "h1 cannot be removed. etcd has lost its quorum: 1 of 3 members is healthy, but 2 are required to commit changes."
     )]
     public async Task PreviewAsync_RemovalWouldLoseTheQuorum_ShowsTheArithmetic(string second, string third, string message)
     {

@@ -121,7 +121,7 @@ public sealed class EtcdQuorumTests
         EtcdMember[] members = [new("1", "h1", "p1", true), new("2", "h2", "p2", false)];
 
         Assert.Equal(
-            "etcd has lost its quorum: 1 of 2 members are healthy, but 2 are required to commit changes.",
+            "etcd has lost its quorum: 1 of 2 members is healthy, but 2 are required to commit changes.",
             EtcdQuorum.WhyNotRemove(members, members[1])
         );
         Assert.Equal("It is the last etcd member; removing it would lose the cluster.", EtcdQuorum.WhyNotRemove(members[..1], members[0]));

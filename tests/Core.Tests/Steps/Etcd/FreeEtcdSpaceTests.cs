@@ -24,7 +24,7 @@ public sealed class FreeEtcdSpaceTests
     {
         var bench = new StepBench("compact-etcd", "h1").On("h1", "members", Etcdctl.Members("h1", "h2!", "h3!")).Takes("h1", "members", 2);
 
-        Assert.Contains("1 of 3 members are healthy", bench.RunFails().Message, StringComparison.Ordinal);
+        Assert.Contains("1 of 3 members is healthy", bench.RunFails().Message, StringComparison.Ordinal);
         Assert.Empty(bench.Changes);
     }
 

@@ -30,7 +30,7 @@ public sealed class UpgradeStepTests
         _verified.Run();
 
         Assert.Equal(["h1 nodes", "h1 pods", "h1 etcd", "h1 exec", "h1 add-ons"], _verified.Did);
-        Assert.Contains("All 5 nodes and the control plane run v1.20.2.", _verified.Store.LogTexts);
+        Assert.Contains("The control plane and 5 nodes run v1.20.2.", _verified.Store.LogTexts);
     }
 
     [Fact]

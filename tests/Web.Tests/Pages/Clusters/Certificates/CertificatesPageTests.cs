@@ -28,6 +28,19 @@ public sealed class CertificatesPageTests : WebTestContext
     }
 
     [Fact]
+    public async Task Page_AdoptedClusterHasKubeadmsOneYear_DoesNotAskFor99()
+    {
+        var cluster = await AddReadyClusterAsync();
+        cluster.Spec = cluster.Spec with { Adopted = new("kubeadm", "10.0.0.11:6443") };
+        Sessions.Certificates = Certificates(apiServerDays: 365, caDays: 36159);
+
+        var page = Render<CertificatesPage>(p => p.Add(c => c.Id, cluster.Id));
+
+        await UntilAsync(() => Assert.NotEmpty(page.FindAll("svg.time-line")));
+        Assert.DoesNotContain("valid for less than", page.Markup, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Page_CertificateIsValidForAYear_OffersToRenewIt()
     {
         var cluster = await AddReadyClusterAsync();
@@ -36,7 +49,7 @@ public sealed class CertificatesPageTests : WebTestContext
         var page = Render<CertificatesPage>(p => p.Add(c => c.Id, cluster.Id));
 
         await UntilAsync(() => Assert.Contains("valid for less than 99 years", page.Markup, StringComparison.Ordinal));
-        var link = page.FindAll("a").First(a => a.TextContent == "Renew them").GetAttribute("href")!;
+        var link = page.Find(".notice a[href*=renew]").GetAttribute("href")!;
         Assert.Contains("certificate=apiserver&", link, StringComparison.Ordinal);
         Assert.Contains($"host={cluster.Spec.Members[0].HostId}", link, StringComparison.Ordinal);
         Assert.NotEmpty(page.FindAll("svg.time-line path.tone-ok"));
