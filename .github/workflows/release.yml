@@ -10,8 +10,18 @@ jobs:
   test:
     uses: ./.github/workflows/test.yml
 
+  prove:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+      - uses: ./.github/actions/test
+        with:
+          options: --release
+          mirror: ${{ vars.DEBIAN_MIRROR }}
+
   publish:
-    needs: test
+    needs: [test, prove]
     runs-on: ubuntu-24.04
     permissions:
       contents: write

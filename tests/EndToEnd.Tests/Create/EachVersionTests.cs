@@ -11,6 +11,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// A cluster of each version of Kubernetes. The simulator has its own table of what differs between versions, so a wrong row in the panel's
 /// table makes the creation fail.
 /// </summary>
+[Trait(nameof(Load), Load.Light)]
 [Slow]
 public sealed class EachVersionTests
 {

@@ -10,6 +10,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// Every kind of change is disturbed in the middle and must finish by itself. A master is reinstalled and replaces itself, and a host is
 /// off while its cluster is reset. In the end, all hosts have their original state.
 /// </summary>
+[Trait(nameof(Load), Load.Light)]
 [Slow]
 public sealed class ChangesWithFaultsTests
 {

@@ -30,11 +30,15 @@ public sealed class CrashMatrixTests
 
     [Theory]
     [MemberData(nameof(Whole))]
+    [Trait(nameof(Load), Load.Light)]
     [Slow]
     public async Task Create_FaultInEveryStage_FinishesByItself(string fault, string when)
     {
         Assert.SkipUnless(Scenario.Faults is not { } chosen || chosen.Contains($"{fault}-{when}"), "not among CLUSTERPANEL_TEST_FAULTS");
-        await RunAsync(CrashPoint.Everywhere(Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when)));
+        var (what, moment) = (Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when));
+        // Every killed panel would wait the same time for its lease, so one case measures it.
+        var expiresLeases = what == CrashFault.KillPanel && moment != FaultMoment.During;
+        await RunAsync(CrashVersions.PointsOfCreation(what, moment), await CrashVersions.FirstAsync(what, moment), expiresLeases);
     }
 
     [Fact]
@@ -65,9 +69,9 @@ public sealed class CrashMatrixTests
         );
     }
 
-    private static async Task RunAsync(IReadOnlyList<CrashPoint> points, string? package = null)
+    private static async Task RunAsync(IReadOnlyList<CrashPoint> points, string? package = null, bool expiresLeases = false)
     {
-        var rows = await CrashRun.CreateAsync(points, package);
+        var rows = await CrashRun.CreateAsync(points, package, expiresLeases);
 
         await CrashTable.AppendAsync(rows);
         Assert.All(rows, row => Assert.True(row.IsGood, $"{row}{(row.SaysHalfDone ? "" : " (the log names nothing half-done)")}"));

@@ -4,7 +4,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A host fails in every stage of a maintenance and of an upgrade.</summary>
-[Trait(nameof(Load), Load.Waiting)]
+[Trait(nameof(Load), Load.Light)]
 [Slow]
 public sealed class HostFaultsTests
 {

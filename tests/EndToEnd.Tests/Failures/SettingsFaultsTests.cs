@@ -5,7 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>A fault disturbs every stage of a change of settings.</summary>
-[Trait(nameof(Load), Load.Waiting)]
+[Trait(nameof(Load), Load.Light)]
 [Slow]
 public sealed class SettingsFaultsTests
 {
@@ -20,6 +20,9 @@ public sealed class SettingsFaultsTests
         maxPods: 77
         """;
 
+    // Kubernetes 1.33 no longer reads v1beta2, but both have the same fields.
+    private static readonly string CurrentConfiguration = Configuration.Replace("v1beta2", "v1beta3", StringComparison.Ordinal);
+
     [Theory]
     [InlineData(nameof(CrashFault.KillPanel), nameof(FaultMoment.During))]
     [InlineData(nameof(CrashFault.KillPanel), nameof(FaultMoment.After))]
@@ -31,14 +34,16 @@ public sealed class SettingsFaultsTests
     public async Task ChangeSettings_FaultInEveryStage_FinishesByItself(string fault, string when)
     {
         Assert.SkipUnless(Scenario.Faults is not { } chosen || chosen.Contains($"{fault}-{when}"), "not among CLUSTERPANEL_TEST_FAULTS");
-        var points = CrashPoint.EverywhereInSettings(Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when));
+        var (what, moment) = (Enum.Parse<CrashFault>(fault), Enum.Parse<FaultMoment>(when));
+        var points = CrashPoint.EverywhereInSettings(what, moment);
         await using var scenario = await Scenario.BeginAsync(4, faults: [.. points.Select(p => p.Place)]);
         var run = new CrashRun(scenario, null, points) { ExpiresLeases = true };
         await run.PrepareAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, Scenario.Simulator!);
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, await CrashVersions.FirstAsync(what, moment));
 
-        var change = await scenario.StartAsync(new ChangeSettings(id, new() { KubeadmConfiguration = Configuration }));
+        var configuration = CrashVersions.IsCurrent(what, moment) ? CurrentConfiguration : Configuration;
+        var change = await scenario.StartAsync(new ChangeSettings(id, new() { KubeadmConfiguration = configuration }));
         await new DisturbedCluster(scenario, run, hosts, id).FinishAsync(change, points);
 
         await Task.WhenAll(

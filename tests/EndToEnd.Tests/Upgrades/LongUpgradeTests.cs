@@ -5,6 +5,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>Upgrades that take too long for every day.</summary>
+[Trait(nameof(Load), Load.Light)]
 [Slow]
 public sealed class LongUpgradeTests
 {

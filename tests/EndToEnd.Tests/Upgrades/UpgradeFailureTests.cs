@@ -6,7 +6,7 @@ using ClusterPanel.EndToEnd.Tests.Fixtures;
 namespace ClusterPanel.EndToEnd.Tests;
 
 /// <summary>An upgrade fails on a master, which goes back by itself. The simulator exists of all versions.</summary>
-[Trait(nameof(Load), Load.Waiting)]
+[Trait(nameof(Load), Load.Light)]
 [Slow]
 public sealed class UpgradeFailureTests
 {

@@ -24,13 +24,13 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
     public bool ExpiresLeases { get; init; }
 
     /// <summary>Creates it, with three masters and a worker, and returns the outcome of every point.</summary>
-    public static async Task<IReadOnlyList<CrashRow>> CreateAsync(IReadOnlyList<CrashPoint> points, string? package = null)
+    public static async Task<IReadOnlyList<CrashRow>> CreateAsync(IReadOnlyList<CrashPoint> points, string? package, bool expiresLeases)
     {
         var database = points.Any(p => p.Fault == CrashFault.DatabaseDown);
         Assert.SkipWhen(database && PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = database ? await PostgresServer.StartAsync(PostgresServer.Programs!) : null;
         await using var scenario = await Scenario.BeginAsync(4, postgres?.ConnectionString, [.. points.Select(p => p.Place)]);
-        return await new CrashRun(scenario, postgres, points).RunAsync(package ?? Scenario.Simulator!);
+        return await new CrashRun(scenario, postgres, points) { ExpiresLeases = expiresLeases }.RunAsync(package ?? Scenario.Simulator!);
     }
 
     /// <summary>Prepares new hosts: counts kubeadm's runs, and gives them small disks if one gets full.</summary>

@@ -44,11 +44,11 @@ internal sealed class DisturbedCluster(Scenario scenario, CrashRun run, IReadOnl
         var run = new CrashRun(scenario, null, points) { ExpiresLeases = true };
         await run.PrepareAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, Scenario.Simulator!);
+        var id = await UpgradeLab.CreateAsync(scenario, hosts, 3, await CrashVersions.FirstAsync(fault, when));
 
         var cluster = new DisturbedCluster(scenario, run, hosts, id);
         await cluster.MaintainAsync(maintenance, restarts);
-        await cluster.UpgradeAsync(upgrade);
+        await cluster.UpgradeAsync(upgrade, await CrashVersions.NextAsync(fault, when));
     }
 
     // The command runs once on each host, and no node stays cordoned.
@@ -85,9 +85,9 @@ internal sealed class DisturbedCluster(Scenario scenario, CrashRun run, IReadOnl
         );
     }
 
-    private async Task UpgradeAsync(IReadOnlyList<CrashPoint> points)
+    private async Task UpgradeAsync(IReadOnlyList<CrashPoint> points, string package)
     {
-        var next = await UpgradeLab.RegisterAsync(scenario, await LabPackage.SimulatorAsync("1.21.0"));
+        var next = await UpgradeLab.RegisterAsync(scenario, package);
         await FinishAsync(await scenario.StartAsync(new UpgradeCluster(id, [next.Id])), points);
         Assert.Equal(next.Manifest.Version, (await scenario.Backend.Clusters.FindAsync(id, None))!.Spec.Version);
     }
