@@ -17,7 +17,7 @@ public abstract class PeriodicService(TimeSpan interval, TimeProvider time) : Ba
     protected virtual bool BeginsAtOnce => true;
 
     /// <summary>Does one round.</summary>
-    protected abstract Task RunOnceAsync(CancellationToken stop);
+    protected abstract Task RunOnceAsync(CancellationToken cancellationToken);
 
     /// <summary>Logs why a round has failed.</summary>
     protected abstract void LogFailure(Exception e);
@@ -26,7 +26,7 @@ public abstract class PeriodicService(TimeSpan interval, TimeProvider time) : Ba
     protected virtual Task AfterLastAsync() => Task.CompletedTask;
 
     /// <summary>Awaits work, and logs its failure unless the panel is stopping.</summary>
-    protected async Task LoggedAsync(Func<Task> work, CancellationToken stop)
+    protected async Task LoggedAsync(Func<Task> work, CancellationToken cancellationToken)
     {
         try
         {
@@ -34,7 +34,7 @@ public abstract class PeriodicService(TimeSpan interval, TimeProvider time) : Ba
         }
         catch (Exception e)
         {
-            if (!stop.IsCancellationRequested)
+            if (!cancellationToken.IsCancellationRequested)
             {
                 LogFailure(e);
             }

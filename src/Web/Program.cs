@@ -171,29 +171,29 @@ static async Task<int> RunAsync(PanelCommand command)
     builder.Services.AddPersistence(builder.Configuration);
     builder.Services.AddPanelIdentity();
     await using var app = builder.Build();
-    var (services, stop) = (app.Services, CancellationToken.None);
+    var (services, cancellationToken) = (app.Services, CancellationToken.None);
     switch (command.Name)
     {
         case PanelCommand.SetupCode:
-            await services.StartDatabaseAsync(stop);
-            var code = await services.GetRequiredService<SetupCode>().EnsureAsync(stop)
+            await services.StartDatabaseAsync(cancellationToken);
+            var code = await services.GetRequiredService<SetupCode>().EnsureAsync(cancellationToken)
                 ?? throw new StartRefusedException("There is an administrator already. Sign in, or ask them for an account.");
             await StartMessage.WriteSetupCodeAsync(code, ListenAddresses.Read(builder.Configuration));
             break;
         case PanelCommand.ResetPassword:
-            await services.StartDatabaseAsync(stop);
+            await services.StartDatabaseAsync(cancellationToken);
             var actor = TokenFile.Actor with { Token = null };
-            var password = await services.GetRequiredService<LostPassword>().ResetAsync(command.Argument, actor, stop);
+            var password = await services.GetRequiredService<LostPassword>().ResetAsync(command.Argument, actor, cancellationToken);
             await Console.Out.WriteLineAsync($"New password: {password}\nSign in with it, and then choose your own.");
             break;
         case PanelCommand.Listen:
             InstalledSettings.Listen(command.Argument, builder.Configuration, AppContext.BaseDirectory);
             break;
         case PanelCommand.BackUp:
-            await BackupFile.WriteAsync(command.Argument, output => services.BackUpDatabaseAsync(output, stop));
+            await BackupFile.WriteAsync(command.Argument, output => services.BackUpDatabaseAsync(output, cancellationToken));
             break;
         case PanelCommand.Restore:
-            await BackupFile.ReadAsync(command.Argument, input => services.RestoreDatabaseAsync(input, stop));
+            await BackupFile.ReadAsync(command.Argument, input => services.RestoreDatabaseAsync(input, cancellationToken));
             await Console.Error.WriteLineAsync(
                 "Warning: the panel again has the recovery key, the accounts and the tokens that it had at the time of this backup. If you "
                     + "have replaced the key since, new backups would need the old one. Test your copy, or replace the key, "
@@ -201,7 +201,9 @@ static async Task<int> RunAsync(PanelCommand command)
             );
             break;
         case PanelCommand.RotateMasterKey:
-            await Console.Out.WriteLineAsync(await services.RotateMasterKeyAsync(command.Argument == PanelCommand.Prepare, stop));
+            await Console.Out.WriteLineAsync(
+                await services.RotateMasterKeyAsync(command.Argument == PanelCommand.Prepare, cancellationToken)
+            );
             break;
         default:
             throw new InvalidOperationException($"The command {command.Name} does nothing.");

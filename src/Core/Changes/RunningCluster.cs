@@ -46,17 +46,17 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
     }
 
     /// <summary>The same for an adopted cluster too, of which only the version is read: it can lack an endpoint and a Pod CIDR.</summary>
-    public async Task<ClusterSpec> ReadAnySpecAsync(Cluster cluster, CancellationToken stop) =>
+    public async Task<ClusterSpec> ReadAnySpecAsync(Cluster cluster, CancellationToken cancellationToken) =>
         cluster.Spec.Adopted is null
-            ? await ReadSpecAsync(cluster, stop)
+            ? await ReadSpecAsync(cluster, cancellationToken)
             : cluster.Spec with
             {
-                Version = (await ReadConfigurationAsync(cluster, stop)).Version,
+                Version = (await ReadConfigurationAsync(cluster, cancellationToken)).Version,
             };
 
     /// <summary>What kubeadm's ConfigMap says.</summary>
-    public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken stop) =>
-        ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, stop), stop);
+    public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken) =>
+        ReadAsync(cluster, () => api.ReadConfigurationAsync(cluster, cancellationToken), cancellationToken);
 
     /// <summary>The current nodes.</summary>
     /// <exception cref="ConflictException">The cluster cannot be read.</exception>
@@ -97,12 +97,12 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
     }
 
     /// <summary>The present labels and taints of a node. Empty if it has no Node.</summary>
-    public async Task<IReadOnlyList<string>> ReadLabelsAsync(Cluster cluster, ClusterMember node, CancellationToken stop) =>
-        (await ReadLabelsAsync(cluster, stop)).GetValueOrDefault(node.NodeName, []);
+    public async Task<IReadOnlyList<string>> ReadLabelsAsync(Cluster cluster, ClusterMember node, CancellationToken cancellationToken) =>
+        (await ReadLabelsAsync(cluster, cancellationToken)).GetValueOrDefault(node.NodeName, []);
 
     /// <summary>Those of all nodes, by their names.</summary>
-    public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken stop) =>
-        ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, stop), stop);
+    public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken cancellationToken) =>
+        ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, cancellationToken), cancellationToken);
 
     private async Task<T> ReadAsync<T>(Cluster cluster, Func<Task<T>> read, CancellationToken cancellationToken)
     {

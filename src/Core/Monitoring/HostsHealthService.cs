@@ -23,14 +23,14 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
     internal Task<IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)>> ReadNodesAsync(
         ClusterSpec spec,
         IEnumerable<ClusterMember> members,
-        CancellationToken stop
+        CancellationToken cancellationToken
     ) =>
         reader.RunAsync(
             members,
             MonitoringMessages.ReadNodeState,
             m => HostsHealthScript.Node(spec, m),
             (m, r) => ReadNode(spec, m, r),
-            stop
+            cancellationToken
         );
 
     internal static NodeReading ReadNode(ClusterSpec spec, ClusterMember member, CommandResult result) =>

@@ -45,11 +45,11 @@ internal static class ServedCertificate
     {
         X509Certificate2? presented = null;
         using var timeout = new CancellationTokenSource(Timeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(IPAddress.Loopback, forward.LocalPort, stop.Token);
+            await client.ConnectAsync(IPAddress.Loopback, forward.LocalPort, cancellation.Token);
             await using var tls = new SslStream(client.GetStream());
             await tls.AuthenticateAsClientAsync(
                 new SslClientAuthenticationOptions
@@ -64,7 +64,7 @@ internal static class ServedCertificate
                         return false;
                     },
                 },
-                stop.Token
+                cancellation.Token
             );
         }
         catch (Exception e)

@@ -11,11 +11,11 @@ internal sealed class AuditUpkeep(AuditStore audit, IOptions<AuditOptions> optio
     private static readonly TimeSpan Interval = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan ShutdownTimeout = TimeSpan.FromSeconds(5);
 
-    protected override async Task RunOnceAsync(CancellationToken stop)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await audit.StoreCountedAsync(stop);
+        await audit.StoreCountedAsync(cancellationToken);
         var days = options.Value.KeepDays;
-        if (days > 0 && await audit.RemoveOldAsync(Time.GetUtcNow().AddDays(-days), stop) is > 0 and var removed)
+        if (days > 0 && await audit.RemoveOldAsync(Time.GetUtcNow().AddDays(-days), cancellationToken) is > 0 and var removed)
         {
             Log.EntriesRemoved(logger, removed, days);
         }

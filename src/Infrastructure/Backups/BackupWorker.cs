@@ -28,10 +28,10 @@ internal sealed class BackupWorker(
     private Dictionary<Guid, BackupState> _states = [];
 
     /// <returns>The work that this has begun.</returns>
-    public async Task<Task> TickAsync(CancellationToken stop)
+    public async Task<Task> TickAsync(CancellationToken cancellationToken)
     {
         var (before, now) = (_states, Time.GetUtcNow());
-        _states = (await store.ListStatesAsync(stop)).ToDictionary(s => s.Schedule.ClusterId);
+        _states = (await store.ListStatesAsync(cancellationToken)).ToDictionary(s => s.Schedule.ClusterId);
         foreach (var (id, state) in _states.Where(s => s.Key != Backup.OfPanel && s.Value != before.GetValueOrDefault(s.Key)))
         {
             views.Set(id, v => v with { Backups = state });
@@ -50,7 +50,13 @@ internal sealed class BackupWorker(
         foreach (var schedule in due)
         {
             _starts[schedule.ClusterId] = (
-                RunAsync(s => schedule.ClusterId == Backup.OfPanel ? panel.RunAsync(schedule, stop) : s.StartAsync(schedule, stop), stop),
+                RunAsync(
+                    s =>
+                        schedule.ClusterId == Backup.OfPanel
+                            ? panel.RunAsync(schedule, cancellationToken)
+                            : s.StartAsync(schedule, cancellationToken),
+                    cancellationToken
+                ),
                 now
             );
         }
@@ -58,25 +64,25 @@ internal sealed class BackupWorker(
         var isNew = _states.Any(s => s.Value.VerifiedAt != before.GetValueOrDefault(s.Key)?.VerifiedAt);
         if (_deleting.Work.IsCompleted && (isNew || now - _deleting.Began >= Retention))
         {
-            _deleting = (RunAsync(s => DeleteExpiredAsync(s, stop), stop), now);
+            _deleting = (RunAsync(s => DeleteExpiredAsync(s, cancellationToken), cancellationToken), now);
         }
 
         return Task.WhenAll(due.Select(s => _starts[s.ClusterId].Work).Append(_deleting.Work));
     }
 
-    protected override Task RunOnceAsync(CancellationToken stop) => TickAsync(stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => TickAsync(cancellationToken);
 
     protected override void LogFailure(Exception e) => Log.Failed(logger, e);
 
-    private async Task DeleteExpiredAsync(BackupScheduler scheduler, CancellationToken stop)
+    private async Task DeleteExpiredAsync(BackupScheduler scheduler, CancellationToken cancellationToken)
     {
-        foreach (var reason in await scheduler.DeleteExpiredAsync(stop))
+        foreach (var reason in await scheduler.DeleteExpiredAsync(cancellationToken))
         {
             Log.NotDeleted(logger, reason.English);
         }
     }
 
-    private Task RunAsync(Func<BackupScheduler, Task> work, CancellationToken stop) =>
+    private Task RunAsync(Func<BackupScheduler, Task> work, CancellationToken cancellationToken) =>
         LoggedAsync(
             async () =>
             {
@@ -84,6 +90,6 @@ internal sealed class BackupWorker(
                 await using var scope = scopes.CreateAsyncScope();
                 await work(scope.ServiceProvider.GetRequiredService<BackupScheduler>());
             },
-            stop
+            cancellationToken
         );
 }

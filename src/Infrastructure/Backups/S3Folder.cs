@@ -64,7 +64,7 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
         }
         catch
         {
-            await Remains.RemoveAsync(stop => _client.AbortMultipartUploadAsync(bucket, key, upload, stop));
+            await Remains.RemoveAsync(token => _client.AbortMultipartUploadAsync(bucket, key, upload, token));
             throw;
         }
     }
@@ -78,12 +78,12 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
         await ExplainAsync(_client.DeleteObjectAsync(settings.Bucket, key, cancellationToken));
 
         // This needs a right that the key may lack.
-        await Remains.RemoveAsync(async stop =>
+        await Remains.RemoveAsync(async token =>
         {
-            var uploads = (await _client.ListMultipartUploadsAsync(settings.Bucket, key, stop)).MultipartUploads ?? [];
+            var uploads = (await _client.ListMultipartUploadsAsync(settings.Bucket, key, token)).MultipartUploads ?? [];
             foreach (var upload in uploads.Where(u => u.Key == key))
             {
-                await _client.AbortMultipartUploadAsync(settings.Bucket, key, upload.UploadId, stop);
+                await _client.AbortMultipartUploadAsync(settings.Bucket, key, upload.UploadId, token);
             }
         });
     }

@@ -28,7 +28,7 @@ internal sealed class SftpFolder(SftpSettings settings, TargetSecrets secrets, S
         }
         catch (Exception e)
         {
-            await Remains.RemoveAsync(stop => client.DeleteFileAsync(part, stop));
+            await Remains.RemoveAsync(token => client.DeleteFileAsync(part, token));
 
             // The protocol has no code for a full disk.
             if (e is SftpException { Message: "Failure" })

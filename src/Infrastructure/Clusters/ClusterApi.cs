@@ -38,11 +38,15 @@ internal sealed class ClusterApi(
     private readonly ConcurrentDictionary<Guid, ClusterSlot> _slots = new();
 
     public Task<ClusterState> ReadAsync(Cluster cluster, CancellationToken cancellationToken) =>
-        RequestAsync(cluster, (connection, stop) => ListAsync(cluster.Spec, connection, stop), cancellationToken);
+        RequestAsync(cluster, (connection, token) => ListAsync(cluster.Spec, connection, token), cancellationToken);
 
     public async Task<IReadOnlyList<SystemWorkload>?> ReadWorkloadsAsync(Cluster cluster, CancellationToken cancellationToken)
     {
-        var workloads = await TryAsync(cluster, (client, stop) => SystemWorkloads.ReadAsync(cluster.Spec, client, stop), cancellationToken);
+        var workloads = await TryAsync(
+            cluster,
+            (client, token) => SystemWorkloads.ReadAsync(cluster.Spec, client, token),
+            cancellationToken
+        );
         if (workloads is null || workloads.All(w => w.Failure is null))
         {
             return workloads;
@@ -56,7 +60,7 @@ internal sealed class ClusterApi(
     {
         var work = await TryAsync<ClusterWork>(
             cluster,
-            async (client, stop) => await ClusterWorkReader.ReadAsync(client, time.GetUtcNow(), stop),
+            async (client, token) => await ClusterWorkReader.ReadAsync(client, time.GetUtcNow(), token),
             cancellationToken
         );
         // The simulator's pods have addresses, but no network.
@@ -64,10 +68,10 @@ internal sealed class ClusterApi(
         {
             work = work with
             {
-                Dns = await TryAsync(cluster, (client, stop) => DnsPlacementReader.ReadAsync(spec, client, stop), cancellationToken),
+                Dns = await TryAsync(cluster, (client, token) => DnsPlacementReader.ReadAsync(spec, client, token), cancellationToken),
                 FailedSandboxes = await TryAsync(
                     cluster,
-                    (client, stop) => FailedSandboxes.ReadAsync(spec, client, stop),
+                    (client, token) => FailedSandboxes.ReadAsync(spec, client, token),
                     cancellationToken
                 ),
             };
@@ -77,12 +81,16 @@ internal sealed class ClusterApi(
     }
 
     public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken) =>
-        RequestAsync(cluster, (connection, stop) => KubeadmConfig.ReadAsync(connection.Master, connection.Client, stop), cancellationToken);
+        RequestAsync(
+            cluster,
+            (connection, token) => KubeadmConfig.ReadAsync(connection.Master, connection.Client, token),
+            cancellationToken
+        );
 
     public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken cancellationToken) =>
         SlotOf(cluster)
             .Labels.RunAsync(
-                () => RequestAsync(cluster, (connection, stop) => ListLabelsAsync(cluster.Spec, connection, stop), cancellationToken),
+                () => RequestAsync(cluster, (connection, token) => ListLabelsAsync(cluster.Spec, connection, token), cancellationToken),
                 cancellationToken
             );
 
@@ -101,7 +109,7 @@ internal sealed class ClusterApi(
         var path = $"{Nodes}/{Uri.EscapeDataString(node)}";
         return RequestAsync(
             cluster,
-            (connection, stop) => connection.Client.SendAsync(HttpMethod.Patch, path, patch, HttpStatusCode.NotFound, stop),
+            (connection, token) => connection.Client.SendAsync(HttpMethod.Patch, path, patch, HttpStatusCode.NotFound, token),
             cancellationToken
         );
     }
@@ -110,8 +118,8 @@ internal sealed class ClusterApi(
     public Task BindAsync(Cluster cluster, PersonalKubeconfig kubeconfig, CancellationToken cancellationToken) =>
         RequestAsync(
             cluster,
-            (connection, stop) =>
-                connection.Client.SendAsync(HttpMethod.Post, Bindings, kubeconfig.Binding(), HttpStatusCode.Conflict, stop),
+            (connection, token) =>
+                connection.Client.SendAsync(HttpMethod.Post, Bindings, kubeconfig.Binding(), HttpStatusCode.Conflict, token),
             cancellationToken
         );
 
@@ -120,7 +128,7 @@ internal sealed class ClusterApi(
         foreach (var some in ids.Chunk(50))
         {
             var path = $"{Bindings}?labelSelector={Uri.EscapeDataString($"{PersonalKubeconfig.Label} in ({string.Join(',', some)})")}";
-            await RequestAsync(cluster, (c, stop) => c.Client.SendAsync(HttpMethod.Delete, path, null, null, stop), cancellationToken);
+            await RequestAsync(cluster, (c, token) => c.Client.SendAsync(HttpMethod.Delete, path, null, null, token), cancellationToken);
         }
     }
 
@@ -152,11 +160,11 @@ internal sealed class ClusterApi(
             return null;
         }
 
-        async Task<T?> ReadAsync(ClusterConnection connection, CancellationToken stop)
+        async Task<T?> ReadAsync(ClusterConnection connection, CancellationToken token)
         {
             try
             {
-                return await read(connection.Client, stop);
+                return await read(connection.Client, token);
             }
             catch (Exception e) when (e is HttpRequestException { StatusCode: not null } or JsonException or InvalidDataException)
             {
@@ -272,13 +280,13 @@ internal sealed class ClusterApi(
     )
     {
         using var timeout = new CancellationTokenSource(OpenTimeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-        var host = await hosts.FindAsync(master.HostId, stop.Token)
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        var host = await hosts.FindAsync(master.HostId, cancellation.Token)
             ?? throw new HostUnreachableException(master.HostName, ClusterApiMessages.HostRemoved);
-        var session = await sessions.ConnectAsync(host, stop.Token);
+        var session = await sessions.ConnectAsync(host, cancellation.Token);
         try
         {
-            var forward = await session.ForwardAsync(master.Address, spec.ApiServerPort, stop.Token);
+            var forward = await session.ForwardAsync(master.Address, spec.ApiServerPort, cancellation.Token);
             try
             {
                 return new ClusterConnection(
@@ -314,8 +322,8 @@ internal sealed class ClusterApi(
     )
     {
         using var timeout = new CancellationTokenSource(ResponseTimeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
-        return await request(connection, stop.Token);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        return await request(connection, cancellation.Token);
     }
 
     private async Task<ClusterState> ListAsync(ClusterSpec spec, ClusterConnection connection, CancellationToken cancellationToken)

@@ -20,38 +20,39 @@ internal static class ClusterWorkReader
     private const string Leases = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/";
     private const int MostApis = 5;
 
-    public static async Task<ClusterWork> ReadAsync(ApiClient client, DateTimeOffset now, CancellationToken stop)
+    public static async Task<ClusterWork> ReadAsync(ApiClient client, DateTimeOffset now, CancellationToken cancellationToken)
     {
         Dictionary<string, LeaderLease> leaders = [];
         foreach (var name in ClusterWork.Leaders)
         {
-            if (await FindAsync<Lease>(client, Leases + name, stop) is { Spec: { RenewTime: { } renewed } lease })
+            if (await FindAsync<Lease>(client, Leases + name, cancellationToken) is { Spec: { RenewTime: { } renewed } lease })
             {
                 leaders[name] = new(renewed, TimeSpan.FromSeconds(Math.Clamp(lease.LeaseDurationSeconds ?? 0, 0, 3600)), now);
             }
         }
 
         var unavailable =
-            from api in (await FindAsync<ApiList<ApiService>>(client, Apis, stop))?.Items ?? []
+            from api in (await FindAsync<ApiList<ApiService>>(client, Apis, cancellationToken))?.Items ?? []
             from condition in api.Status?.Conditions ?? []
             where condition is { Type: "Available", Status: "False" }
             select (ApiText.Line(api.Metadata?.Name), ApiText.Line(condition.Message));
-        return new(now, leaders, [.. unavailable.Take(MostApis)], await WhyNotAdmittedAsync(client, stop));
+        return new(now, leaders, [.. unavailable.Take(MostApis)], await WhyNotAdmittedAsync(client, cancellationToken));
     }
 
     // A policy or a quota that refuses the pod answers with 4xx, a webhook that cannot be reached with 5xx.
-    private static async Task<string?> WhyNotAdmittedAsync(ApiClient client, CancellationToken stop) =>
-        await client.PostAsync<Failure>("/api/v1/namespaces/default/pods?dryRun=All&timeout=3s", Pod, stop) is { Code: >= 500 } failure
+    private static async Task<string?> WhyNotAdmittedAsync(ApiClient client, CancellationToken cancellationToken) =>
+        await client.PostAsync<Failure>("/api/v1/namespaces/default/pods?dryRun=All&timeout=3s", Pod, cancellationToken)
+            is { Code: >= 500 } failure
             ? ApiText.Line(failure.Message)
             : null;
 
     // Old versions elect their leaders without a Lease.
-    private static async Task<T?> FindAsync<T>(ApiClient client, string path, CancellationToken stop)
+    private static async Task<T?> FindAsync<T>(ApiClient client, string path, CancellationToken cancellationToken)
         where T : class
     {
         try
         {
-            return await client.GetAsync<T>(path, stop);
+            return await client.GetAsync<T>(path, cancellationToken);
         }
         catch (HttpRequestException e) when (e.StatusCode == HttpStatusCode.NotFound)
         {

@@ -23,13 +23,13 @@ internal sealed class HealthRecording(IHealthHistoryStore store, ClusterViews vi
 
     protected override void LogFailure(Exception e) => Log.HistoryNotWritten(logger, e);
 
-    protected override async Task RunOnceAsync(CancellationToken stop)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
-        await _recorder.RecordAsync(stop);
+        await _recorder.RecordAsync(cancellationToken);
         if (Time.GetUtcNow() is var now && now >= _nextRemoval)
         {
             _nextRemoval = now.AddHours(1);
-            await store.RemoveOldAsync(now.AddDays(-HealthPeriod.KeptDays), stop);
+            await store.RemoveOldAsync(now.AddDays(-HealthPeriod.KeptDays), cancellationToken);
         }
     }
 }

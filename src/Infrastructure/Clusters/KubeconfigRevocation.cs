@@ -22,24 +22,28 @@ internal sealed class KubeconfigRevocation(
     protected override bool BeginsAtOnce => false;
 
     /// <returns>The work that is running.</returns>
-    internal async Task<Task> TickAsync(CancellationToken stop)
+    internal async Task<Task> TickAsync(CancellationToken cancellationToken)
     {
         var now = Time.GetUtcNow();
-        foreach (var ended in (await store.ListEndedAsync(stop)).GroupBy(k => k.ClusterId))
+        foreach (var ended in (await store.ListEndedAsync(cancellationToken)).GroupBy(k => k.ClusterId))
         {
             var (work, began, known) = _last.GetValueOrDefault(ended.Key, (Task.CompletedTask, default, []));
             var pending = ended.Where(k => k.UnboundAt is null).Select(k => k.Id).ToList();
             if (work.IsCompleted && (!known.IsSupersetOf(pending) || now - began >= (pending.Count > 0 ? AfterFailure : Again)))
             {
                 List<Guid> ids = [.. ended.Select(k => k.Id)];
-                _last[ended.Key] = (LoggedAsync(() => bindings.DeleteAsync(ended.Key, ids, stop), stop), now, [.. ids]);
+                _last[ended.Key] = (
+                    LoggedAsync(() => bindings.DeleteAsync(ended.Key, ids, cancellationToken), cancellationToken),
+                    now,
+                    [.. ids]
+                );
             }
         }
 
         return Task.WhenAll(_last.Values.Select(l => l.Work));
     }
 
-    protected override Task RunOnceAsync(CancellationToken stop) => TickAsync(stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => TickAsync(cancellationToken);
 
     protected override void LogFailure(Exception e) => Log.WatchFailed(logger, e);
 }

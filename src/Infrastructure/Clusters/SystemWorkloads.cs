@@ -14,17 +14,21 @@ internal static class SystemWorkloads
     private const int MaxPods = 100_000;
 
     /// <summary>The workloads, or null if the API server refuses to list them.</summary>
-    public static async Task<IReadOnlyList<SystemWorkload>?> ReadAsync(ClusterSpec spec, ApiClient client, CancellationToken stop)
+    public static async Task<IReadOnlyList<SystemWorkload>?> ReadAsync(
+        ClusterSpec spec,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
     {
         try
         {
             List<SystemWorkload> workloads = [];
-            foreach (var kind in (await ListAsync(client, stop)).Take(MaxWorkloads).GroupBy(p => p.Kind).OrderBy(k => k.Key))
+            foreach (var kind in (await ListAsync(client, cancellationToken)).Take(MaxWorkloads).GroupBy(p => p.Kind).OrderBy(k => k.Key))
             {
                 List<SystemPod> failing = [];
                 foreach (var pods in kind.Where(p => Count(p.Ready) < Count(p.Wanted)))
                 {
-                    failing.AddRange(await FindFailingAsync(client, pods, stop));
+                    failing.AddRange(await FindFailingAsync(client, pods, cancellationToken));
                 }
 
                 workloads.Add(
@@ -37,7 +41,7 @@ internal static class SystemWorkloads
                                 .Intersect(failing.Select(p => p.Spec?.NodeName ?? ""))
                                 .Order(StringComparer.Ordinal),
                         ],
-                        Failure = await SystemPod.ExplainAsync(failing, client, stop),
+                        Failure = await SystemPod.ExplainAsync(failing, client, cancellationToken),
                     }
                 );
             }
@@ -52,13 +56,13 @@ internal static class SystemWorkloads
 
     private static int Count(int? pods) => Math.Clamp(pods ?? 0, 0, MaxPods);
 
-    private static async Task<IEnumerable<Pods>> ListAsync(ApiClient client, CancellationToken stop)
+    private static async Task<IEnumerable<Pods>> ListAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var dns = await client.GetAsync<ApiList<ApiWorkload>>(
             $"/apis/apps/v1/namespaces/kube-system/deployments?labelSelector=k8s-app%3Dkube-dns&{Cached}",
-            stop
+            cancellationToken
         );
-        var sets = await client.GetAsync<ApiList<ApiWorkload>>($"/apis/apps/v1/daemonsets?{Cached}", stop);
+        var sets = await client.GetAsync<ApiList<ApiWorkload>>($"/apis/apps/v1/daemonsets?{Cached}", cancellationToken);
         return Enumerable.Concat(
             from d in dns.Items ?? []
             select new Pods(SystemWorkloadKind.Dns, d, d.Spec?.Replicas, d.Status?.ReadyReplicas),
@@ -76,7 +80,7 @@ internal static class SystemWorkloads
             ? SystemWorkloadKind.PodNetwork
         : null;
 
-    private static async Task<IEnumerable<SystemPod>> FindFailingAsync(ApiClient client, Pods pods, CancellationToken stop)
+    private static async Task<IEnumerable<SystemPod>> FindFailingAsync(ApiClient client, Pods pods, CancellationToken cancellationToken)
     {
         if (pods.Owner.Spec?.Selector?.MatchLabels is not { Count: > 0 } labels)
         {
@@ -87,7 +91,7 @@ internal static class SystemWorkloads
         var labeled = Uri.EscapeDataString(string.Join(',', labels.Select(l => $"{l.Key}={l.Value}")));
         var list = await client.GetAsync<ApiList<SystemPod>>(
             $"/api/v1/pods?fieldSelector={inNamespace}&labelSelector={labeled}&{Cached}",
-            stop
+            cancellationToken
         );
         return (list.Items ?? []).Where(p => !p.IsReady);
     }

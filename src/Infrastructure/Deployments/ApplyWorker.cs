@@ -25,13 +25,13 @@ internal sealed class ApplyWorker(
 
     protected override TimeSpan Period => _isBusy ? Busy : Idle;
 
-    protected override async Task RunOnceAsync(CancellationToken stop)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         _work = _work.Where(w => !w.Value.IsCompleted).ToDictionary();
-        var open = await store.ListOpenAsync(stop);
+        var open = await store.ListOpenAsync(cancellationToken);
         foreach (var apply in open.Where(a => scope.Includes(a.ClusterId) && !_work.ContainsKey(a.Id)))
         {
-            _work[apply.Id] = AdvanceAsync(apply, stop);
+            _work[apply.Id] = AdvanceAsync(apply, cancellationToken);
         }
 
         _isBusy = open.Any(a => a is { Status: ApplyStatus.Running, Reason: null });
@@ -39,18 +39,18 @@ internal sealed class ApplyWorker(
 
     protected override void LogFailure(Exception e) => Log.NotApplied(logger, e);
 
-    private async Task AdvanceAsync(Apply apply, CancellationToken stop)
+    private async Task AdvanceAsync(Apply apply, CancellationToken cancellationToken)
     {
         await Task.Yield();
         try
         {
             await using var services = scopes.CreateAsyncScope();
-            await services.ServiceProvider.GetRequiredService<ApplyRunner>().AdvanceAsync(apply, stop);
+            await services.ServiceProvider.GetRequiredService<ApplyRunner>().AdvanceAsync(apply, cancellationToken);
         }
-        catch (Exception e) when (!stop.IsCancellationRequested)
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             Log.NotApplied(logger, e);
-            await Task.Delay(Idle, Time, stop);
+            await Task.Delay(Idle, Time, cancellationToken);
         }
     }
 }

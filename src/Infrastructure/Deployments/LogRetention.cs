@@ -10,10 +10,10 @@ internal sealed class LogRetention(LogLineStore log, IOptions<LogOptions> option
 {
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
 
-    protected override async Task RunOnceAsync(CancellationToken stop)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         var days = options.Value.KeepDays;
-        if (days > 0 && await log.RemoveOldAsync(Time.GetUtcNow().AddDays(-days), days, stop) is > 0 and var removed)
+        if (days > 0 && await log.RemoveOldAsync(Time.GetUtcNow().AddDays(-days), days, cancellationToken) is > 0 and var removed)
         {
             Log.LogsRemoved(logger, removed, days);
         }

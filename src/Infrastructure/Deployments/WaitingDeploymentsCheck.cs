@@ -13,7 +13,7 @@ public sealed class WaitingDeploymentsCheck(WaitingDeployments waiting, TimeProv
     protected override bool BeginsAtOnce => false;
 
     /// <inheritdoc/>
-    protected override Task RunOnceAsync(CancellationToken stop) => waiting.CheckAsync(stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => waiting.CheckAsync(cancellationToken);
 
     /// <inheritdoc/>
     protected override void LogFailure(Exception e) => Log.WaitingNotChecked(logger, e);

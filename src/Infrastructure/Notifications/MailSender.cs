@@ -14,7 +14,7 @@ internal static class MailSender
         SourceClient client,
         X509ChainPolicy? trust,
         OutgoingMessage message,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         var (settings, server) = (message.Channel.Mail!, message.Channel.Server);
@@ -25,18 +25,18 @@ internal static class MailSender
             _ => SecureSocketOptions.StartTls,
         };
         using var mail = Compose(settings, message);
-        await using var connection = await client.ConnectAsync(settings.Host, settings.EffectivePort, stop);
+        await using var connection = await client.ConnectAsync(settings.Host, settings.EffectivePort, cancellationToken);
         using var smtp = new Session(trust, message.Delivery.IsStuck) { ServerCertificateValidationCallback = Verify };
         try
         {
-            await smtp.ConnectAsync(connection, settings.Host, settings.EffectivePort, security, stop);
+            await smtp.ConnectAsync(connection, settings.Host, settings.EffectivePort, security, cancellationToken);
             if (message.Secrets.Password is { } password)
             {
-                await smtp.AuthenticateAsync(settings.User, password, stop);
+                await smtp.AuthenticateAsync(settings.User, password, cancellationToken);
             }
 
-            await smtp.SendAsync(mail, stop);
-            await smtp.DisconnectAsync(quit: true, stop);
+            await smtp.SendAsync(mail, cancellationToken);
+            await smtp.DisconnectAsync(quit: true, cancellationToken);
             return new(DeliveryStatus.Delivered, smtp.Refused.Count > 0 ? DeliveryMessages.RecipientsRefused(server, smtp.Refused) : null);
         }
         catch (Exception e) when (e is AuthenticationException or MailKit.ServiceNotAuthenticatedException)

@@ -21,15 +21,15 @@ internal sealed class NotificationSender(IOptions<PanelOptions> options, TimePro
     )
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         var message = new OutgoingMessage(channel, secrets, delivery);
         try
         {
             var authorities = channel.Authorities.Length == 0 ? null : Authorities.Parse(channel.Authorities, "authorities");
             using var client = new SourceClient(options.Value.LocalPackageServers, authorities);
             return channel.Kind == ChannelKind.Email
-                ? await MailSender.SendAsync(client, Authorities.Policy(authorities), message, stop.Token)
-                : await WebhookSender.SendAsync(client, message, time.GetUtcNow(), stop.Token);
+                ? await MailSender.SendAsync(client, Authorities.Policy(authorities), message, cancellation.Token)
+                : await WebhookSender.SendAsync(client, message, time.GetUtcNow(), cancellation.Token);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {

@@ -27,12 +27,12 @@ internal sealed class NotificationWorker(
     internal Task Sending => Task.WhenAll(_sending);
 
     /// <summary>Sends a channel's deliveries until none is left, or the next one must wait.</summary>
-    internal async Task SendAsync(Guid channelId, CancellationToken stop)
+    internal async Task SendAsync(Guid channelId, CancellationToken cancellationToken)
     {
         var claim = Guid.NewGuid();
         while (
-            await channels.OpenAsync(channelId, stop) is var (channel, secrets)
-            && await deliveries.ClaimAsync(channelId, claim, stop) is { } delivery
+            await channels.OpenAsync(channelId, cancellationToken) is var (channel, secrets)
+            && await deliveries.ClaimAsync(channelId, claim, cancellationToken) is { } delivery
         )
         {
             var (first, result) = await AttemptAsync(channel, secrets, delivery);
@@ -41,7 +41,11 @@ internal sealed class NotificationWorker(
             // No status code says reliably whether the channel is broken, or the receiver dislikes this one message. Another one shows it.
             var isStuck = result.MayPass ? delivery.Attempts >= FaultsBeforeOvertaking : delivery.IsStuck;
             var mayGiveUp = !result.MayPass || first.Attempts >= FaultsBeforeGivingUp;
-            if (result.Status == DeliveryStatus.Failed && isStuck && await deliveries.FindLaterAsync(delivery, stop) is { } later)
+            if (
+                result.Status == DeliveryStatus.Failed
+                && isStuck
+                && await deliveries.FindLaterAsync(delivery, cancellationToken) is { } later
+            )
             {
                 (later, result) = await AttemptAsync(channel, secrets, later);
                 attempted =
@@ -56,9 +60,9 @@ internal sealed class NotificationWorker(
     }
 
     /// <summary>Starts what is due, and does not wait for receivers.</summary>
-    internal async Task TickAsync(CancellationToken stop)
+    internal async Task TickAsync(CancellationToken cancellationToken)
     {
-        var due = await deliveries.ListDueAsync(stop);
+        var due = await deliveries.ListDueAsync(cancellationToken);
         if (due.Count == 0)
         {
             // Nothing counts as reported, so the first channel learns of the trouble that clusters have by then.
@@ -67,24 +71,26 @@ internal sealed class NotificationWorker(
 
         if (Time.GetUtcNow() - _expiredAt > TimeSpan.FromHours(1))
         {
-            await deliveries.ExpireAsync(stop);
+            await deliveries.ExpireAsync(cancellationToken);
             _expiredAt = Time.GetUtcNow();
         }
 
         try
         {
-            due = await alarms.AdvanceAsync(stop) ? await deliveries.ListDueAsync(stop) : due;
+            due = await alarms.AdvanceAsync(cancellationToken) ? await deliveries.ListDueAsync(cancellationToken) : due;
         }
         finally
         {
             _sending.RemoveAll(task => task.IsCompleted);
-            _sending.AddRange(due.Where(c => c.Value).Select(c => LoggedAsync(() => SendAsync(c.Key, stop), stop)));
+            _sending.AddRange(
+                due.Where(c => c.Value).Select(c => LoggedAsync(() => SendAsync(c.Key, cancellationToken), cancellationToken))
+            );
         }
     }
 
     protected override bool BeginsAtOnce => false;
 
-    protected override Task RunOnceAsync(CancellationToken stop) => TickAsync(stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => TickAsync(cancellationToken);
 
     protected override Task AfterLastAsync() => Sending;
 

@@ -13,11 +13,16 @@ internal static class WebhookSender
     // DingTalk and WeCom allow 20 messages a minute, and DingTalk then blocks the robot for ten minutes.
     private static readonly TimeSpan ChatPace = TimeSpan.FromSeconds(3.1);
 
-    public static async Task<SendResult> SendAsync(SourceClient client, OutgoingMessage message, DateTimeOffset now, CancellationToken stop)
+    public static async Task<SendResult> SendAsync(
+        SourceClient client,
+        OutgoingMessage message,
+        DateTimeOffset now,
+        CancellationToken cancellationToken
+    )
     {
         var (kind, server) = (message.Channel.Kind, message.Channel.Server);
         using var request = WebhookRequests.Create(message, now);
-        using var response = await client.SendAsync(request, stop);
+        using var response = await client.SendAsync(request, cancellationToken);
         var status = (int)response.StatusCode;
         if (response.IsSuccessStatusCode && kind == ChannelKind.Webhook)
         {
@@ -29,7 +34,7 @@ internal static class WebhookSender
             return new(DeliveryStatus.Pending, DeliveryMessages.Redirected(server));
         }
 
-        var body = await ReadAsync(response, stop);
+        var body = await ReadAsync(response, cancellationToken);
         var code = Code(body, kind == ChannelKind.Feishu ? "code" : "errcode");
         // Slack says "ok", and services that imitate its format say other things.
         if (response.IsSuccessStatusCode && (kind == ChannelKind.Slack || code == 0))
@@ -59,11 +64,15 @@ internal static class WebhookSender
             _ => false,
         };
 
-    private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken stop)
+    private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
         var bytes = new byte[MostBytesRead];
-        await using var content = await response.Content.ReadAsStreamAsync(stop);
-        return Encoding.UTF8.GetString(bytes, 0, await content.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, stop));
+        await using var content = await response.Content.ReadAsStreamAsync(cancellationToken);
+        return Encoding.UTF8.GetString(
+            bytes,
+            0,
+            await content.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, cancellationToken)
+        );
     }
 
     private static long? Code(string body, string name)

@@ -137,7 +137,10 @@ internal sealed class SshHostSessions : IHostSessions, IDisposable
         new(host, shared.Link, _settings, _time, _logger, () => Unshare(key, shared, _settings.KeepUnused));
 
     private SshLogin LoginOf(Host host, Credential credential, CredentialSecrets secrets) =>
-        new(host, credential, secrets, TrustedKey(host)) { Tunnel = host.BastionId is null ? null : stop => OpenTunnelAsync(host, stop) };
+        new(host, credential, secrets, TrustedKey(host))
+        {
+            Tunnel = host.BastionId is null ? null : cancellationToken => OpenTunnelAsync(host, cancellationToken),
+        };
 
     private async Task<IPortForward> OpenTunnelAsync(Host host, CancellationToken cancellationToken)
     {

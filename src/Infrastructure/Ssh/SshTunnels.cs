@@ -66,13 +66,13 @@ internal static class SshTunnels
 
     private static async Task<bool> GreetsAsync(int port, CancellationToken cancellationToken)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        stop.CancelAfter(GreetingTimeout);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        cancellation.CancelAfter(GreetingTimeout);
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(IPAddress.Loopback, port, stop.Token);
-            return await client.GetStream().ReadAsync(new byte[1], stop.Token) > 0;
+            await client.ConnectAsync(IPAddress.Loopback, port, cancellation.Token);
+            return await client.GetStream().ReadAsync(new byte[1], cancellation.Token) > 0;
         }
         catch (Exception e)
             when (e is SocketException or IOException || (e is OperationCanceledException && !cancellationToken.IsCancellationRequested))

@@ -39,37 +39,47 @@ internal static class AccountsApi
         int? skip,
         int? take,
         AccountService accounts,
-        CancellationToken stop
-    ) => Page<Contracts.UserAccount>.Of(await accounts.ListAsync(stop), skip, take, ContractMapping.ToContract);
+        CancellationToken cancellationToken
+    ) => Page<Contracts.UserAccount>.Of(await accounts.ListAsync(cancellationToken), skip, take, ContractMapping.ToContract);
 
-    private static async Task<Created> AddAsync(AddAccount body, AccountService accounts, CancellationToken stop)
+    private static async Task<Created> AddAsync(AddAccount body, AccountService accounts, CancellationToken cancellationToken)
     {
-        await accounts.AddAsync(body.UserName ?? "", body.Password ?? "", RoleOf(body.Role), stop);
+        await accounts.AddAsync(body.UserName ?? "", body.Password ?? "", RoleOf(body.Role), cancellationToken);
         return TypedResults.Created($"{ApiRoutes.Root}/accounts");
     }
 
-    private static async Task<NoContent> ChangeAsync(string id, ChangeAccount body, AccountService accounts, CancellationToken stop)
+    private static async Task<NoContent> ChangeAsync(
+        string id,
+        ChangeAccount body,
+        AccountService accounts,
+        CancellationToken cancellationToken
+    )
     {
         var blocked = body.Blocked ?? throw new InvalidInputException("blocked", ApiMessages.BlockedMissing);
-        await accounts.ChangeAsync(id, RoleOf(body.Role), blocked, stop);
+        await accounts.ChangeAsync(id, RoleOf(body.Role), blocked, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> SetPasswordAsync(string id, NewPassword body, AccountService accounts, CancellationToken stop)
+    private static async Task<NoContent> SetPasswordAsync(
+        string id,
+        NewPassword body,
+        AccountService accounts,
+        CancellationToken cancellationToken
+    )
     {
-        await accounts.SetPasswordAsync(id, body.Password ?? "", stop);
+        await accounts.SetPasswordAsync(id, body.Password ?? "", cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> SignOutAsync(string id, AccountService accounts, CancellationToken stop)
+    private static async Task<NoContent> SignOutAsync(string id, AccountService accounts, CancellationToken cancellationToken)
     {
-        await accounts.SignOutEverywhereAsync(id, stop);
+        await accounts.SignOutEverywhereAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> DeleteAsync(string id, AccountService accounts, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(string id, AccountService accounts, CancellationToken cancellationToken)
     {
-        await accounts.DeleteAsync(id, stop);
+        await accounts.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 

@@ -19,26 +19,26 @@ internal static class AdoptionsApi
         bool? dryRun,
         AdoptionService adoptions,
         Core.Hosts.HostService hosts,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var ids = NamedHosts.Find(SettingsBody.WithoutNull("hosts", body.Hosts), await hosts.ListAsync(stop), "hosts");
+        var ids = NamedHosts.Find(SettingsBody.WithoutNull("hosts", body.Hosts), await hosts.ListAsync(cancellationToken), "hosts");
         if (dryRun == true)
         {
-            return TypedResults.Ok(AdoptionAnswer.Of(await adoptions.ReadAsync(ids, stop)));
+            return TypedResults.Ok(AdoptionAnswer.Of(await adoptions.ReadAsync(ids, cancellationToken)));
         }
 
-        var cluster = await adoptions.AdoptAsync(body.Name, ids, stop);
+        var cluster = await adoptions.AdoptAsync(body.Name, ids, cancellationToken);
         return TypedResults.Created($"{ApiRoutes.Root}/clusters/{cluster.Id}", cluster.ToContract(Core.Monitoring.ClusterView.Nothing));
     }
 
     private static async Task<IReadOnlyList<HostAnswer>> AddHostsAsync(
         AdoptionHostsBody body,
         AdoptionService adoptions,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         var addresses = SettingsBody.WithoutNull("addresses", body.Addresses) ?? [];
-        return [.. (await adoptions.AddHostsAsync(body.HostId ?? Guid.Empty, addresses, stop)).Select(HostAnswer.Of)];
+        return [.. (await adoptions.AddHostsAsync(body.HostId ?? Guid.Empty, addresses, cancellationToken)).Select(HostAnswer.Of)];
     }
 }

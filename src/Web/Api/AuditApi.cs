@@ -27,10 +27,10 @@ internal static class AuditApi
         DateTimeOffset? since,
         DateTimeOffset? until,
         AuditService audit,
-        CancellationToken stop
+        CancellationToken cancellationToken
     ) =>
         [
-            .. (await audit.ReadAsync(new AuditQuery(take ?? 100, before, search, since, until), stop)).Select(
+            .. (await audit.ReadAsync(new AuditQuery(take ?? 100, before, search, since, until), cancellationToken)).Select(
                 Contracts.ContractMapping.ToContract
             ),
         ];

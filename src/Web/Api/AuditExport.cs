@@ -34,9 +34,9 @@ internal sealed class AuditExport
     /// <exception cref="Core.Access.AccessDeniedException">The caller is not an administrator.</exception>
     public async Task WriteAsync(HttpContext context, AuditService audit, string? search, DateTimeOffset? since, DateTimeOffset? until)
     {
-        var (stop, response) = (context.RequestAborted, context.Response);
+        var (cancellationToken, response) = (context.RequestAborted, context.Response);
         var query = new AuditQuery(AuditService.MostAtOnce, null, search, since, until);
-        var part = await audit.ReadAsync(query, stop);
+        var part = await audit.ReadAsync(query, cancellationToken);
         (response.ContentType, response.Headers.CacheControl, response.Headers.ContentDisposition) = (
             $"{ContentType}; charset=utf-8",
             "no-store",
@@ -45,17 +45,17 @@ internal sealed class AuditExport
         await using var writer = new StreamWriter(response.Body, new UTF8Encoding(false)) { NewLine = NewLine };
         if (_heading is not null)
         {
-            await writer.WriteLineAsync(_heading.AsMemory(), stop);
+            await writer.WriteLineAsync(_heading.AsMemory(), cancellationToken);
         }
 
         while (part.Count > 0)
         {
             foreach (var entry in part)
             {
-                await writer.WriteLineAsync(_line(entry).AsMemory(), stop);
+                await writer.WriteLineAsync(_line(entry).AsMemory(), cancellationToken);
             }
 
-            part = await audit.ReadAsync(query with { Before = part[^1].Number }, stop);
+            part = await audit.ReadAsync(query with { Before = part[^1].Number }, cancellationToken);
         }
     }
 

@@ -16,27 +16,31 @@ internal static class BuildsApi
         group.MapDelete("/{id:guid}", DeleteAsync).WithSummary("Cancel a build, or remove an ended one from the list");
     }
 
-    private static async Task<Page<BuildAnswer>> ListAsync(int? skip, int? take, BuildService builds, CancellationToken stop) =>
-        Page<BuildAnswer>.Of(await builds.ListAsync(stop), skip, take, ContractMapping.ToContract);
+    private static async Task<Page<BuildAnswer>> ListAsync(
+        int? skip,
+        int? take,
+        BuildService builds,
+        CancellationToken cancellationToken
+    ) => Page<BuildAnswer>.Of(await builds.ListAsync(cancellationToken), skip, take, ContractMapping.ToContract);
 
-    private static async Task<Accepted<BuildAnswer>> StartAsync(BuildBody body, BuildService builds, CancellationToken stop)
+    private static async Task<Accepted<BuildAnswer>> StartAsync(BuildBody body, BuildService builds, CancellationToken cancellationToken)
     {
-        var build = await builds.StartAsync(body.ToOrder(), stop);
+        var build = await builds.StartAsync(body.ToOrder(), cancellationToken);
         return TypedResults.Accepted($"{ApiRoutes.Root}/packages/builds/{build.Id}", build.ToContract());
     }
 
-    private static async Task<BuildAnswer> GetAsync(Guid id, BuildService builds, CancellationToken stop) =>
-        ContractMapping.ToContract(await builds.GetAsync(id, stop));
+    private static async Task<BuildAnswer> GetAsync(Guid id, BuildService builds, CancellationToken cancellationToken) =>
+        ContractMapping.ToContract(await builds.GetAsync(id, cancellationToken));
 
-    private static async Task<BuildAnswer> RetryAsync(Guid id, BuildService builds, CancellationToken stop)
+    private static async Task<BuildAnswer> RetryAsync(Guid id, BuildService builds, CancellationToken cancellationToken)
     {
-        await builds.RetryAsync(id, stop);
-        return await GetAsync(id, builds, stop);
+        await builds.RetryAsync(id, cancellationToken);
+        return await GetAsync(id, builds, cancellationToken);
     }
 
-    private static async Task<NoContent> DeleteAsync(Guid id, BuildService builds, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, BuildService builds, CancellationToken cancellationToken)
     {
-        await builds.DeleteAsync(id, stop);
+        await builds.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 }

@@ -32,10 +32,10 @@ internal static class ClusterStateApi
         bool? quick,
         ClusterService clusters,
         TimeProvider time,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         // While no page shows the cluster, its edits are read much less often than its nodes.
         var recently = time.GetUtcNow().AddMinutes(-2);
         var view = await clusters.FirstViewAsync(
@@ -46,17 +46,21 @@ internal static class ClusterStateApi
                     v is { State: not null, Report.ReadAt: not null }
                     && (quick == true || (v.Edits?.ReadAt > recently && v.Edits.ClusterVersion >= cluster.Version))
                 ),
-            stop
+            cancellationToken
         );
         return StateAnswer.Of(cluster.Spec, view);
     }
 
-    private static async Task<IReadOnlyList<LabelsAnswer>> LabelsAsync(Guid id, ClusterService clusters, CancellationToken stop)
+    private static async Task<IReadOnlyList<LabelsAnswer>> LabelsAsync(
+        Guid id,
+        ClusterService clusters,
+        CancellationToken cancellationToken
+    )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         return
         [
-            .. (await clusters.ReadLabelsAsync(cluster.Id, stop))
+            .. (await clusters.ReadLabelsAsync(cluster.Id, cancellationToken))
                 .OrderBy(n => n.Key, StringComparer.Ordinal)
                 .Select(n => new LabelsAnswer(n.Key, n.Value)),
         ];
@@ -68,34 +72,40 @@ internal static class ClusterStateApi
         int? take,
         ClusterService clusters,
         HealthHistoryService history,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        return Page<HistoryAnswer>.Of(await history.ReadAsync(cluster, stop), skip, take, HistoryAnswer.Of);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        return Page<HistoryAnswer>.Of(await history.ReadAsync(cluster, cancellationToken), skip, take, HistoryAnswer.Of);
     }
 
-    private static async Task<EtcdAnswer> EtcdAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        EtcdAnswer.Of(await ClustersApi.RequireAsync(id, clusters, stop), await HealthAsync(id, clusters, stop));
+    private static async Task<EtcdAnswer> EtcdAsync(Guid id, ClusterService clusters, CancellationToken cancellationToken) =>
+        EtcdAnswer.Of(await ClustersApi.RequireAsync(id, clusters, cancellationToken), await HealthAsync(id, clusters, cancellationToken));
 
-    private static async Task<IReadOnlyList<BalancerAnswer>> BalancersAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        BalancerAnswer.Of(await HealthAsync(id, clusters, stop));
+    private static async Task<IReadOnlyList<BalancerAnswer>> BalancersAsync(
+        Guid id,
+        ClusterService clusters,
+        CancellationToken cancellationToken
+    ) => BalancerAnswer.Of(await HealthAsync(id, clusters, cancellationToken));
 
     private static async Task<CertificatesAnswer> CertificatesAsync(
         Guid id,
         ClusterService clusters,
         ClusterCertificateService certificates,
-        CancellationToken stop
-    ) => CertificatesAnswer.Of(await certificates.ReadAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop));
+        CancellationToken cancellationToken
+    ) =>
+        CertificatesAnswer.Of(
+            await certificates.ReadAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), cancellationToken)
+        );
 
     private static async Task<IReadOnlyList<LeftAnswer>> LeftoversAsync(
         Guid id,
         ClusterService clusters,
         HostLeftovers leftovers,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         return await Task.WhenAll(
             cluster
                 .Spec.Members.Concat(cluster.Spec.NotCleaned)
@@ -103,7 +113,7 @@ internal static class ClusterStateApi
                 {
                     try
                     {
-                        return new LeftAnswer(member.HostName, await leftovers.ListAsync(cluster.Spec, member, stop), null);
+                        return new LeftAnswer(member.HostName, await leftovers.ListAsync(cluster.Spec, member, cancellationToken), null);
                     }
                     catch (Exception e) when (e is HostException or ConflictException)
                     {
@@ -113,10 +123,10 @@ internal static class ClusterStateApi
         );
     }
 
-    private static async Task<HostsHealth> HealthAsync(Guid id, ClusterService clusters, CancellationToken stop)
+    private static async Task<HostsHealth> HealthAsync(Guid id, ClusterService clusters, CancellationToken cancellationToken)
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        return (await clusters.FirstViewAsync(cluster, v => v.Health is not null, stop)).Health
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        return (await clusters.FirstViewAsync(cluster, v => v.Health is not null, cancellationToken)).Health
             ?? throw new ConflictException(
                 cluster.Status == ClusterStatus.Ready ? ApiMessages.HostsNotReadYet : ApiMessages.ClusterNotReady
             );

@@ -140,39 +140,39 @@ internal static class ClustersApi
     }
 
     /// <summary>Returns the cluster. The exception becomes a 404 response.</summary>
-    public static async Task<Cluster> RequireAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        await clusters.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.ClusterNotFound);
+    public static async Task<Cluster> RequireAsync(Guid id, ClusterService clusters, CancellationToken cancellationToken) =>
+        await clusters.FindAsync(id, cancellationToken) ?? throw new NotFoundException(ApiMessages.ClusterNotFound);
 
     private static async Task<Page<ClusterAnswer>> ListAsync(
         int? skip,
         int? take,
         ClusterService clusters,
         Core.Monitoring.ClusterViews views,
-        CancellationToken stop
-    ) => Page<ClusterAnswer>.Of(await clusters.ListAsync(stop), skip, take, c => c.ToContract(views.Of(c.Id)));
+        CancellationToken cancellationToken
+    ) => Page<ClusterAnswer>.Of(await clusters.ListAsync(cancellationToken), skip, take, c => c.ToContract(views.Of(c.Id)));
 
     private static async Task<ClusterAnswer> FindAsync(
         Guid id,
         ClusterService clusters,
         Core.Monitoring.ClusterViews views,
-        CancellationToken stop
-    ) => (await RequireAsync(id, clusters, stop)).ToContract(views.Of(id));
+        CancellationToken cancellationToken
+    ) => (await RequireAsync(id, clusters, cancellationToken)).ToContract(views.Of(id));
 
-    private static async Task<ClusterSettingsAnswer> SettingsAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        ClusterSettingsAnswer.Of((await RequireAsync(id, clusters, stop)).Spec);
+    private static async Task<ClusterSettingsAnswer> SettingsAsync(Guid id, ClusterService clusters, CancellationToken cancellationToken) =>
+        ClusterSettingsAnswer.Of((await RequireAsync(id, clusters, cancellationToken)).Spec);
 
     private static async Task<PlanOrDeployment> CreateAsync(
         CreateCluster body,
         bool? dryRun,
         DeploymentService deployments,
         ClusterResolver resolver,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var request = await resolver.ResolveAsync(body.ClusterId, body, stop);
+        var request = await resolver.ResolveAsync(body.ClusterId, body, cancellationToken);
         if (dryRun == true)
         {
-            return TypedResults.Ok(PlanAnswer.Of(await deployments.PreviewAsync(request, stop), request.ClusterId));
+            return TypedResults.Ok(PlanAnswer.Of(await deployments.PreviewAsync(request, cancellationToken), request.ClusterId));
         }
 
         if (body.ClusterId is null)
@@ -183,21 +183,32 @@ internal static class ClustersApi
         var hash = PlanHash(body.PlanHash);
         if (body.AcceptedWarnings is { } accepted)
         {
-            request.AcceptedWarnings = await resolver.AcceptAsync(request, accepted, $"POST {ApiRoutes.Root}/clusters/preflight", stop);
+            request.AcceptedWarnings = await resolver.AcceptAsync(
+                request,
+                accepted,
+                $"POST {ApiRoutes.Root}/clusters/preflight",
+                cancellationToken
+            );
         }
 
-        return DeploymentsApi.Accepted(await deployments.StartAsync(request, hash, null, stop));
+        return DeploymentsApi.Accepted(await deployments.StartAsync(request, hash, null, cancellationToken));
     }
 
-    private static async Task<PreflightReport> PreflightAsync(CreateCluster body, ClusterResolver resolver, CancellationToken stop) =>
-        PreflightReport.Of(await resolver.CheckAsync(await resolver.ResolveAsync(body.ClusterId, body, stop), stop));
+    private static async Task<PreflightReport> PreflightAsync(
+        CreateCluster body,
+        ClusterResolver resolver,
+        CancellationToken cancellationToken
+    ) =>
+        PreflightReport.Of(
+            await resolver.CheckAsync(await resolver.ResolveAsync(body.ClusterId, body, cancellationToken), cancellationToken)
+        );
 
     /// <summary>Returns the hash, which a request without dryRun must contain.</summary>
     public static string PlanHash(string? hash) => hash ?? throw new InvalidInputException("planHash", ApiMessages.HashMissing);
 
-    private static async Task<NoContent> DeleteAsync(Guid id, ClusterService clusters, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, ClusterService clusters, CancellationToken cancellationToken)
     {
-        await clusters.DeleteAsync(id, stop);
+        await clusters.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 }

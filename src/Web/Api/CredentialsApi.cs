@@ -51,13 +51,13 @@ internal static class CredentialsApi
         int? skip,
         int? take,
         CredentialService credentials,
-        CancellationToken stop
-    ) => Page<CredentialAnswer>.Of(await credentials.ListAsync(stop), skip, take, ContractMapping.ToContract);
+        CancellationToken cancellationToken
+    ) => Page<CredentialAnswer>.Of(await credentials.ListAsync(cancellationToken), skip, take, ContractMapping.ToContract);
 
     private static async Task<Created<CredentialAnswer>> AddAsync(
         CredentialBody body,
         CredentialService credentials,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         var kind = body.Kind
@@ -65,7 +65,14 @@ internal static class CredentialsApi
                 "kind",
                 ApiMessages.CredentialKindMissing(string.Join(" or ", Enum.GetNames<CredentialKind>()))
             );
-        var added = await credentials.AddAsync(body.Name ?? "", body.User ?? "", kind.ToCore(), Secrets(body), Scope(body), stop);
+        var added = await credentials.AddAsync(
+            body.Name ?? "",
+            body.User ?? "",
+            kind.ToCore(),
+            Secrets(body),
+            Scope(body),
+            cancellationToken
+        );
         return TypedResults.Created($"{ApiRoutes.Root}/credentials", added.ToContract());
     }
 
@@ -73,10 +80,10 @@ internal static class CredentialsApi
         Guid id,
         CredentialBody body,
         CredentialService credentials,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var credential = (await credentials.ListAsync(stop)).FirstOrDefault(c => c.Id == id)
+        var credential = (await credentials.ListAsync(cancellationToken)).FirstOrDefault(c => c.Id == id)
             ?? throw new NotFoundException(ApiMessages.CredentialNotFound);
         (credential.Name, credential.User) = (body.Name ?? credential.Name, body.User ?? credential.User);
         credential.Scope = Scope(body) ?? credential.Scope;
@@ -86,16 +93,16 @@ internal static class CredentialsApi
             throw new InvalidInputException("kind", ApiMessages.CredentialKindChanged(credential.Kind.ToContract()));
         }
 
-        await credentials.UpdateAsync(credential, secrets.All().Any() || secrets.IsPanelKey ? secrets : null, stop);
+        await credentials.UpdateAsync(credential, secrets.All().Any() || secrets.IsPanelKey ? secrets : null, cancellationToken);
         return credential.ToContract();
     }
 
-    private static async Task<PublicKeyAnswer> PublicKeyAsync(Guid id, PublicKeyService keys, CancellationToken stop) =>
-        ContractMapping.ToContract(await keys.FindAsync(id, stop));
+    private static async Task<PublicKeyAnswer> PublicKeyAsync(Guid id, PublicKeyService keys, CancellationToken cancellationToken) =>
+        ContractMapping.ToContract(await keys.FindAsync(id, cancellationToken));
 
-    private static async Task<NoContent> DeleteAsync(Guid id, CredentialService credentials, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, CredentialService credentials, CancellationToken cancellationToken)
     {
-        await credentials.DeleteAsync(id, stop);
+        await credentials.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 

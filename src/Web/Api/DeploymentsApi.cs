@@ -43,26 +43,33 @@ internal static class DeploymentsApi
         int? skip,
         int? take,
         DeploymentService deployments,
-        CancellationToken stop
-    ) => Page<DeploymentAnswer>.Of(await deployments.ListAsync(cluster, 10_000, stop), skip, take, ContractMapping.ToContract);
+        CancellationToken cancellationToken
+    ) => Page<DeploymentAnswer>.Of(await deployments.ListAsync(cluster, 10_000, cancellationToken), skip, take, ContractMapping.ToContract);
 
-    private static async Task<DeploymentAnswer> FindAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        ContractMapping.ToContract(await RequireAsync(id, deployments, stop));
+    private static async Task<DeploymentAnswer> FindAsync(Guid id, DeploymentService deployments, CancellationToken cancellationToken) =>
+        ContractMapping.ToContract(await RequireAsync(id, deployments, cancellationToken));
 
-    private static async Task<PlanAnswer> PlanAsync(Guid id, DeploymentService deployments, CancellationToken stop)
+    private static async Task<PlanAnswer> PlanAsync(Guid id, DeploymentService deployments, CancellationToken cancellationToken)
     {
-        var deployment = await RequireAsync(id, deployments, stop);
-        var plan = await deployments.ReadPlanAsync(id, stop);
+        var deployment = await RequireAsync(id, deployments, cancellationToken);
+        var plan = await deployments.ReadPlanAsync(id, cancellationToken);
         return PlanAnswer.Of(
             new PlanPreview(plan) { Warnings = [.. plan.AcceptedWarnings ?? [], .. plan.Accepted ?? []] },
             deployment.ClusterId
         );
     }
 
-    private static async Task<IReadOnlyList<CellAnswer>> StagesAsync(Guid id, DeploymentService deployments, CancellationToken stop)
+    private static async Task<IReadOnlyList<CellAnswer>> StagesAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    )
     {
-        await RequireAsync(id, deployments, stop);
-        return CellAnswer.Of(await deployments.ReadPlanAsync(id, stop), await deployments.ListAttemptsAsync(id, stop));
+        await RequireAsync(id, deployments, cancellationToken);
+        return CellAnswer.Of(
+            await deployments.ReadPlanAsync(id, cancellationToken),
+            await deployments.ListAttemptsAsync(id, cancellationToken)
+        );
     }
 
     private static async Task<LogAnswer> LogsAsync(
@@ -73,15 +80,15 @@ internal static class DeploymentsApi
         string? stage,
         string? search,
         DeploymentService deployments,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         // Read before the lines, so that a client that stops at the end misses none.
-        var finished = (await RequireAsync(id, deployments, stop)).HasEnded;
+        var finished = (await RequireAsync(id, deployments, cancellationToken)).HasEnded;
         var limit = take ?? 1000;
         var renamed = host is null
             ? null
-            : (await deployments.ReadPlanAsync(id, stop)).Members().FirstOrDefault(m => m.GeneratedName == host);
+            : (await deployments.ReadPlanAsync(id, cancellationToken)).Members().FirstOrDefault(m => m.GeneratedName == host);
         var lines = await deployments.ReadLogAsync(
             id,
             new LogQuery(after ?? 0, limit)
@@ -90,63 +97,90 @@ internal static class DeploymentsApi
                 Stage = stage,
                 Search = search,
             },
-            stop
+            cancellationToken
         );
         return LogAnswer.Of(lines, after ?? 0, finished && lines.Count < limit);
     }
 
-    private static Task<Accepted<DeploymentAnswer>> CancelAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        RequestAsync(id, deployments, (_, _) => deployments.CancelAsync(id, stop), stop);
+    private static Task<Accepted<DeploymentAnswer>> CancelAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    ) => RequestAsync(id, deployments, (_, _) => deployments.CancelAsync(id, cancellationToken), cancellationToken);
 
-    private static Task<Accepted<DeploymentAnswer>> StopAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        RequestAsync(id, deployments, (_, _) => deployments.StopAsync(id, stop), stop);
+    private static Task<Accepted<DeploymentAnswer>> StopAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    ) => RequestAsync(id, deployments, (_, _) => deployments.StopAsync(id, cancellationToken), cancellationToken);
 
-    private static Task<Accepted<DeploymentAnswer>> ApproveAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        RequestAsync(id, deployments, (_, _) => deployments.ApproveAsync(id, stop), stop);
+    private static Task<Accepted<DeploymentAnswer>> ApproveAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    ) => RequestAsync(id, deployments, (_, _) => deployments.ApproveAsync(id, cancellationToken), cancellationToken);
 
-    private static Task<Accepted<DeploymentAnswer>> StartNowAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        RequestAsync(id, deployments, (_, _) => deployments.StartNowAsync(id, stop), stop);
+    private static Task<Accepted<DeploymentAnswer>> StartNowAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    ) => RequestAsync(id, deployments, (_, _) => deployments.StartNowAsync(id, cancellationToken), cancellationToken);
 
-    private static Task<Accepted<DeploymentAnswer>> ResumeAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        RequestAsync(id, deployments, (_, _) => deployments.RetryAsync(id, null, stop), stop);
+    private static Task<Accepted<DeploymentAnswer>> ResumeAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    ) => RequestAsync(id, deployments, (_, _) => deployments.RetryAsync(id, null, cancellationToken), cancellationToken);
 
     private static Task<Accepted<DeploymentAnswer>> RetryAsync(
         Guid id,
         OneHost? body,
         DeploymentService deployments,
-        CancellationToken stop
+        CancellationToken cancellationToken
     ) =>
         RequestAsync(
             id,
             deployments,
-            (plan, _) => deployments.RetryAsync(id, body?.Host is { } host ? Member(plan, host) : null, stop),
-            stop
+            (plan, _) => deployments.RetryAsync(id, body?.Host is { } host ? Member(plan, host) : null, cancellationToken),
+            cancellationToken
         );
 
     private static Task<Accepted<DeploymentAnswer>> SkipAsync(
         Guid id,
         OneHost body,
         DeploymentService deployments,
-        CancellationToken stop
-    ) => RequestAsync(id, deployments, (plan, _) => deployments.SkipAsync(id, Member(plan, body.Host), stop), stop);
+        CancellationToken cancellationToken
+    ) =>
+        RequestAsync(
+            id,
+            deployments,
+            (plan, _) => deployments.SkipAsync(id, Member(plan, body.Host), cancellationToken),
+            cancellationToken
+        );
 
     private static Task<Accepted<DeploymentAnswer>> TakeOverAsync(
         Guid id,
         OneHost body,
         DeploymentService deployments,
-        CancellationToken stop
-    ) => RequestAsync(id, deployments, (plan, _) => deployments.TakeOverAsync(id, Member(plan, body.Host), stop), stop);
+        CancellationToken cancellationToken
+    ) =>
+        RequestAsync(
+            id,
+            deployments,
+            (plan, _) => deployments.TakeOverAsync(id, Member(plan, body.Host), cancellationToken),
+            cancellationToken
+        );
 
     private static async Task<Accepted<DeploymentAnswer>> RequestAsync(
         Guid id,
         DeploymentService deployments,
         Func<Plan, Deployment, Task> request,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var deployment = await RequireAsync(id, deployments, stop);
-        await request(await deployments.ReadPlanAsync(id, stop), deployment);
-        return Accepted(await RequireAsync(id, deployments, stop));
+        var deployment = await RequireAsync(id, deployments, cancellationToken);
+        await request(await deployments.ReadPlanAsync(id, cancellationToken), deployment);
+        return Accepted(await RequireAsync(id, deployments, cancellationToken));
     }
 
     private static Guid Member(Plan plan, string? name) =>
@@ -155,6 +189,6 @@ internal static class DeploymentsApi
             ?.HostId
         ?? throw new Core.InvalidInputException("host", ApiMessages.HostNotInDeployment(Core.InputText.Shown(name)));
 
-    private static async Task<Deployment> RequireAsync(Guid id, DeploymentService deployments, CancellationToken stop) =>
-        await deployments.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.DeploymentNotFound);
+    private static async Task<Deployment> RequireAsync(Guid id, DeploymentService deployments, CancellationToken cancellationToken) =>
+        await deployments.FindAsync(id, cancellationToken) ?? throw new NotFoundException(ApiMessages.DeploymentNotFound);
 }

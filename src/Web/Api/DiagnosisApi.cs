@@ -31,15 +31,21 @@ internal static class DiagnosisApi
         Guid id,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
-    ) => (await diagnosis.ReadWarningsAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop)).Select(e => e.ToContract());
+        CancellationToken cancellationToken
+    ) =>
+        (await diagnosis.ReadWarningsAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), cancellationToken)).Select(e =>
+            e.ToContract()
+        );
 
     private static async Task<IEnumerable<PodAnswer>> FailingPodsAsync(
         Guid id,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
-    ) => (await diagnosis.ReadFailingPodsAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop)).Select(p => p.ToContract());
+        CancellationToken cancellationToken
+    ) =>
+        (await diagnosis.ReadFailingPodsAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), cancellationToken)).Select(
+            p => p.ToContract()
+        );
 
     private static async Task<LastLinesAnswer> PodLogAsync(
         Guid id,
@@ -47,19 +53,27 @@ internal static class DiagnosisApi
         string name,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
-    ) => new(await diagnosis.ReadPodLogAsync(await ClustersApi.RequireAsync(id, clusters, stop), @namespace, name, stop));
+        CancellationToken cancellationToken
+    ) =>
+        new(
+            await diagnosis.ReadPodLogAsync(
+                await ClustersApi.RequireAsync(id, clusters, cancellationToken),
+                @namespace,
+                name,
+                cancellationToken
+            )
+        );
 
     private static async Task<UsageAnswer> UsageAsync(
         Guid id,
         string name,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
-        return (await diagnosis.ReadUsageAsync(cluster, node, stop)).ToContract();
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, cancellationToken);
+        return (await diagnosis.ReadUsageAsync(cluster, node, cancellationToken)).ToContract();
     }
 
     private static async Task<IEnumerable<ConditionAnswer>> ConditionsAsync(
@@ -67,11 +81,11 @@ internal static class DiagnosisApi
         string name,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
-        return (await diagnosis.ReadConditionsAsync(cluster, node, stop)).Select(c => c.ToContract());
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, cancellationToken);
+        return (await diagnosis.ReadConditionsAsync(cluster, node, cancellationToken)).Select(c => c.ToContract());
     }
 
     private static async Task<IEnumerable<PodAnswer>> PodsAsync(
@@ -79,11 +93,11 @@ internal static class DiagnosisApi
         string name,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
-        return (await diagnosis.ReadPodsAsync(cluster, node, stop)).Select(p => p.ToContract());
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, cancellationToken);
+        return (await diagnosis.ReadPodsAsync(cluster, node, cancellationToken)).Select(p => p.ToContract());
     }
 
     private static async Task<WhatIfAnswer> WhatIfAsync(
@@ -91,19 +105,22 @@ internal static class DiagnosisApi
         string name,
         ClusterService clusters,
         WhatIfService whatIf,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
-        return (await whatIf.ReadLossAsync(cluster, node, stop)).ToContract();
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, cancellationToken);
+        return (await whatIf.ReadLossAsync(cluster, node, cancellationToken)).ToContract();
     }
 
     private static async Task<IEnumerable<NodeRequestsAnswer>> RequestsAsync(
         Guid id,
         ClusterService clusters,
         WhatIfService whatIf,
-        CancellationToken stop
-    ) => (await whatIf.ReadRequestsAsync(await ClustersApi.RequireAsync(id, clusters, stop), stop)).Select(r => r.ToContract());
+        CancellationToken cancellationToken
+    ) =>
+        (await whatIf.ReadRequestsAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), cancellationToken)).Select(r =>
+            r.ToContract()
+        );
 
     private static async Task<LastLinesAnswer> NodeLogAsync(
         Guid id,
@@ -111,10 +128,10 @@ internal static class DiagnosisApi
         string log,
         ClusterService clusters,
         DiagnosisService diagnosis,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, stop);
-        return new(await diagnosis.ReadNodeLogAsync(cluster, node, log, stop));
+        var (cluster, node) = await NodesApi.RequireAsync(id, name, clusters, cancellationToken);
+        return new(await diagnosis.ReadNodeLogAsync(cluster, node, log, cancellationToken));
     }
 }

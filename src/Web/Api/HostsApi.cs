@@ -122,13 +122,20 @@ internal static class HostsApi
         group.MapPost("/{id:guid}/undo-fix", UndoFixAsync).WithSummary("Undo all fixes for a preflight check, then refresh the facts");
     }
 
-    private static async Task<Page<HostAnswer>> ListAsync(int? skip, int? take, HostService hosts, CancellationToken stop) =>
-        Page<HostAnswer>.Of(await hosts.ListAsync(stop), skip, take, HostAnswer.Of);
+    private static async Task<Page<HostAnswer>> ListAsync(int? skip, int? take, HostService hosts, CancellationToken cancellationToken) =>
+        Page<HostAnswer>.Of(await hosts.ListAsync(cancellationToken), skip, take, HostAnswer.Of);
 
-    private static async Task<Results<Ok<HostAnswer>, NotFound>> FindAsync(Guid id, HostService hosts, CancellationToken stop) =>
-        await hosts.FindAsync(id, stop) is { } host ? TypedResults.Ok(HostAnswer.Of(host)) : TypedResults.NotFound();
+    private static async Task<Results<Ok<HostAnswer>, NotFound>> FindAsync(
+        Guid id,
+        HostService hosts,
+        CancellationToken cancellationToken
+    ) => await hosts.FindAsync(id, cancellationToken) is { } host ? TypedResults.Ok(HostAnswer.Of(host)) : TypedResults.NotFound();
 
-    private static async Task<Created<IReadOnlyList<HostAnswer>>> AddAsync(AddHosts body, HostService hosts, CancellationToken stop)
+    private static async Task<Created<IReadOnlyList<HostAnswer>>> AddAsync(
+        AddHosts body,
+        HostService hosts,
+        CancellationToken cancellationToken
+    )
     {
         IEnumerable<NewHost> objects = (body.Hosts ?? []).Select(h => new NewHost(h?.Name ?? "", h?.Address ?? "", h?.Port ?? 22, h?.User));
         List<NewHost> requested = [.. objects, .. body.List is { } list ? HostList.Parse(list) : []];
@@ -136,18 +143,18 @@ internal static class HostsApi
             [.. requested.Select(h => h with { BastionId = body.BastionId })],
             body.CredentialId ?? Guid.Empty,
             Secrets(body.Password, body.PrivateKey, body.SudoPassword),
-            stop
+            cancellationToken
         );
-        var seen = await Task.WhenAll(added.Select(h => hosts.ReadKeyAsync(h.Id, stop)));
+        var seen = await Task.WhenAll(added.Select(h => hosts.ReadKeyAsync(h.Id, cancellationToken)));
         return TypedResults.Created($"{ApiRoutes.Root}/hosts", (IReadOnlyList<HostAnswer>)[.. seen.Select(HostAnswer.Of)]);
     }
 
-    private static Task<IReadOnlyList<string>> ScanAsync(ScanNetwork body, HostScanService scans, CancellationToken stop) =>
-        scans.ScanAsync(body.Network, stop);
+    private static Task<IReadOnlyList<string>> ScanAsync(ScanNetwork body, HostScanService scans, CancellationToken cancellationToken) =>
+        scans.ScanAsync(body.Network, cancellationToken);
 
-    private static async Task<HostAnswer> ChangeAsync(Guid id, ChangeHost body, HostService hosts, CancellationToken stop)
+    private static async Task<HostAnswer> ChangeAsync(Guid id, ChangeHost body, HostService hosts, CancellationToken cancellationToken)
     {
-        var host = await hosts.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.HostNotFound);
+        var host = await hosts.FindAsync(id, cancellationToken) ?? throw new NotFoundException(ApiMessages.HostNotFound);
         var connection = new HostConnection(
             body.Address ?? host.Address,
             body.Port ?? host.Port,
@@ -157,31 +164,33 @@ internal static class HostsApi
             body.CredentialId ?? host.CredentialId,
             body.BastionId == Guid.Empty ? null : body.BastionId ?? host.BastionId
         );
-        return HostAnswer.Of(await hosts.ChangeAsync(id, connection, Secrets(body.Password, body.PrivateKey, body.SudoPassword), stop));
+        return HostAnswer.Of(
+            await hosts.ChangeAsync(id, connection, Secrets(body.Password, body.PrivateKey, body.SudoPassword), cancellationToken)
+        );
     }
 
-    private static async Task<NoContent> LabelAsync(ChangeLabels body, HostService hosts, CancellationToken stop)
+    private static async Task<NoContent> LabelAsync(ChangeLabels body, HostService hosts, CancellationToken cancellationToken)
     {
-        await hosts.LabelAsync(body.HostIds ?? [], body.Add, body.Remove, stop);
+        await hosts.LabelAsync(body.HostIds ?? [], body.Add, body.Remove, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> DeleteAsync(Guid id, HostService hosts, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, HostService hosts, CancellationToken cancellationToken)
     {
-        await hosts.DeleteAsync(id, stop);
+        await hosts.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<HostAnswer> ReadKeyAsync(Guid id, HostService hosts, CancellationToken stop) =>
-        HostAnswer.Of(await hosts.ReadKeyAsync(id, stop));
+    private static async Task<HostAnswer> ReadKeyAsync(Guid id, HostService hosts, CancellationToken cancellationToken) =>
+        HostAnswer.Of(await hosts.ReadKeyAsync(id, cancellationToken));
 
-    private static async Task<HostAnswer> TrustAsync(Guid id, Trust body, HostService hosts, CancellationToken stop) =>
+    private static async Task<HostAnswer> TrustAsync(Guid id, Trust body, HostService hosts, CancellationToken cancellationToken) =>
         HostAnswer.Of(
             await hosts.TrustAsync(
                 id,
                 body.Fingerprint ?? throw new Core.InvalidInputException("fingerprint", ApiMessages.FingerprintMissing),
                 body.Replace,
-                stop
+                cancellationToken
             )
         );
 
@@ -190,27 +199,33 @@ internal static class HostsApi
         InstallKey body,
         PublicKeyService keys,
         HostService hosts,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await keys.InstallAsync(id, body.Password ?? "", stop);
-        return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
+        await keys.InstallAsync(id, body.Password ?? "", cancellationToken);
+        return HostAnswer.Of(await hosts.ProbeAsync(id, cancellationToken));
     }
 
     private static async Task<IReadOnlyList<KnownHostAnswer>> ApproveKnownAsync(
         ApproveKnown body,
         HostService hosts,
-        CancellationToken stop
-    ) => [.. (await hosts.ApproveKnownAsync(body.KnownHosts ?? "", body.HostIds, stop)).Select(KnownHostAnswer.Of)];
+        CancellationToken cancellationToken
+    ) => [.. (await hosts.ApproveKnownAsync(body.KnownHosts ?? "", body.HostIds, cancellationToken)).Select(KnownHostAnswer.Of)];
 
-    private static async Task<HostAnswer> RefreshAsync(Guid id, HostService hosts, CancellationToken stop) =>
-        HostAnswer.Of(await hosts.ProbeAsync(id, stop));
+    private static async Task<HostAnswer> RefreshAsync(Guid id, HostService hosts, CancellationToken cancellationToken) =>
+        HostAnswer.Of(await hosts.ProbeAsync(id, cancellationToken));
 
-    private static async Task<HostAnswer> FixAsync(Guid id, FixHost body, HostFixService fixes, HostService hosts, CancellationToken stop)
+    private static async Task<HostAnswer> FixAsync(
+        Guid id,
+        FixHost body,
+        HostFixService fixes,
+        HostService hosts,
+        CancellationToken cancellationToken
+    )
     {
         var command = body.Command ?? throw new Core.InvalidInputException("command", ApiMessages.FixMissing);
-        await fixes.FixAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), command, body.Input, stop);
-        return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
+        await fixes.FixAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), command, body.Input, cancellationToken);
+        return HostAnswer.Of(await hosts.ProbeAsync(id, cancellationToken));
     }
 
     private static async Task<HostAnswer> UndoFixAsync(
@@ -218,11 +233,11 @@ internal static class HostsApi
         UndoFix body,
         HostFixService fixes,
         HostService hosts,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await fixes.UndoAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), stop);
-        return HostAnswer.Of(await hosts.ProbeAsync(id, stop));
+        await fixes.UndoAsync(id, EarlierCheckNames.KeyOf(body.Check ?? "", PreflightChecks.All), cancellationToken);
+        return HostAnswer.Of(await hosts.ProbeAsync(id, cancellationToken));
     }
 
     private static CredentialSecrets Secrets(string? password, string? privateKey, string? sudoPassword) =>

@@ -41,10 +41,16 @@ internal static class IncomingPackagesApi
             : throw new Core.InvalidInputException("Content-Range", ApiMessages.ContentRangeInvalid);
     }
 
-    private static async Task<IReadOnlyList<IncomingAnswer>> ListAsync(IncomingPackageService incoming, CancellationToken stop) =>
-        [.. (await incoming.ListAsync(stop)).Select(ContractMapping.ToContract)];
+    private static async Task<IReadOnlyList<IncomingAnswer>> ListAsync(
+        IncomingPackageService incoming,
+        CancellationToken cancellationToken
+    ) => [.. (await incoming.ListAsync(cancellationToken)).Select(ContractMapping.ToContract)];
 
-    private static async Task<Accepted<IncomingAnswer>> BringAsync(Bring body, IncomingPackageService incoming, CancellationToken stop)
+    private static async Task<Accepted<IncomingAnswer>> BringAsync(
+        Bring body,
+        IncomingPackageService incoming,
+        CancellationToken cancellationToken
+    )
     {
         if (body.Address is not null && (body.FileName is not null || body.Size is not null))
         {
@@ -52,8 +58,8 @@ internal static class IncomingPackagesApi
         }
 
         var started = body.Address is not null
-            ? await incoming.FetchAsync(body.Address, body.Sha256, body.HostAddress, stop)
-            : await incoming.BeginUploadAsync(body.FileName, body.Size ?? 0, body.Sha256, body.HostAddress, stop);
+            ? await incoming.FetchAsync(body.Address, body.Sha256, body.HostAddress, cancellationToken)
+            : await incoming.BeginUploadAsync(body.FileName, body.Size ?? 0, body.Sha256, body.HostAddress, cancellationToken);
         return TypedResults.Accepted($"{ApiRoutes.Root}/packages/incoming/{started.Id}", started.ToContract());
     }
 
@@ -64,12 +70,16 @@ internal static class IncomingPackagesApi
         Guid id,
         Finish body,
         IncomingPackageService incoming,
-        CancellationToken stop
-    ) => TypedResults.Created($"{ApiRoutes.Root}/packages", PackageAnswer.Of(await incoming.FinishAsync(id, body.Sha256, stop)));
+        CancellationToken cancellationToken
+    ) =>
+        TypedResults.Created(
+            $"{ApiRoutes.Root}/packages",
+            PackageAnswer.Of(await incoming.FinishAsync(id, body.Sha256, cancellationToken))
+        );
 
-    private static async Task<NoContent> DeleteAsync(Guid id, IncomingPackageService incoming, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, IncomingPackageService incoming, CancellationToken cancellationToken)
     {
-        await incoming.DeleteAsync(id, stop);
+        await incoming.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 }

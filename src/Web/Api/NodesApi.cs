@@ -14,22 +14,22 @@ internal static class NodesApi
         group.MapPost("/nodes/{name}/cordon", CordonAsync).WithSummary("Cordon a node");
     }
 
-    private static async Task<NoContent> GiveUpAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
+    private static async Task<NoContent> GiveUpAsync(Guid id, string name, ClusterService clusters, CancellationToken cancellationToken)
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        await clusters.GiveUpHostAsync(id, NamedHosts.Left([name], cluster, "name")[0], stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        await clusters.GiveUpHostAsync(id, NamedHosts.Left([name], cluster, "name")[0], cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> UncordonAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
+    private static async Task<NoContent> UncordonAsync(Guid id, string name, ClusterService clusters, CancellationToken cancellationToken)
     {
-        await clusters.UncordonAsync(id, (await RequireAsync(id, name, clusters, stop)).Node.NodeName, stop);
+        await clusters.UncordonAsync(id, (await RequireAsync(id, name, clusters, cancellationToken)).Node.NodeName, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> CordonAsync(Guid id, string name, ClusterService clusters, CancellationToken stop)
+    private static async Task<NoContent> CordonAsync(Guid id, string name, ClusterService clusters, CancellationToken cancellationToken)
     {
-        await clusters.CordonAsync(id, (await RequireAsync(id, name, clusters, stop)).Node.NodeName, stop);
+        await clusters.CordonAsync(id, (await RequireAsync(id, name, clusters, cancellationToken)).Node.NodeName, cancellationToken);
         return TypedResults.NoContent();
     }
 
@@ -37,10 +37,10 @@ internal static class NodesApi
         Guid id,
         string name,
         ClusterService clusters,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         var host = NamedHosts.Members([name], cluster, "name")[0];
         return (cluster, cluster.Spec.Members.Single(m => m.HostId == host));
     }

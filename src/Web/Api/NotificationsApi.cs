@@ -31,54 +31,71 @@ internal static class NotificationsApi
         mute.MapDelete("", UnmuteAsync).WithSummary("End a cluster's mute");
     }
 
-    private static async Task<Page<ChannelAnswer>> ListAsync(int? skip, int? take, ChannelService channels, CancellationToken stop) =>
-        Page<ChannelAnswer>.Of(await channels.ListAsync(stop), skip, take, c => c.ToContract(null));
+    private static async Task<Page<ChannelAnswer>> ListAsync(
+        int? skip,
+        int? take,
+        ChannelService channels,
+        CancellationToken cancellationToken
+    ) => Page<ChannelAnswer>.Of(await channels.ListAsync(cancellationToken), skip, take, c => c.ToContract(null));
 
-    private static async Task<ChannelAnswer> GetAsync(Guid id, ChannelService channels, CancellationToken stop) =>
-        (await channels.GetAsync(id, stop)).ToContract(null);
+    private static async Task<ChannelAnswer> GetAsync(Guid id, ChannelService channels, CancellationToken cancellationToken) =>
+        (await channels.GetAsync(id, cancellationToken)).ToContract(null);
 
-    private static async Task<Created<ChannelAnswer>> AddAsync(ChannelBody body, ChannelService channels, CancellationToken stop)
+    private static async Task<Created<ChannelAnswer>> AddAsync(
+        ChannelBody body,
+        ChannelService channels,
+        CancellationToken cancellationToken
+    )
     {
-        var (added, secret) = await channels.AddAsync(Channel(body), Secrets(body), stop);
+        var (added, secret) = await channels.AddAsync(Channel(body), Secrets(body), cancellationToken);
         return TypedResults.Created($"{ApiRoutes.Root}{Channels}/{added.Id}", added.ToContract(secret));
     }
 
-    private static async Task<ChannelAnswer> ChangeAsync(Guid id, ChannelBody body, ChannelService channels, CancellationToken stop) =>
-        (await channels.ChangeAsync(Channel(body) with { Id = id }, Secrets(body), stop)).ToContract(null);
+    private static async Task<ChannelAnswer> ChangeAsync(
+        Guid id,
+        ChannelBody body,
+        ChannelService channels,
+        CancellationToken cancellationToken
+    ) => (await channels.ChangeAsync(Channel(body) with { Id = id }, Secrets(body), cancellationToken)).ToContract(null);
 
-    private static async Task<NoContent> DeleteAsync(Guid id, ChannelService channels, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, ChannelService channels, CancellationToken cancellationToken)
     {
-        await channels.DeleteAsync(id, stop);
+        await channels.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<DeliveryAnswer> TestAsync(Guid id, ChannelService channels, CancellationToken stop) =>
-        (await channels.TestAsync(id, stop)).ToContract();
+    private static async Task<DeliveryAnswer> TestAsync(Guid id, ChannelService channels, CancellationToken cancellationToken) =>
+        (await channels.TestAsync(id, cancellationToken)).ToContract();
 
     private static async Task<Page<DeliveryAnswer>> DeliveriesAsync(
         Guid id,
         int? skip,
         int? take,
         ChannelService channels,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var channel = await channels.GetAsync(id, stop);
-        var last = await channels.ListDeliveriesAsync(channel.Id, MostDeliveries, stop);
+        var channel = await channels.GetAsync(id, cancellationToken);
+        var last = await channels.ListDeliveriesAsync(channel.Id, MostDeliveries, cancellationToken);
         return Page<DeliveryAnswer>.Of(last, skip, take, ContractMapping.ToContract);
     }
 
-    private static async Task<MuteAnswer> FindMuteAsync(Guid id, ClusterService clusters, MuteService mutes, CancellationToken stop) =>
-        await clusters.FindAsync(id, stop) is null
+    private static async Task<MuteAnswer> FindMuteAsync(
+        Guid id,
+        ClusterService clusters,
+        MuteService mutes,
+        CancellationToken cancellationToken
+    ) =>
+        await clusters.FindAsync(id, cancellationToken) is null
             ? throw new NotFoundException(ApiMessages.ClusterNotFound)
-            : new(await mutes.FindAsync(id, stop));
+            : new(await mutes.FindAsync(id, cancellationToken));
 
-    private static async Task<MuteAnswer> MuteAsync(Guid id, MuteBody body, MuteService mutes, CancellationToken stop) =>
-        new(await mutes.MuteAsync(id, body.Minutes ?? 0, stop));
+    private static async Task<MuteAnswer> MuteAsync(Guid id, MuteBody body, MuteService mutes, CancellationToken cancellationToken) =>
+        new(await mutes.MuteAsync(id, body.Minutes ?? 0, cancellationToken));
 
-    private static async Task<NoContent> UnmuteAsync(Guid id, MuteService mutes, CancellationToken stop)
+    private static async Task<NoContent> UnmuteAsync(Guid id, MuteService mutes, CancellationToken cancellationToken)
     {
-        await mutes.UnmuteAsync(id, stop);
+        await mutes.UnmuteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 

@@ -46,9 +46,9 @@ internal static class PackageSourcesApi
         group.MapPost("/versions", VersionsAsync).WithSummary("Ask the sources for the newest patch of each supported minor version");
     }
 
-    private static async Task<Sources> ReadAsync(PackageSourceService service, CancellationToken stop)
+    private static async Task<Sources> ReadAsync(PackageSourceService service, CancellationToken cancellationToken)
     {
-        var sources = await service.ReadAsync(stop);
+        var sources = await service.ReadAsync(cancellationToken);
         return new(
             sources.Mirrors,
             sources.Proxy,
@@ -58,15 +58,19 @@ internal static class PackageSourcesApi
         );
     }
 
-    private static async Task<Sources> SaveAsync(Sources body, PackageSourceService service, CancellationToken stop)
+    private static async Task<Sources> SaveAsync(Sources body, PackageSourceService service, CancellationToken cancellationToken)
     {
-        await service.SaveAsync(Of(body), stop);
-        return await ReadAsync(service, stop);
+        await service.SaveAsync(Of(body), cancellationToken);
+        return await ReadAsync(service, cancellationToken);
     }
 
-    private static async Task<IReadOnlyList<SourceAnswer>> TestAsync(Sources body, PackageSourceService service, CancellationToken stop) =>
+    private static async Task<IReadOnlyList<SourceAnswer>> TestAsync(
+        Sources body,
+        PackageSourceService service,
+        CancellationToken cancellationToken
+    ) =>
         [
-            .. (await service.TestAsync(Of(body), stop)).Select(t => new SourceAnswer(
+            .. (await service.TestAsync(Of(body), cancellationToken)).Select(t => new SourceAnswer(
                 t.Purpose.English,
                 t.Upstream,
                 t.Source,
@@ -75,8 +79,8 @@ internal static class PackageSourcesApi
             )),
         ];
 
-    private static async Task<IReadOnlyList<string>> VersionsAsync(PackageSourceService service, CancellationToken stop) =>
-        [.. (await service.VersionsAsync(stop)).Select(v => v.ToString())];
+    private static async Task<IReadOnlyList<string>> VersionsAsync(PackageSourceService service, CancellationToken cancellationToken) =>
+        [.. (await service.VersionsAsync(cancellationToken)).Select(v => v.ToString())];
 
     private static PackageSources Of(Sources body) =>
         new()

@@ -44,9 +44,9 @@ internal static class PackagesApi
             .WithSummary("Remove a package; deletes its file if it was built, uploaded or downloaded. If backups need it, only with force");
     }
 
-    public static async Task<FileStreamHttpResult> FileAsync(Guid id, PackageService packages, CancellationToken stop)
+    public static async Task<FileStreamHttpResult> FileAsync(Guid id, PackageService packages, CancellationToken cancellationToken)
     {
-        var package = await packages.ForDownloadAsync(id, stop);
+        var package = await packages.ForDownloadAsync(id, cancellationToken);
         return TypedResults.File(
             File.OpenRead(package.Path),
             "application/gzip",
@@ -56,44 +56,55 @@ internal static class PackagesApi
         );
     }
 
-    public static async Task<ContentHttpResult> ManifestAsync(Guid id, PackageService packages, CancellationToken stop) =>
-        await packages.FindAsync(id, stop) is { Manifest.Parts.Count: > 0 } package
+    public static async Task<ContentHttpResult> ManifestAsync(Guid id, PackageService packages, CancellationToken cancellationToken) =>
+        await packages.FindAsync(id, cancellationToken) is { Manifest.Parts.Count: > 0 } package
             ? TypedResults.Text(package.Manifest.PartsJson, "application/json")
             : throw new NotFoundException(ApiMessages.PackageManifestNotFound);
 
-    private static async Task<Page<PackageAnswer>> ListAsync(int? skip, int? take, PackageService packages, CancellationToken stop) =>
-        Page<PackageAnswer>.Of(await packages.ListAsync(stop), skip, take, PackageAnswer.Of);
+    private static async Task<Page<PackageAnswer>> ListAsync(
+        int? skip,
+        int? take,
+        PackageService packages,
+        CancellationToken cancellationToken
+    ) => Page<PackageAnswer>.Of(await packages.ListAsync(cancellationToken), skip, take, PackageAnswer.Of);
 
-    private static async Task<Created<PackageAnswer>> RegisterAsync(Register body, PackageService packages, CancellationToken stop) =>
-        TypedResults.Created($"{ApiRoutes.Root}/packages", PackageAnswer.Of(await packages.RegisterAsync(body.Path ?? "", stop)));
+    private static async Task<Created<PackageAnswer>> RegisterAsync(
+        Register body,
+        PackageService packages,
+        CancellationToken cancellationToken
+    ) =>
+        TypedResults.Created(
+            $"{ApiRoutes.Root}/packages",
+            PackageAnswer.Of(await packages.RegisterAsync(body.Path ?? "", cancellationToken))
+        );
 
-    private static async Task<PackageDetails> FindAsync(Guid id, PackageService packages, CancellationToken stop) =>
-        new(await packages.FindAsync(id, stop) ?? throw new NotFoundException(ApiMessages.PackageNotFound));
+    private static async Task<PackageDetails> FindAsync(Guid id, PackageService packages, CancellationToken cancellationToken) =>
+        new(await packages.FindAsync(id, cancellationToken) ?? throw new NotFoundException(ApiMessages.PackageNotFound));
 
-    private static Task<IReadOnlyList<string>> FindAtAsync(string? path, PackageService packages, CancellationToken stop) =>
-        packages.FindAtAsync(path ?? "", stop);
+    private static Task<IReadOnlyList<string>> FindAtAsync(string? path, PackageService packages, CancellationToken cancellationToken) =>
+        packages.FindAtAsync(path ?? "", cancellationToken);
 
     private static async Task<PackageAnswer> SetHostAddressAsync(
         Guid id,
         HostAddress body,
         PackageService packages,
-        CancellationToken stop
-    ) => PackageAnswer.Of(await packages.SetHostAddressAsync(id, body.Address, stop));
+        CancellationToken cancellationToken
+    ) => PackageAnswer.Of(await packages.SetHostAddressAsync(id, body.Address, cancellationToken));
 
     private static async Task<NoContent> DeleteAsync(
         Guid id,
         bool? force,
         PackageService packages,
         BackupService backups,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        if (force != true && await backups.WhyNeededAsync(id, stop) is { } warning)
+        if (force != true && await backups.WhyNeededAsync(id, cancellationToken) is { } warning)
         {
             throw new ConflictException(warning + " " + ApiMessages.RemoveByForce);
         }
 
-        await packages.DeleteAsync(id, stop);
+        await packages.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 }

@@ -22,14 +22,14 @@ internal static class SetupApi
             .WithTags("Setup")
             .WithSummary("Create the first administrator, with a token for 30 days");
 
-    private static async Task<FirstToken> SetUpAsync(SetUp body, FirstRun firstRun, HttpContext http, CancellationToken stop)
+    private static async Task<FirstToken> SetUpAsync(SetUp body, FirstRun firstRun, HttpContext http, CancellationToken cancellationToken)
     {
         var (token, expires) = await firstRun.CreateAdministratorWithTokenAsync(
             body.Code ?? "",
             body.UserName ?? "",
             body.Password ?? "",
             http.Connection.RemoteIpAddress?.ToString(),
-            stop
+            cancellationToken
         );
         return new FirstToken(token, expires);
     }

@@ -14,12 +14,16 @@ internal static class TokensApi
         group.MapDelete("/{id:guid}", RevokeAsync).ManagesAccounts("Revoke a token").WithMetadata(new NeedsRole(Role.Viewer));
     }
 
-    private static async Task<Page<TokenAnswer>> ListAsync(int? skip, int? take, TokenService tokens, CancellationToken stop) =>
-        Page<TokenAnswer>.Of(await tokens.ListAsync(stop), skip, take, ContractMapping.ToContract);
+    private static async Task<Page<TokenAnswer>> ListAsync(
+        int? skip,
+        int? take,
+        TokenService tokens,
+        CancellationToken cancellationToken
+    ) => Page<TokenAnswer>.Of(await tokens.ListAsync(cancellationToken), skip, take, ContractMapping.ToContract);
 
-    private static async Task<NoContent> RevokeAsync(Guid id, TokenService tokens, CancellationToken stop)
+    private static async Task<NoContent> RevokeAsync(Guid id, TokenService tokens, CancellationToken cancellationToken)
     {
-        await tokens.RevokeAsync(id, stop);
+        await tokens.RevokeAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 }

@@ -39,12 +39,12 @@ internal sealed class ClientCommands(LocalPanels local)
             name,
             description,
             inputs,
-            async (line, stop) =>
+            async (line, cancellationToken) =>
             {
                 await using var temporary = PanelLogin.Find(local) is null ? Temporary(line) : null;
                 using var api = temporary is null
-                    ? new PanelClient(() => PanelLogin.Find(local) ?? throw LocalPanels.Away, stop)
-                    : new PanelClient(temporary, stop);
+                    ? new PanelClient(() => PanelLogin.Find(local) ?? throw LocalPanels.Away, cancellationToken)
+                    : new PanelClient(temporary, cancellationToken);
                 try
                 {
                     await UntilStoppedAsync(
@@ -53,7 +53,7 @@ internal sealed class ClientCommands(LocalPanels local)
                             Terminal.Hosts = temporary is { IsNew: true } ? Terminal.Hosts : await HostNames.ReadAsync(api);
                             await run(new(api, line, Flags));
                         },
-                        stop
+                        cancellationToken
                     );
                 }
                 catch (OperationCanceledException) when (temporary is not null)
@@ -71,7 +71,14 @@ internal sealed class ClientCommands(LocalPanels local)
         IEnumerable<Symbol> inputs,
         Func<ParseResult, CancellationToken, Task> run,
         params string[] examples
-    ) => Reporting(name, description, inputs, (line, stop) => UntilStoppedAsync(() => run(line, stop), stop), examples);
+    ) =>
+        Reporting(
+            name,
+            description,
+            inputs,
+            (line, cancellationToken) => UntilStoppedAsync(() => run(line, cancellationToken), cancellationToken),
+            examples
+        );
 
     private static Command Reporting(
         string name,
@@ -86,11 +93,11 @@ internal sealed class ClientCommands(LocalPanels local)
         inputs.OfType<Option>().ToList().ForEach(command.Add);
         HelpWithExamples.Add(command, examples);
         command.SetAction(
-            async (line, stop) =>
+            async (line, cancellationToken) =>
             {
                 try
                 {
-                    await run(line, stop);
+                    await run(line, cancellationToken);
                     return 0;
                 }
                 catch (Exception e)
@@ -103,12 +110,12 @@ internal sealed class ClientCommands(LocalPanels local)
     }
 
     // On another thread, because a prompt blocks, and Ctrl+C must end it.
-    private static async Task UntilStoppedAsync(Func<Task> run, CancellationToken stop)
+    private static async Task UntilStoppedAsync(Func<Task> run, CancellationToken cancellationToken)
     {
-        var work = Task.Run(run, stop);
+        var work = Task.Run(run, cancellationToken);
         try
         {
-            await work.WaitAsync(stop);
+            await work.WaitAsync(cancellationToken);
         }
         finally
         {

@@ -17,7 +17,8 @@ internal static class LoginCommands
                 "login",
                 "Save a token for a panel on another server",
                 [url, certificate],
-                (line, stop) => LogInAsync(PanelLogin.Checked(line.GetRequiredValue(url)), line.GetValue(certificate), stop),
+                (line, cancellationToken) =>
+                    LogInAsync(PanelLogin.Checked(line.GetRequiredValue(url)), line.GetValue(certificate), cancellationToken),
                 "login https://panel.example.org:8443",
                 "login https://panel.example.org:8443 < token.txt"
             ),
@@ -25,12 +26,12 @@ internal static class LoginCommands
         ];
     }
 
-    private static async Task LogInAsync(string url, string? certificate, CancellationToken stop)
+    private static async Task LogInAsync(string url, string? certificate, CancellationToken cancellationToken)
     {
         var token = Terminal.Variable("CLUSTERPANEL_TOKEN")
-            ?? (Terminal.CanAsk ? Terminal.AskSecret($"A token from {url}/tokens") : await Console.In.ReadLineAsync(stop));
+            ?? (Terminal.CanAsk ? Terminal.AskSecret($"A token from {url}/tokens") : await Console.In.ReadLineAsync(cancellationToken));
         var login = new PanelLogin(url, token?.Trim() ?? "", certificate);
-        while (await TryAsync(login, stop) is { } unknown)
+        while (await TryAsync(login, cancellationToken) is { } unknown)
         {
             Terminal.Say($"No CA of this computer vouches for {url}.\nCertificate SHA-256: {unknown}");
             Terminal.Confirm("Is this what the panel prints when it starts?", "--certificate-sha256");
@@ -42,9 +43,9 @@ internal static class LoginCommands
     }
 
     // Returns the certificate that the user has yet to approve, or null. The token is not sent before that.
-    private static async Task<string?> TryAsync(PanelLogin login, CancellationToken stop)
+    private static async Task<string?> TryAsync(PanelLogin login, CancellationToken cancellationToken)
     {
-        using var api = new PanelClient(() => login, stop);
+        using var api = new PanelClient(() => login, cancellationToken);
         try
         {
             await api.GetAsync<VersionApi.VersionAnswer>("/version");

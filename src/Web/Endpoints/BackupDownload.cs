@@ -10,11 +10,11 @@ internal static class BackupDownload
 {
     public static void MapBackupDownload(this IEndpointRouteBuilder endpoints) => endpoints.MapGet("/backups/{id:guid}/file", ReadAsync);
 
-    private static async Task<IResult> ReadAsync(Guid id, BackupService backups, HttpResponse response, CancellationToken stop)
+    private static async Task<IResult> ReadAsync(Guid id, BackupService backups, HttpResponse response, CancellationToken cancellationToken)
     {
         try
         {
-            return await BackupsApi.FileAsync(id, backups, response, stop);
+            return await BackupsApi.FileAsync(id, backups, response, cancellationToken);
         }
         catch (AccessDeniedException e)
         {

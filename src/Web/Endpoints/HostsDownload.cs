@@ -27,8 +27,12 @@ internal static class HostsDownload
         HttpContext context
     )
     {
-        var stop = context.RequestAborted;
-        var rows = HostRow.Of(await hosts.ListAsync(stop), await credentials.ListAsync(stop), await clusters.ListAsync(stop));
+        var cancellationToken = context.RequestAborted;
+        var rows = HostRow.Of(
+            await hosts.ListAsync(cancellationToken),
+            await credentials.ListAsync(cancellationToken),
+            await clusters.ListAsync(cancellationToken)
+        );
         var text = new StringBuilder(Heading).Append("\r\n");
         foreach (var row in rows.Where(new HostFilter(q, state, cluster, credential, label).Matches))
         {

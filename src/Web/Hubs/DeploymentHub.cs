@@ -20,17 +20,17 @@ internal sealed class DeploymentHub(DeploymentFeed feed, DeploymentService deplo
     /// </summary>
     /// <param name="id">ID of the deployment.</param>
     /// <param name="after">Sequence number of the last known line; 0 for all lines.</param>
-    /// <param name="stop">Canceled when the caller disconnects.</param>
-    public async IAsyncEnumerable<DeploymentNews> Follow(Guid id, long after, [EnumeratorCancellation] CancellationToken stop)
+    /// <param name="cancellationToken">Canceled when the caller disconnects.</param>
+    public async IAsyncEnumerable<DeploymentNews> Follow(Guid id, long after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        await CheckRoleAsync(stop);
+        await CheckRoleAsync(cancellationToken);
         using var watch = feed.Watch(id);
         var checkedAt = time.GetTimestamp();
         DeploymentSnapshot? sent = null;
         var ended = false;
         while (!ended)
         {
-            await watch.WaitAsync(stop);
+            await watch.WaitAsync(cancellationToken);
             if (watch.NotFound)
             {
                 throw new HubException("There is no such deployment.");
@@ -38,7 +38,7 @@ internal sealed class DeploymentHub(DeploymentFeed feed, DeploymentService deplo
 
             if (time.GetElapsedTime(checkedAt) > CheckInterval)
             {
-                await CheckRoleAsync(stop);
+                await CheckRoleAsync(cancellationToken);
                 checkedAt = time.GetTimestamp();
             }
 
@@ -46,9 +46,9 @@ internal sealed class DeploymentHub(DeploymentFeed feed, DeploymentService deplo
             var snapshot = watch.Snapshot;
             var finished = snapshot?.Deployment.HasEnded == true;
             for (
-                var lines = await LinesAsync(id, after, watch, finished, stop);
+                var lines = await LinesAsync(id, after, watch, finished, cancellationToken);
                 lines.Count > 0;
-                lines = await LinesAsync(id, after, watch, finished, stop)
+                lines = await LinesAsync(id, after, watch, finished, cancellationToken)
             )
             {
                 after = lines[^1].Sequence;
@@ -64,19 +64,25 @@ internal sealed class DeploymentHub(DeploymentFeed feed, DeploymentService deplo
     }
 
     // The newest lines are in memory. Older ones come from the database, and so do the very last ones, which the feed may not have seen.
-    private async Task<IReadOnlyList<LogLine>> LinesAsync(Guid id, long after, DeploymentWatch watch, bool finished, CancellationToken stop)
+    private async Task<IReadOnlyList<LogLine>> LinesAsync(
+        Guid id,
+        long after,
+        DeploymentWatch watch,
+        bool finished,
+        CancellationToken cancellationToken
+    )
     {
         var lines = watch.LinesAfter(after);
         return lines is [var first, ..] && first.Sequence == after + 1 || (after >= watch.LastSequence && !finished)
             ? lines
-            : await ReadAsync(id, after, stop);
+            : await ReadAsync(id, after, cancellationToken);
     }
 
-    private async Task<IReadOnlyList<LogLine>> ReadAsync(Guid id, long after, CancellationToken stop)
+    private async Task<IReadOnlyList<LogLine>> ReadAsync(Guid id, long after, CancellationToken cancellationToken)
     {
         try
         {
-            return await deployments.ReadLogAsync(id, new LogQuery(after, Page), stop);
+            return await deployments.ReadLogAsync(id, new LogQuery(after, Page), cancellationToken);
         }
         catch (AccessDeniedException e)
         {
@@ -84,11 +90,11 @@ internal sealed class DeploymentHub(DeploymentFeed feed, DeploymentService deplo
         }
     }
 
-    private async Task CheckRoleAsync(CancellationToken stop)
+    private async Task CheckRoleAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await access.RequireAsync(Role.Viewer, stop);
+            await access.RequireAsync(Role.Viewer, cancellationToken);
         }
         catch (AccessDeniedException e)
         {

@@ -27,7 +27,7 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
             throw;
         }
 
-        async Task<long> WriteAsync(CancellationTokenSource stall, CancellationToken stop)
+        async Task<long> WriteAsync(CancellationTokenSource stall, CancellationToken token)
         {
             await using var watched = new ReadingStream(
                 async (buffer, _) =>
@@ -36,7 +36,7 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
                     stall.CancelAfter(Timeout.InfiniteTimeSpan);
                     try
                     {
-                        return await content.ReadAsync(buffer, stop);
+                        return await content.ReadAsync(buffer, token);
                     }
                     catch (Exception e)
                     {
@@ -49,7 +49,7 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
                     }
                 }
             );
-            await folder.WriteAsync(name, watched, stop);
+            await folder.WriteAsync(name, watched, token);
             return watched.Position;
         }
     }
@@ -59,10 +59,10 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
     /// <param name="owns">True if the stream disposes this folder.</param>
     public async Task<Stream> OpenAsync(string name, CancellationToken cancellationToken, bool owns = false)
     {
-        var file = await RunAsync((_, stop) => folder.OpenAsync(name, stop), cancellationToken);
+        var file = await RunAsync((_, token) => folder.OpenAsync(name, token), cancellationToken);
         var blocks = new ReadingStream(
             (buffer, _) =>
-                new(RunAsync((_, stop) => file.ReadAtLeastAsync(buffer, buffer.Length, false, stop).AsTask(), cancellationToken)),
+                new(RunAsync((_, token) => file.ReadAtLeastAsync(buffer, buffer.Length, false, token).AsTask(), cancellationToken)),
             end: () =>
             {
                 file.Dispose();
@@ -74,9 +74,9 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
 
     public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
         RunAsync(
-            async (_, stop) =>
+            async (_, token) =>
             {
-                await folder.DeleteAsync(name, stop);
+                await folder.DeleteAsync(name, token);
                 return true;
             },
             cancellationToken
@@ -87,11 +87,11 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
     private async Task<T> RunAsync<T>(Func<CancellationTokenSource, CancellationToken, Task<T>> work, CancellationToken cancellationToken)
     {
         using var stall = new CancellationTokenSource(Patience, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(stall.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(stall.Token, cancellationToken);
         try
         {
             // A hung network drive ignores the token.
-            return await work(stall, stop.Token).WaitAsync(stall.Token);
+            return await work(stall, cancellation.Token).WaitAsync(stall.Token);
         }
         catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {

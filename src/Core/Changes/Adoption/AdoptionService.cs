@@ -107,6 +107,6 @@ public sealed class AdoptionService(
         }
     }
 
-    private Task<FoundCluster> FindAsync(IReadOnlyList<Guid> hostIds, CancellationToken stop) =>
-        new FoundClusterReader(reader, inventory, clusters, time).ReadAsync(hostIds, null, stop);
+    private Task<FoundCluster> FindAsync(IReadOnlyList<Guid> hostIds, CancellationToken cancellationToken) =>
+        new FoundClusterReader(reader, inventory, clusters, time).ReadAsync(hostIds, null, cancellationToken);
 }

@@ -11,11 +11,14 @@ internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, 
     /// <param name="hostIds">The named hosts.</param>
     /// <param name="clusterId">The cluster's ID if the panel has adopted it, or null.</param>
     /// <exception cref="InvalidInputException">Field "hosts": one is no readable node of this cluster, or none is a master.</exception>
-    public async Task<FoundCluster> ReadAsync(IEnumerable<Guid> hostIds, Guid? clusterId, CancellationToken stop)
+    public async Task<FoundCluster> ReadAsync(IEnumerable<Guid> hostIds, Guid? clusterId, CancellationToken cancellationToken)
     {
-        var (all, taken) = (await hosts.ListAsync(stop), Cluster.ByHost((await clusters.ListAsync(stop)).Where(c => c.Id != clusterId)));
+        var (all, taken) = (
+            await hosts.ListAsync(cancellationToken),
+            Cluster.ByHost((await clusters.ListAsync(cancellationToken)).Where(c => c.Id != clusterId))
+        );
         var inventory = all.Where(h => h.Facts is not null && !taken.ContainsKey(h.Id)).ToList();
-        var read = await ReadAllAsync([.. hostIds.Distinct().Select(id => Named(id, all, taken))], stop);
+        var read = await ReadAllAsync([.. hostIds.Distinct().Select(id => Named(id, all, taken))], cancellationToken);
         InvalidInputException.ThrowIfAny([
             .. read.Where(r => r.Node is null).Select(r => new FieldError("hosts", r.Error ?? AdoptionMessages.NoNode(r.Host.Name))),
         ]);
@@ -44,7 +47,7 @@ internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, 
                 return cluster;
             }
 
-            read.AddRange(await ReadAllAsync(next, stop));
+            read.AddRange(await ReadAllAsync(next, cancellationToken));
         }
     }
 
@@ -58,13 +61,16 @@ internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, 
         return problem is null ? host : throw new InvalidInputException("hosts", problem);
     }
 
-    private async Task<List<(Host Host, FoundNode? Node, Message? Error)>> ReadAllAsync(List<Host> some, CancellationToken stop)
+    private async Task<List<(Host Host, FoundNode? Node, Message? Error)>> ReadAllAsync(
+        List<Host> some,
+        CancellationToken cancellationToken
+    )
     {
         var byId = some.ToDictionary(h => h.Id);
         var read = await reader.ReadAllAsync<FoundNode?[]>(
             some.Select(FoundNode.Unknown),
-            async (member, session) => [await FoundNode.ReadAsync(byId[member.HostId], session, time.GetUtcNow(), stop)],
-            stop
+            async (member, session) => [await FoundNode.ReadAsync(byId[member.HostId], session, time.GetUtcNow(), cancellationToken)],
+            cancellationToken
         );
         return [.. read.Select(r => (byId[r.Member.HostId], r.Answer?[0], r.Error?.Reason))];
     }

@@ -145,16 +145,19 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
 
     /// <summary>Null if the host is no node.</summary>
     /// <exception cref="HostException">The host does not respond, or its answer is invalid.</exception>
-    public static async Task<FoundNode?> ReadAsync(Host host, IHostSession session, DateTimeOffset now, CancellationToken stop)
+    public static async Task<FoundNode?> ReadAsync(Host host, IHostSession session, DateTimeOffset now, CancellationToken cancellationToken)
     {
-        var described = await session.RunAsync(new(AdoptionMessages.ReadNode, Script, Timeout), stop);
+        var described = await session.RunAsync(new(AdoptionMessages.ReadNode, Script, Timeout), cancellationToken);
         var values = HostAnswer.Read(host.Name, AdoptionMessages.NodeAnswer, described.Output, text => Parse(text, described.Redactor));
         if (!values.Contains("authority"))
         {
             return null;
         }
 
-        var certificates = await session.RunAsync(new(MonitoringMessages.ReadCertificates, CertificateScript.Text, Timeout), stop);
+        var certificates = await session.RunAsync(
+            new(MonitoringMessages.ReadCertificates, CertificateScript.Text, Timeout),
+            cancellationToken
+        );
         var node = new FoundNode(host, values, CertificateScript.Parse(Unknown(host), certificates, now));
         if (!node.IsMaster)
         {
@@ -163,7 +166,10 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
 
         try
         {
-            var kubeconfig = await session.RunAsync(new(AdoptionMessages.ReadKubeconfig, "cat /etc/kubernetes/admin.conf", Timeout), stop);
+            var kubeconfig = await session.RunAsync(
+                new(AdoptionMessages.ReadKubeconfig, "cat /etc/kubernetes/admin.conf", Timeout),
+                cancellationToken
+            );
             return node with { Administrator = AdminKubeconfig.Read(kubeconfig.Output) };
         }
         catch (FormatException)

@@ -99,12 +99,12 @@ internal sealed class TakeOverPlanner(PlannerServices services)
     }
 
     // The owner can have joined and removed nodes since the adoption. One that is left out would not resolve the new endpoint.
-    private async Task<FoundCluster> ReadNodesAsync(Cluster cluster, CancellationToken stop)
+    private async Task<FoundCluster> ReadNodesAsync(Cluster cluster, CancellationToken cancellationToken)
     {
-        var nodes = (await services.Running.ReadStateAsync(cluster, stop)).Nodes;
+        var nodes = (await services.Running.ReadStateAsync(cluster, cancellationToken)).Nodes;
         ThrowIfAny([.. nodes.Where(n => n.Ready != true).Select(n => n.Name)], TakeOverMessages.NodesNotReady);
         var members = cluster.Spec.Members.IntersectBy(nodes.Select(n => n.Name), m => m.NodeName);
-        var found = await services.Found.ReadAsync(members.Select(m => m.HostId), cluster.Id, stop);
+        var found = await services.Found.ReadAsync(members.Select(m => m.HostId), cluster.Id, cancellationToken);
         ThrowIfAny([.. nodes.Select(n => n.Name).Except(found.Names)], TakeOverMessages.NodesWithoutHost);
         ThrowIfAny(found.NamesWhere(n => !n.HasPrograms), TakeOverMessages.ProgramsMissing);
         return AdoptionObstacles.OfLayout(found).ToList() is [_, ..] obstacles

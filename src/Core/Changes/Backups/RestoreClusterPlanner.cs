@@ -122,7 +122,12 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     }
 
     // A host that joins again keeps its files. Earlier backups lack those outside of kubeadm's folders, and none has a socket.
-    private async Task ThrowIfPathMissingAsync(ClusterSpec spec, RestoredNodes nodes, MasterInBackup? backup, CancellationToken stop)
+    private async Task ThrowIfPathMissingAsync(
+        ClusterSpec spec,
+        RestoredNodes nodes,
+        MasterInBackup? backup,
+        CancellationToken cancellationToken
+    )
     {
         var needed = spec
             .ControlPlane.Except(nodes.Kept)
@@ -130,7 +135,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 m => m,
                 m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).Where(p => backup?.Brings(p) != true).ToList()
             );
-        if (await NewPaths.FindMissingAsync(needed, services.Members, stop) is [_, ..] missing)
+        if (await NewPaths.FindMissingAsync(needed, services.Members, cancellationToken) is [_, ..] missing)
         {
             throw new ConflictException(
                 Message.Join(" ", missing.Select(m => BackupChangeMessages.PathMissing(m.Master.HostName, m.Path)))
@@ -290,9 +295,13 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             : new(change.ClusterId, spec with { PackageId = package.Id }, package);
     }
 
-    private async Task<bool> KeepRuntimeAsync(ClusterSpec spec, IReadOnlyList<ClusterMember> nodes, CancellationToken stop)
+    private async Task<bool> KeepRuntimeAsync(ClusterSpec spec, IReadOnlyList<ClusterMember> nodes, CancellationToken cancellationToken)
     {
-        var read = await services.Members.ReadAllAsync(nodes, (node, session) => RejoiningHost.ReadAsync(spec, node, session, stop), stop);
+        var read = await services.Members.ReadAllAsync(
+            nodes,
+            (node, session) => RejoiningHost.ReadAsync(spec, node, session, cancellationToken),
+            cancellationToken
+        );
         return read.All(r => r.Answer?.KeepsRuntime(spec) ?? throw new ConflictException(r.Error!.Reason));
     }
 }

@@ -15,11 +15,17 @@ public static class UnfinishedRestores
         && attempts.Any(a => a.Stage == new SaveBackup().Key && a.Status == StepStatus.Succeeded)
         && !attempts.Any(a => a.Stage == new StopForRestore().Key);
 
-    internal static async Task<bool> IsOutdatedAsync(this IDeploymentStore store, Deployment deployment, CancellationToken stop) =>
-        deployment.Kind == DeploymentKind.Restore && IsOutdated(deployment, await store.ListAttemptsAsync(deployment.Id, stop));
+    internal static async Task<bool> IsOutdatedAsync(
+        this IDeploymentStore store,
+        Deployment deployment,
+        CancellationToken cancellationToken
+    ) =>
+        deployment.Kind == DeploymentKind.Restore
+        && IsOutdated(deployment, await store.ListAttemptsAsync(deployment.Id, cancellationToken));
 
     /// <summary>True while a restore runs or can be resumed. It needs its backup, and so does whoever wants to undo it.</summary>
-    internal static async Task<bool> IsRestoringAsync(this IDeploymentStore store, Guid clusterId, CancellationToken stop) =>
-        await store.FindCurrentAsync(clusterId, stop) is { Kind: DeploymentKind.Restore, Status: not DeploymentStatus.Succeeded } restore
-        && !await store.IsOutdatedAsync(restore, stop);
+    internal static async Task<bool> IsRestoringAsync(this IDeploymentStore store, Guid clusterId, CancellationToken cancellationToken) =>
+        await store.FindCurrentAsync(clusterId, cancellationToken)
+            is { Kind: DeploymentKind.Restore, Status: not DeploymentStatus.Succeeded } restore
+        && !await store.IsOutdatedAsync(restore, cancellationToken);
 }

@@ -57,7 +57,11 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
     }
 
     // Both must hold: the panel cannot ask etcd for its quorum with an expired client certificate either.
-    private async Task<bool> HasCostQuorumAsync(ClusterSpec spec, IReadOnlyList<NodeCertificate> expired, CancellationToken stop)
+    private async Task<bool> HasCostQuorumAsync(
+        ClusterSpec spec,
+        IReadOnlyList<NodeCertificate> expired,
+        CancellationToken cancellationToken
+    )
     {
         var masters = spec.ControlPlane.Count();
         var stopped = expired.Where(c => c.RenewedAs is "etcd-peer" or "etcd-server" or RenewableCertificate.Kubelet);
@@ -68,7 +72,7 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
 
         try
         {
-            return EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, stop)) is not null;
+            return EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is not null;
         }
         catch (ConflictException)
         {

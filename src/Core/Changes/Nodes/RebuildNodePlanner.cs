@@ -65,10 +65,10 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         return string.Join(' ', all) is { Length: > 0 } text ? text : null;
     }
 
-    private async Task ThrowIfPathMissingAsync(ClusterSpec spec, ClusterMember node, CancellationToken stop)
+    private async Task ThrowIfPathMissingAsync(ClusterSpec spec, ClusterMember node, CancellationToken cancellationToken)
     {
         var needed = new[] { node }.Masters().ToDictionary(m => m, m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).ToList());
-        if (await NewPaths.FindMissingAsync(needed, services.Members, stop) is [_, ..] missing)
+        if (await NewPaths.FindMissingAsync(needed, services.Members, cancellationToken) is [_, ..] missing)
         {
             var why = PreflightMessages.MountedPathsMissing([.. missing.Select(m => m.Path)]);
             throw new ConflictException(RejoinMessages.CannotJoin(node.NodeName, why));
@@ -102,15 +102,15 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
     }
 
     // The connection proves that the host at a new address has the approved key.
-    private async Task<string> ChooseAddressAsync(ClusterSpec spec, ClusterMember old, string? chosen, CancellationToken stop)
+    private async Task<string> ChooseAddressAsync(ClusterSpec spec, ClusterMember old, string? chosen, CancellationToken cancellationToken)
     {
-        var (_, address, error) = (await services.Members.ReadAllAsync([old], ChooseAsync, stop))[0];
+        var (_, address, error) = (await services.Members.ReadAllAsync([old], ChooseAsync, cancellationToken))[0];
         return address ?? throw new InvalidInputException("host", HealthMessages.HostUnreachable(old, error!.Reason));
 
         async Task<string> ChooseAsync(ClusterMember node, IHostSession session)
         {
             var read = new HostCommand(MonitoringMessages.ReadNodeState, NodeCauses.AddressScript(node), TimeSpan.FromSeconds(30));
-            var output = (await session.RunAsync(read, stop)).Output;
+            var output = (await session.RunAsync(read, cancellationToken)).Output;
             var others = NodeCauses.OtherAddresses(HostAnswer.Read(node.HostName, MonitoringMessages.NodeAnswer, output, HostAnswer.Lines));
             var free = others.Count == 0 ? [node.Address] : others.Except(spec.Members.Select(m => m.Address)).ToList();
             var wanted = chosen ?? (free is [var only] ? only : session.Host.Address);

@@ -15,13 +15,15 @@ internal static class AbandonedRebuilds
         this IDeploymentStore store,
         Guid clusterId,
         Guid hostId,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var sinceAbandoned = (await store.ListAsync(clusterId, MostDeployments, stop)).Reverse().SkipWhile(d => !IsAbandoned(d));
+        var sinceAbandoned = (await store.ListAsync(clusterId, MostDeployments, cancellationToken))
+            .Reverse()
+            .SkipWhile(d => !IsAbandoned(d));
         foreach (var deployment in sinceAbandoned.Reverse().Where(d => d.Kind.ChangesSpec()))
         {
-            var plan = await store.ReadPlanAsync(deployment.Id, stop);
+            var plan = await store.ReadPlanAsync(deployment.Id, cancellationToken);
             if (plan.Joining().FirstOrDefault(m => m.HostId == hostId) is not { } node)
             {
                 continue;
@@ -32,7 +34,7 @@ internal static class AbandonedRebuilds
                 break;
             }
 
-            var attempts = await store.ListAttemptsAsync(deployment.Id, stop);
+            var attempts = await store.ListAttemptsAsync(deployment.Id, cancellationToken);
             if (IsAbandoned(deployment) && attempts.Any(a => a.Stage == new DeleteNode().Key))
             {
                 var labeling = plan.Stages.FirstOrDefault(s => s.Step == new SetNodeLabels().Key)?.Key;

@@ -35,10 +35,10 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
     public async Task<(IReadOnlyList<ClusterMember> WithRoom, Message? Warning)> RunAsync(
         IEnumerable<ClusterMember> nodes,
         ClusterChange change,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var read = await reader.ReadAllAsync(nodes, (node, session) => JudgeAsync(node, session, stop), stop);
+        var read = await reader.ReadAllAsync(nodes, (node, session) => JudgeAsync(node, session, cancellationToken), cancellationToken);
         var obstacles = read.SelectMany(r => r.Answer?.Obstacles ?? [], (r, why) => RejoinMessages.CannotJoin(r.Member.NodeName, why));
         if (obstacles.ToList() is [_, ..] some)
         {
@@ -55,16 +55,16 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
 
     /// <summary>For new hosts, whose own preflight does not know the snapshot.</summary>
     /// <exception cref="ConflictException">A host has too little space, and that is not accepted.</exception>
-    public async Task CheckSpaceAsync(IEnumerable<ClusterMember> nodes, ClusterChange change, CancellationToken stop)
+    public async Task CheckSpaceAsync(IEnumerable<ClusterMember> nodes, ClusterChange change, CancellationToken cancellationToken)
     {
-        var read = await reader.ReadAllAsync(nodes, (node, session) => JudgeAsync(node, session, stop), stop);
+        var read = await reader.ReadAllAsync(nodes, (node, session) => JudgeAsync(node, session, cancellationToken), cancellationToken);
         AcceptedRisks.Require(read.SelectMany(r => r.Answer?.Risks.Where(risk => risk.Name == $"disk:{r.Member.NodeName}") ?? []), change);
     }
 
-    private async Task<Judged> JudgeAsync(ClusterMember node, IHostSession session, CancellationToken stop)
+    private async Task<Judged> JudgeAsync(ClusterMember node, IHostSession session, CancellationToken cancellationToken)
     {
         var (spec, runtime) = (input.Spec, ContainerRuntimes.Of(input.Spec));
-        var host = await RejoiningHost.ReadAsync(spec, node, session, stop);
+        var host = await RejoiningHost.ReadAsync(spec, node, session, cancellationToken);
         // An upload would claim a host that has lost its mark, or fill the disk below the data directory's mounts.
         var hasRoom = host is { Facts.Owner: not null, HasItsData: true } && RejoinSpace.FitsNow(input, host);
         var judged = new Judged([.. host.Disk?.Obstacles ?? []], [], hasRoom);
@@ -110,11 +110,14 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
         var runs = host.Facts.Runtimes.Contains(host.Started(spec));
         if (ConfigureRegistries.IsNeeded(spec) && runs && host.HasItsData && host.KeepsRuntime(spec))
         {
-            var result = await session.RunAsync(RegistryConflict.Command(runtime.Registries, spec.Registries!), stop);
+            var result = await session.RunAsync(RegistryConflict.Command(runtime.Registries, spec.Registries!), cancellationToken);
             Add("registries", RegistryConflict.Parse((result with { Error = "" }).LastLine)?.Text);
         }
 
-        Add("disk", await RejoinSpace.WhyTooLittleAsync(input, host, node == spec.ControlPlane.First() ? Snapshot : 0, session, stop));
+        Add(
+            "disk",
+            await RejoinSpace.WhyTooLittleAsync(input, host, node == spec.ControlPlane.First() ? Snapshot : 0, session, cancellationToken)
+        );
         return judged;
 
         void Add(string check, Message? why) =>

@@ -27,14 +27,14 @@ internal static class RejoinSpace
         RejoiningHost host,
         long snapshot,
         IHostSession session,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         foreach (var (path, needed, free, _) in Disks(input, host, snapshot).Where(d => d.Free < d.Needed))
         {
             try
             {
-                var output = (await session.RunAsync(RejoiningHost.Command(FreedScript(path, input.Package)), stop)).Output;
+                var output = (await session.RunAsync(RejoiningHost.Command(FreedScript(path, input.Package)), cancellationToken)).Output;
                 var freed = HostAnswer.Read(session.Host.Name, path, output, o => HostAnswer.NumberOrZero("KiB", o.Trim(), 1L << 50));
                 if (free + freed / 1024 < needed)
                 {

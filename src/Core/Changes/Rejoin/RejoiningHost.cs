@@ -24,19 +24,27 @@ internal sealed record RejoiningHost(HostFacts Facts, ILookup<string, string> Li
     public static HostCommand Command(string script) => new(RejoinMessages.ReadHost, script, TimeSpan.FromSeconds(30));
 
     /// <exception cref="HostException">The host does not respond, or its answer is invalid.</exception>
-    public static async Task<RejoiningHost> ReadAsync(ClusterSpec spec, ClusterMember node, IHostSession session, CancellationToken stop)
+    public static async Task<RejoiningHost> ReadAsync(
+        ClusterSpec spec,
+        ClusterMember node,
+        IHostSession session,
+        CancellationToken cancellationToken
+    )
     {
-        var result = await session.RunAsync(HostFactsScript.Command, stop);
+        var result = await session.RunAsync(HostFactsScript.Command, cancellationToken);
         // Without the panel's time, because no check here needs the clock.
         var facts = HostFactsScript.Parse(node.HostName, result, default).Clean(result.Redactor);
-        var output = (await session.RunAsync(Command(Script(spec)), stop)).Output;
+        var output = (await session.RunAsync(Command(Script(spec)), cancellationToken)).Output;
         var lines = HostAnswer.Read(node.HostName, HostsMessages.Facts, output, Parse);
         if (spec.DataDirectory is not { } directory)
         {
             return new(facts, lines, null);
         }
 
-        result = await session.RunAsync(Command(DataDirectory.Examine(directory, ContainerRuntimes.Of(spec), node.Role)), stop);
+        result = await session.RunAsync(
+            Command(DataDirectory.Examine(directory, ContainerRuntimes.Of(spec), node.Role)),
+            cancellationToken
+        );
         // What keeps a new host from using the directory is the node's own here.
         var ofDisk = result.Output.Split('\n').Where(line => line.Split(' ')[0] is not ("content" or "installed"));
         return new(facts, lines, DataDisk.Parse(node.HostName, directory, string.Join('\n', ofDisk)));

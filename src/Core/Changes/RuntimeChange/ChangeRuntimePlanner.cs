@@ -44,21 +44,21 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
     }
 
     // Sealos' packages have containerd from 1.20 on, and those of the builder begin with 1.24. So it is usually that of the next version.
-    private async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, CancellationToken stop) =>
-        (await services.Upgrades.ListFittingAsync(spec, stop))
+    private async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
+        (await services.Upgrades.ListFittingAsync(spec, cancellationToken))
             .Where(p => p.Obstacle is null && p.Manifest.Version >= spec.Version && p.Manifest.Version.Minor <= spec.Version.Minor + 1)
             .Where(p => IsUsable(p.Manifest.ContainerdVersion ?? "", spec))
             .MinBy(p => p.Manifest.Version)
         ?? throw new ConflictException(RuntimeChangeMessages.NoPackage($"{spec.Version}", spec.Version.Minor + 1));
 
-    private async Task<List<(string Name, DockerNode Found)>> ReadNodesAsync(ClusterSpec spec, CancellationToken stop)
+    private async Task<List<(string Name, DockerNode Found)>> ReadNodesAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
         var read = await services.Members.RunAsync(
             spec.Members,
             RuntimeChangeMessages.ReadDocker,
             _ => DockerNode.Script(spec),
             (node, result) => HostAnswer.Read(node.HostName, RuntimeChangeMessages.ReadDocker, result.Output, DockerNode.Parse),
-            stop
+            cancellationToken
         );
         var usable = RuntimeMessages.UsableContainerd(spec.Version.Release.OldestContainerd, spec.Version.Release.FirstUnusableContainerd);
         var obstacles = read.Select(r =>

@@ -33,8 +33,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     }
 
     /// <summary>The packages of any version for the runtime and hosts of this spec.</summary>
-    public Task<IReadOnlyList<OfflinePackage>> ListFittingAsync(ClusterSpec spec, CancellationToken stop) =>
-        packages.ListFittingAsync(spec, hosts, stop);
+    public Task<IReadOnlyList<OfflinePackage>> ListFittingAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
+        packages.ListFittingAsync(spec, hosts, cancellationToken);
 
     /// <summary>The image repositories of all packages. A stopped upgrade can have given the cluster any of them.</summary>
     public async Task<IReadOnlySet<string>> ListRepositoriesAsync(CancellationToken cancellationToken) =>

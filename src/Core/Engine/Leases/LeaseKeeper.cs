@@ -52,7 +52,7 @@ internal sealed class LeaseKeeper(IDeploymentLeases leases, Lease lease, TimePro
     }
 
     // True: renewed. False: another process holds the lease. Null: the database did not respond in time.
-    private async Task<bool?> RenewAsync(long renewed, CancellationToken stop)
+    private async Task<bool?> RenewAsync(long renewed, CancellationToken cancellationToken)
     {
         var remaining = Lease.StopAfter - time.GetElapsedTime(renewed);
         if (remaining <= TimeSpan.Zero)
@@ -63,12 +63,12 @@ internal sealed class LeaseKeeper(IDeploymentLeases leases, Lease lease, TimePro
         // Uses the source's own timeout. A separate timer could fire after this method has returned, and its exception would end the
         // process.
         using var deadline = new CancellationTokenSource(remaining, time);
-        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, stop);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
             return await leases.RenewAsync(lease, linked.Token);
         }
-        catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return null;
         }

@@ -18,55 +18,55 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
     /// Runs an attempt, or resumes one that an earlier process has not completed. The returned attempt has ended and is stored.
     /// </summary>
     /// <param name="last">The last attempt of this stage on this host, or null.</param>
-    /// <param name="stop">
+    /// <param name="cancellationToken">
     /// Canceled when the lease is lost or the process ends. The attempt then stays Running, so that another process can resume it.
     /// </param>
-    public async Task<Attempt> RunAsync(Attempt? last, CancellationToken stop)
+    public async Task<Attempt> RunAsync(Attempt? last, CancellationToken cancellationToken)
     {
         var resumed = last is { Status: StepStatus.Running };
-        _attempt = resumed ? last! : await BeginAsync(last, stop);
+        _attempt = resumed ? last! : await BeginAsync(last, cancellationToken);
         _scope = new AttemptScope(run, stage, host, _attempt);
         _background = new BackgroundCommands(_scope);
 
         using var work = CancellationTokenSource.CreateLinkedTokenSource(
-            stop,
+            cancellationToken,
             undoes ? CancellationToken.None : run.Requests.Stopped,
             run.Requests.Skipped(host.Member.HostId)
         );
         try
         {
             work.Token.ThrowIfCancellationRequested();
-            await _scope.SayAsync(EngineMessages.AttemptStarted(stage, _attempt, resumed), stop);
+            await _scope.SayAsync(EngineMessages.AttemptStarted(stage, _attempt, resumed), cancellationToken);
             await RunWithRetriesAsync(resumed, work.Token);
-            return await EndAsync(StepStatus.Succeeded, EngineMessages.StepSucceeded(stage), stop);
+            return await EndAsync(StepStatus.Succeeded, EngineMessages.StepSucceeded(stage), cancellationToken);
         }
         catch (LeaseLostException)
         {
             throw;
         }
-        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
         {
             throw;
         }
         catch (OperationCanceledException) when (run.Requests.SkippedBy(host.Member.HostId) is { } by)
         {
-            return await EndAsync(StepStatus.Skipped, EngineMessages.StepSkipped(stage, by), stop);
+            return await EndAsync(StepStatus.Skipped, EngineMessages.StepSkipped(stage, by), cancellationToken);
         }
         catch (OperationCanceledException) when (run.Requests.CanceledBy is { } by)
         {
             if (run.Requests.Stopped.IsCancellationRequested)
             {
-                await StopAsync(stop);
+                await StopAsync(cancellationToken);
             }
 
-            return await EndAsync(StepStatus.Canceled, EngineMessages.StepStopped(stage, by), stop);
+            return await EndAsync(StepStatus.Canceled, EngineMessages.StepStopped(stage, by), cancellationToken);
         }
         catch (Exception e)
         {
             var message = e is HostException ? e.Reason : EngineMessages.InternalError(e);
-            await _scope.SayAsync(EngineMessages.StepFailed(stage, message), stop);
-            _attempt.Failure = (await DescribeAsync(e, message, stop)).Clean(run.Log.Redactor);
-            return await EndAsync(StepStatus.Failed, null, stop);
+            await _scope.SayAsync(EngineMessages.StepFailed(stage, message), cancellationToken);
+            _attempt.Failure = (await DescribeAsync(e, message, cancellationToken)).Clean(run.Log.Redactor);
+            return await EndAsync(StepStatus.Failed, null, cancellationToken);
         }
     }
 
@@ -96,7 +96,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
         }
     }
 
-    private async Task<Attempt> BeginAsync(Attempt? last, CancellationToken stop)
+    private async Task<Attempt> BeginAsync(Attempt? last, CancellationToken cancellationToken)
     {
         var attempt = new Attempt
         {
@@ -106,25 +106,25 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
             Number = (last?.Number ?? 0) + 1,
             StartedAt = run.Time.GetUtcNow(),
         };
-        await run.Leases.AddAttemptAsync(run.Lease, attempt, stop);
+        await run.Leases.AddAttemptAsync(run.Lease, attempt, cancellationToken);
         run.Add(attempt);
         return attempt;
     }
 
-    private async Task<Attempt> EndAsync(StepStatus status, Message? message, CancellationToken stop)
+    private async Task<Attempt> EndAsync(StepStatus status, Message? message, CancellationToken cancellationToken)
     {
         if (message is not null)
         {
-            await _scope.SayAsync(message, stop);
+            await _scope.SayAsync(message, cancellationToken);
         }
 
         // Stores the log first. Once an attempt has ended, nobody reads its remaining output. Until then, its activity may be stored at any
         // moment, and its status with it.
-        await run.Log.FlushAsync(stop);
+        await run.Log.FlushAsync(cancellationToken);
         _attempt.Status = status;
         _attempt.EndedAt = run.Time.GetUtcNow();
         _attempt.Activity = status == StepStatus.Succeeded && _scope.Remark is { } remark ? run.Log.Redactor.Clean(remark) : null;
-        await run.Leases.UpdateAttemptAsync(run.Lease, _attempt, stop);
+        await run.Leases.UpdateAttemptAsync(run.Lease, _attempt, cancellationToken);
         return _attempt;
     }
 
@@ -191,7 +191,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
             l.Contains("No space left on device", StringComparison.Ordinal) || l.EndsWith("echo: I/O error", StringComparison.Ordinal)
         );
 
-    private async Task<StepFailure> DescribeAsync(Exception e, Message message, CancellationToken stop)
+    private async Task<StepFailure> DescribeAsync(Exception e, Message message, CancellationToken cancellationToken)
     {
         if (e is not HostException failure)
         {
@@ -205,7 +205,7 @@ internal sealed class AttemptRunner(DeploymentRun run, Stage stage, StageHost ho
             Command = command?.Summary,
             ExitCode = command?.ExitCode,
             LastLines = command?.LastLines ?? [],
-            Evidence = command is null ? [] : await EvidenceScript.CollectAsync(run, host.Member, _attempt, stop),
+            Evidence = command is null ? [] : await EvidenceScript.CollectAsync(run, host.Member, _attempt, cancellationToken),
         };
     }
 }

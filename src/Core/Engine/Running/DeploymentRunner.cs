@@ -40,12 +40,12 @@ public sealed class DeploymentRunner(
     /// </param>
     public async Task RunAsync(Lease lease, long claimed, CancellationToken shutdown)
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(shutdown);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(shutdown);
         var keeper = new LeaseKeeper(leases, lease, time);
-        var renewal = keeper.RunAsync(claimed, stop);
+        var renewal = keeper.RunAsync(claimed, cancellation);
         try
         {
-            await RunUnderLeaseAsync(lease, stop.Token);
+            await RunUnderLeaseAsync(lease, cancellation.Token);
         }
         catch (OperationCanceledException) when (shutdown.IsCancellationRequested && !keeper.Lost)
         {
@@ -74,29 +74,33 @@ public sealed class DeploymentRunner(
         }
         finally
         {
-            await stop.CancelAsync();
+            await cancellation.CancelAsync();
             await renewal;
         }
     }
 
-    private async Task RunUnderLeaseAsync(Lease lease, CancellationToken stop)
+    private async Task RunUnderLeaseAsync(Lease lease, CancellationToken cancellationToken)
     {
-        var plan = steps.Runnable(await store.ReadPlanAsync(lease.DeploymentId, stop));
-        var cluster = await clusters.FindAsync(lease.ClusterId, stop)
+        var plan = steps.Runnable(await store.ReadPlanAsync(lease.DeploymentId, cancellationToken));
+        var cluster = await clusters.FindAsync(lease.ClusterId, cancellationToken)
             ?? throw new PlanNotRunnableException(EngineMessages.ClusterMissing(lease));
-        await using var log = await DeploymentLog.OpenAsync(logLines, lease, time, stop);
+        await using var log = await DeploymentLog.OpenAsync(logLines, lease, time, cancellationToken);
         await using var pool = new SessionPool(hosts, sessions, credentials, log.Redactor);
-        var attempts = await store.ListAttemptsAsync(lease.DeploymentId, stop);
-        await SayAsync(log, attempts.Count == 0 ? EngineMessages.DeploymentStarted(plan) : EngineMessages.DeploymentResumed(plan), stop);
+        var attempts = await store.ListAttemptsAsync(lease.DeploymentId, cancellationToken);
+        await SayAsync(
+            log,
+            attempts.Count == 0 ? EngineMessages.DeploymentStarted(plan) : EngineMessages.DeploymentResumed(plan),
+            cancellationToken
+        );
         var reached = plan.CountReached(cluster.Spec);
-        if (await ReadPartsAsync(plan, cluster.Id, reached, stop) is not { } parts)
+        if (await ReadPartsAsync(plan, cluster.Id, reached, cancellationToken) is not { } parts)
         {
-            await EndAsync(lease, log, DeploymentStatus.Failed, EngineMessages.PackageNotRegistered, stop);
+            await EndAsync(lease, log, DeploymentStatus.Failed, EngineMessages.PackageNotRegistered, cancellationToken);
             return;
         }
 
         using var requests = new RunRequests(store, lease.DeploymentId);
-        await requests.ReadAsync(stop);
+        await requests.ReadAsync(cancellationToken);
         var run = new DeploymentRun
         {
             Lease = lease,
@@ -118,7 +122,7 @@ public sealed class DeploymentRunner(
             Kubeconfigs = kubeconfigs,
             Pieces = pieces,
             Images = images,
-            RequestedAt = (await store.FindAsync(lease.DeploymentId, stop))?.CreatedAt ?? default,
+            RequestedAt = (await store.FindAsync(lease.DeploymentId, cancellationToken))?.CreatedAt ?? default,
             Log = log,
             Sessions = pool,
             Requests = requests,
@@ -144,22 +148,22 @@ public sealed class DeploymentRunner(
         }
 
         RepeatUndone(plan, run);
-        var reason = await RunStagesAsync(run, plan, new(run, plan, cluster.Spec, steps), reached, stop);
+        var reason = await RunStagesAsync(run, plan, new(run, plan, cluster.Spec, steps), reached, cancellationToken);
         if (requests.CanceledBy is { } by)
         {
-            await EndAsync(lease, log, DeploymentStatus.Canceled, EngineMessages.DeploymentStopped(by, run.NotStopped), stop);
+            await EndAsync(lease, log, DeploymentStatus.Canceled, EngineMessages.DeploymentStopped(by, run.NotStopped), cancellationToken);
         }
         else if (reason is not null)
         {
-            await EndAsync(lease, log, DeploymentStatus.Failed, reason, stop);
+            await EndAsync(lease, log, DeploymentStatus.Failed, reason, cancellationToken);
         }
         else if (run.WhyPaused is { } why)
         {
-            await EndAsync(lease, log, DeploymentStatus.Waiting, why, stop);
+            await EndAsync(lease, log, DeploymentStatus.Waiting, why, cancellationToken);
         }
         else
         {
-            await SucceedAsync(run, plan, attempts, stop);
+            await SucceedAsync(run, plan, attempts, cancellationToken);
         }
     }
 
@@ -168,13 +172,13 @@ public sealed class DeploymentRunner(
         Plan plan,
         Guid clusterId,
         int reached,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         var parts = new List<(PlanInput, IReadOnlyList<Stage>)>();
         foreach (var (spec, stages) in plan.Parts())
         {
-            var package = await packages.FindAsync(spec.PackageId, stop);
+            var package = await packages.FindAsync(spec.PackageId, cancellationToken);
             if (package is null && parts.Count >= reached && Plan.SendsPackage(stages))
             {
                 return null;
@@ -187,10 +191,16 @@ public sealed class DeploymentRunner(
     }
 
     // Returns the reason for a failure. Null if all stages succeeded, a user stopped the deployment, or it pauses.
-    private async Task<Message?> RunStagesAsync(DeploymentRun run, Plan plan, RecordKeeper record, int reached, CancellationToken stop)
+    private async Task<Message?> RunStagesAsync(
+        DeploymentRun run,
+        Plan plan,
+        RecordKeeper record,
+        int reached,
+        CancellationToken cancellationToken
+    )
     {
-        using var work = CancellationTokenSource.CreateLinkedTokenSource(stop);
-        using var watched = CancellationTokenSource.CreateLinkedTokenSource(stop);
+        using var work = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var watched = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var watch = WatchAsync(run, watched.Token);
         try
         {
@@ -200,7 +210,7 @@ public sealed class DeploymentRunner(
                 {
                     run.WhyPaused = WhyPauseBefore(group, plan, run);
                     var reason = run.WhyPaused is null
-                        ? await record.BeforeAsync(group, stop) ?? await new GroupRun(run, group, steps).RunAsync(work)
+                        ? await record.BeforeAsync(group, cancellationToken) ?? await new GroupRun(run, group, steps).RunAsync(work)
                         : null;
                     if (reason is not null || run.Requests.CanceledBy is not null)
                     {
@@ -216,8 +226,8 @@ public sealed class DeploymentRunner(
 
                 if (index >= reached && index < plan.Milestones?.Count)
                 {
-                    await SayAsync(run.Log, EngineMessages.MilestoneReached(spec), stop);
-                    await leases.ReachAsync(run.Lease, spec, plan.NeededPackageId(index + 1), stop);
+                    await SayAsync(run.Log, EngineMessages.MilestoneReached(spec), cancellationToken);
+                    await leases.ReachAsync(run.Lease, spec, plan.NeededPackageId(index + 1), cancellationToken);
                 }
             }
 
@@ -277,7 +287,7 @@ public sealed class DeploymentRunner(
         group is [var first, ..] && (first.MayPause || first.Key == plan.Stages[0].Key) && !run.HasBegun(group) ? run.WhyWaiting : null;
 
     // From now on, the plan's spec is the cluster's.
-    private async Task SucceedAsync(DeploymentRun run, Plan plan, IReadOnlyList<Attempt> earlier, CancellationToken stop)
+    private async Task SucceedAsync(DeploymentRun run, Plan plan, IReadOnlyList<Attempt> earlier, CancellationToken cancellationToken)
     {
         var skipped = plan.Members().Where(m => run.Requests.SkippedBy(m.HostId) is not null).ToList();
         var remaining = skipped.Where(m => plan.RemainsWhenSkipped(m, s => run.HasSucceeded(s, m))).ToList();
@@ -303,8 +313,8 @@ public sealed class DeploymentRunner(
         List<Message> lines = remarks.Count == 0 ? [] : [Message.Join(" ", remarks)];
         lines.AddRange(last.Where(a => a?.Status == StepStatus.Succeeded).Select(a => a!.Activity).OfType<Message>());
         var reason = lines.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join("\n", lines));
-        await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, stop);
-        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, stop);
+        await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, cancellationToken);
+        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, cancellationToken);
     }
 
     // A group consists of a stage and the following ones with WithPrevious.
@@ -325,15 +335,15 @@ public sealed class DeploymentRunner(
         yield return group;
     }
 
-    private static async Task WatchAsync(DeploymentRun run, CancellationToken stop)
+    private static async Task WatchAsync(DeploymentRun run, CancellationToken cancellationToken)
     {
-        while (!stop.IsCancellationRequested)
+        while (!cancellationToken.IsCancellationRequested)
         {
             try
             {
-                await run.Requests.ReadAsync(stop);
-                await run.StoreReportsAsync(stop);
-                await Task.Delay(WatchInterval, run.Time, stop);
+                await run.Requests.ReadAsync(cancellationToken);
+                await run.StoreReportsAsync(cancellationToken);
+                await Task.Delay(WatchInterval, run.Time, cancellationToken);
             }
             catch (OperationCanceledException)
             {
@@ -347,17 +357,23 @@ public sealed class DeploymentRunner(
         }
     }
 
-    private async Task EndAsync(Lease lease, DeploymentLog log, DeploymentStatus status, Message? reason, CancellationToken stop)
+    private async Task EndAsync(
+        Lease lease,
+        DeploymentLog log,
+        DeploymentStatus status,
+        Message? reason,
+        CancellationToken cancellationToken
+    )
     {
         reason = reason is null ? null : log.Redactor.Clean(reason);
-        await SayEndAsync(log, status, reason, stop);
-        await leases.FinishAsync(lease, status, reason, stop);
+        await SayEndAsync(log, status, reason, cancellationToken);
+        await leases.FinishAsync(lease, status, reason, cancellationToken);
     }
 
-    private static async Task SayEndAsync(DeploymentLog log, DeploymentStatus status, Message? reason, CancellationToken stop)
+    private static async Task SayEndAsync(DeploymentLog log, DeploymentStatus status, Message? reason, CancellationToken cancellationToken)
     {
-        await SayAsync(log, EngineMessages.DeploymentEnded(status, reason), stop);
-        await log.FlushAsync(stop);
+        await SayAsync(log, EngineMessages.DeploymentEnded(status, reason), cancellationToken);
+        await log.FlushAsync(cancellationToken);
     }
 
     private static ValueTask SayAsync(DeploymentLog log, Message text, CancellationToken cancellationToken) =>

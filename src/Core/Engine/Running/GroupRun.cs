@@ -193,7 +193,7 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
     }
 
     // False if the check that the stage relies on is outdated, and no longer passes.
-    private async Task<bool> CheckAgainAsync(StageWindow window, StageHost host, Attempt? last, CancellationToken stop)
+    private async Task<bool> CheckAgainAsync(StageWindow window, StageHost host, Attempt? last, CancellationToken cancellationToken)
     {
         // The commands of an interrupted attempt can still run.
         if (last?.Status == StepStatus.Running || steps.CheckOf(window.Stage.Step) is not { } step)
@@ -211,7 +211,7 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
         if (!HasFailed(attempt) && (last is not null || attempt.Status == StepStatus.Failed || run.Earlier.Contains(attempt.Id)))
         {
             var commands = check.Hosts.Single(h => h.Member.HostId == id);
-            attempt = await new AttemptRunner(run, check, commands, steps, undoes).RunAsync(attempt, stop);
+            attempt = await new AttemptRunner(run, check, commands, steps, undoes).RunAsync(attempt, cancellationToken);
         }
 
         if (attempt.Status == StepStatus.Failed)

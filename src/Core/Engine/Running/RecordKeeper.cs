@@ -12,14 +12,14 @@ namespace ClusterPanel.Core.Engine;
 internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec recorded, StepCatalog steps)
 {
     /// <summary>Returns why the stages cannot run, or null.</summary>
-    public async Task<Message?> BeforeAsync(IReadOnlyList<Stage> group, CancellationToken stop)
+    public async Task<Message?> BeforeAsync(IReadOnlyList<Stage> group, CancellationToken cancellationToken)
     {
         if (IsFirst(group, s => steps.ImpactOf(s) != StepImpact.Prepares))
         {
             var spec = plan.Stages.Any(Replaces) ? recorded with { Members = plan.Spec.Members, HasKeptMasters = false } : plan.Spec;
             try
             {
-                await run.Leases.BeginAsync(run.Lease, spec, plan.NeededPackageId(), stop);
+                await run.Leases.BeginAsync(run.Lease, spec, plan.NeededPackageId(), cancellationToken);
             }
             catch (ConflictException e)
             {
@@ -29,7 +29,7 @@ internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec rec
 
         if (IsFirst(group, Replaces))
         {
-            await run.Leases.ReachAsync(run.Lease, plan.Spec.WithLeavingOf(recorded), plan.NeededPackageId(), stop);
+            await run.Leases.ReachAsync(run.Lease, plan.Spec.WithLeavingOf(recorded), plan.NeededPackageId(), cancellationToken);
         }
 
         return null;

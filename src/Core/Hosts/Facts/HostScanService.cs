@@ -30,7 +30,7 @@ public sealed class HostScanService(IAccess access, IHostStore hosts, IHostSessi
             0,
             addresses.Count,
             new ParallelOptions { MaxDegreeOfParallelism = Width, CancellationToken = cancellationToken },
-            async (i, stop) => isServer[i] = await sessions.IsSshServerAsync(addresses[i], port, stop)
+            async (i, token) => isServer[i] = await sessions.IsSshServerAsync(addresses[i], port, token)
         );
         List<string> found =
         [

@@ -52,13 +52,13 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
         var drifting = (await nodes).IntersectBy(health.Drift.Select(d => d.Node.HostId), n => n.Member.HostId);
         return health with { BeganAt = drifting.Min(n => n.Answer?.BeganAt) ?? began };
 
-        Task<(ClusterMember, NodeReading?, HostException?)> ReadNodeAsync(ClusterMember member, CancellationToken stop) =>
+        Task<(ClusterMember, NodeReading?, HostException?)> ReadNodeAsync(ClusterMember member, CancellationToken token) =>
             connections.RunAsync(
                 member,
                 MonitoringMessages.ReadNodeState,
                 HostsHealthScript.Node(spec, member, views.Of(cluster.Id)),
                 result => HostsHealthService.ReadNode(spec, member, result) with { BeganAt = began },
-                stop
+                token
             );
     }
 
@@ -70,11 +70,13 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
         }
     }
 
-    private Task<(ClusterMember, CommandResult?, HostException?)> ReadEtcdAsync(ClusterMember master, CancellationToken stop) =>
-        connections.RunAsync(master, MonitoringMessages.ReadEtcdMembers, EtcdHealthScript.Text, result => result, stop);
+    private Task<(ClusterMember, CommandResult?, HostException?)> ReadEtcdAsync(
+        ClusterMember master,
+        CancellationToken cancellationToken
+    ) => connections.RunAsync(master, MonitoringMessages.ReadEtcdMembers, EtcdHealthScript.Text, result => result, cancellationToken);
 
-    private Task<(ClusterMember, CommandResult?, HostException?)> ReachAsync(ClusterMember left, CancellationToken stop) =>
-        connections.RunAsync(left, MonitoringMessages.CheckReachability, "true", result => result, stop);
+    private Task<(ClusterMember, CommandResult?, HostException?)> ReachAsync(ClusterMember left, CancellationToken cancellationToken) =>
+        connections.RunAsync(left, MonitoringMessages.CheckReachability, "true", result => result, cancellationToken);
 
     // The probe of a master finds out sooner that it is silent, and also notices its return.
     private async Task<(ClusterMember Member, T? Answer, HostException? Error)> UnlessSilentAsync<T>(
@@ -85,11 +87,11 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
     )
         where T : class
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var silent = views.OnceAsync(clusterId, v => v.ProbeOf(master)?.Error is not null, stop.Token);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var silent = views.OnceAsync(clusterId, v => v.ProbeOf(master)?.Error is not null, cancellation.Token);
         try
         {
-            return !silent.IsCompleted && read(master, stop.Token) is var reading && await Task.WhenAny(reading, silent) == reading
+            return !silent.IsCompleted && read(master, cancellation.Token) is var reading && await Task.WhenAny(reading, silent) == reading
                 ? await reading
                 : (master, null, (await silent).ProbeOf(master)!.Error);
         }
@@ -98,7 +100,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
             EndTheOther();
         }
 
-        void EndTheOther() => stop.Cancel();
+        void EndTheOther() => cancellation.Cancel();
     }
 
     // A host that is slow keeps its previous answer. Its command continues, and the next reading does not start another.

@@ -109,10 +109,10 @@ public sealed class MasterProber(NodeConnections connections, Func<ClusterView> 
     )
     {
         using var timeout = new CancellationTokenSource(WitnessTimeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            return (await AskAsync(witness, master, ProbeScript.Witness(spec, master), stop.Token)).Answer;
+            return (await AskAsync(witness, master, ProbeScript.Witness(spec, master), cancellation.Token)).Answer;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

@@ -79,24 +79,32 @@ internal sealed class ApiClient(string serverName, int serverPort, HttpMessageHa
 
     /// <summary>Sends a change. A patch is a JSON merge patch (RFC 7386).</summary>
     /// <returns>False if the API server has answered with the harmless status.</returns>
-    public async Task<bool> SendAsync(HttpMethod method, string path, string? json, HttpStatusCode? harmless, CancellationToken stop)
+    public async Task<bool> SendAsync(
+        HttpMethod method,
+        string path,
+        string? json,
+        HttpStatusCode? harmless,
+        CancellationToken cancellationToken
+    )
     {
         using var request = new HttpRequestMessage(method, path);
         var type = new MediaTypeHeaderValue(method == HttpMethod.Patch ? "application/merge-patch+json" : "application/json");
         request.Content = json is null ? null : new StringContent(json, type);
-        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
+        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
         return response.StatusCode != harmless && response.EnsureSuccessStatusCode().IsSuccessStatusCode;
     }
 
     /// <summary>Posts an object, and returns the API server's Status if it does not accept it. Otherwise null.</summary>
-    public async Task<TStatus?> PostAsync<TStatus>(string path, string json, CancellationToken stop)
+    public async Task<TStatus?> PostAsync<TStatus>(string path, string json, CancellationToken cancellationToken)
         where TStatus : class
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, path);
         request.Content = new StringContent(json, new MediaTypeHeaderValue("application/json"));
-        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, stop);
-        await using var body = new BoundedAnswer(await response.Content.ReadAsStreamAsync(stop));
-        return response.IsSuccessStatusCode ? null : await JsonSerializer.DeserializeAsync<TStatus>(body, JsonSerializerOptions.Web, stop);
+        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+        await using var body = new BoundedAnswer(await response.Content.ReadAsStreamAsync(cancellationToken));
+        return response.IsSuccessStatusCode
+            ? null
+            : await JsonSerializer.DeserializeAsync<TStatus>(body, JsonSerializerOptions.Web, cancellationToken);
     }
 
     public void Dispose() => _http.Dispose();

@@ -20,13 +20,13 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
     public async Task<PodPlacement> ReadAsync(CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         var tally = new PlacementTally(new KeptNames(cluster.Spec, redactor));
         try
         {
-            await ListAsync<PlacementNode>("nodes", tally.Add, stop.Token);
-            await ListAsync<PlacementVolume>("persistentvolumes", tally.Add, stop.Token);
-            await ListAsync<PlacementPod>("pods", tally.Add, stop.Token);
+            await ListAsync<PlacementNode>("nodes", tally.Add, cancellation.Token);
+            await ListAsync<PlacementVolume>("persistentvolumes", tally.Add, cancellation.Token);
+            await ListAsync<PlacementPod>("pods", tally.Add, cancellation.Token);
             return tally.Result();
         }
         catch (Exception e) when (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
@@ -36,7 +36,7 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
     }
 
     // With resourceVersion=0, the API server would ignore the limit. With a field selector, one page could search all objects.
-    private async Task ListAsync<T>(string resource, Action<T> add, CancellationToken stop)
+    private async Task ListAsync<T>(string resource, Action<T> add, CancellationToken cancellationToken)
     {
         var next = "";
         for (var number = 0; number < MostPages; number++)
@@ -45,7 +45,7 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
             var (master, page, refusal) = await api.RequestAsync(
                 cluster,
                 (connection, token) => GetAsync<T>(connection, path, token),
-                stop
+                cancellationToken
             );
             if (page is null)
             {
@@ -69,12 +69,12 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
     private static async Task<(string Master, Page<T>? Page, Message? Refusal)> GetAsync<T>(
         ClusterConnection connection,
         string path,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         try
         {
-            return (connection.Master, await connection.Client.GetAsync<Page<T>>(path, stop), null);
+            return (connection.Master, await connection.Client.GetAsync<Page<T>>(path, cancellationToken), null);
         }
         catch (Exception e) when (e is HttpRequestException { StatusCode: < HttpStatusCode.InternalServerError } or JsonException)
         {

@@ -14,19 +14,29 @@ internal sealed class ClusterCatalog(IClusterStore clusters, IDeploymentStore de
     /// <summary>True if the panel reads the cluster's hosts. After a reset, it still reads those that it could not clean.</summary>
     public static bool IsWatched(Cluster cluster) => !cluster.IsIncomplete && !cluster.IsGone;
 
-    public async Task RefreshAsync(CancellationToken stop)
+    public async Task RefreshAsync(CancellationToken cancellationToken)
     {
         Dictionary<Guid, Cluster> all = [];
-        foreach (var (id, version) in await clusters.ListVersionsAsync(stop))
+        foreach (var (id, version) in await clusters.ListVersionsAsync(cancellationToken))
         {
-            if ((_all.TryGetValue(id, out var known) && known.Version == version ? known : await clusters.FindAsync(id, stop)) is { } found)
+            if (
+                (
+                    _all.TryGetValue(id, out var known) && known.Version == version
+                        ? known
+                        : await clusters.FindAsync(id, cancellationToken)
+                ) is
+                { } found
+            )
             {
                 all[id] = found;
             }
         }
 
         _all = all;
-        var continuing = (await deployments.ListContinuingAsync(stop)).ToLookup(d => d.ClusterId, d => $"{d.Id} {d.IsFinished}");
+        var continuing = (await deployments.ListContinuingAsync(cancellationToken)).ToLookup(
+            d => d.ClusterId,
+            d => $"{d.Id} {d.IsFinished}"
+        );
         Watched = [.. all.Values.Where(IsWatched).Select(c => (c, string.Concat(continuing[c.Id])))];
     }
 }

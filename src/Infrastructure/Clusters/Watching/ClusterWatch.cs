@@ -50,25 +50,25 @@ public sealed class ClusterWatch(
     private bool _keepsWorkers;
 
     /// <inheritdoc/>
-    protected override Task RunOnceAsync(CancellationToken stop) => ReadClustersAsync(stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => ReadClustersAsync(cancellationToken);
 
     /// <inheritdoc/>
     protected override void LogFailure(Exception e) => Log.WatchFailed(logger, e);
 
     /// <summary>Starts all readings that are due. It waits for none, so that health becomes unknown while the database is down.</summary>
-    internal async Task ReadClustersAsync(CancellationToken stop)
+    internal async Task ReadClustersAsync(CancellationToken cancellationToken)
     {
         var now = Time.GetUtcNow();
         if (_listing.IsDue(now, Catalog))
         {
-            _listing.Begin(now, _catalog.RefreshAsync, stop);
+            _listing.Begin(now, _catalog.RefreshAsync, cancellationToken);
         }
 
         await FollowCatalogAsync(now);
         foreach (var watched in _watched.Values)
         {
             watched.TakeRequests(now);
-            BeginDeploymentAndJudgement(watched, now, stop);
+            BeginDeploymentAndJudgement(watched, now, cancellationToken);
         }
 
         // Those that were not read for the longest time come first, so that each has its turn.
@@ -77,7 +77,7 @@ public sealed class ClusterWatch(
             var attention = AttentionFor(watched, now);
             if (watched.Probes.IsDue(now, attention.Probes, UnlessOverdue(watched.Probes, attention.ProbePace, now), watched.MasterCount))
             {
-                watched.Probes.Begin(now, watched.StartProbesAsync, stop);
+                watched.Probes.Begin(now, watched.StartProbesAsync, cancellationToken);
             }
         }
 
@@ -88,14 +88,14 @@ public sealed class ClusterWatch(
             var mayReturn = watched.Cluster.Spec.NotCleaned.Count > 0;
             if (mayReturn ? watched.Nodes.IsDue(now, NodesWhileOneMayReturn) : watched.Nodes.IsDue(now, attention.Nodes, pace))
             {
-                watched.Nodes.Begin(now, watched.ReadNodesAsync, stop);
+                watched.Nodes.Begin(now, watched.ReadNodesAsync, cancellationToken);
             }
         }
 
         var hasRoom = _keepsWorkers || _watched.Values.Count(w => w.Hosts.IsRunning || w.Edits.IsRunning) < MostRoutineReadings;
         foreach (var watched in _watched.Values.OrderBy(w => w.Hosts.Began))
         {
-            BeginHosts(watched, hasRoom || watched.IsShown(now) ? Hosts : TimeSpan.MaxValue, now, stop);
+            BeginHosts(watched, hasRoom || watched.IsShown(now) ? Hosts : TimeSpan.MaxValue, now, cancellationToken);
         }
     }
 
@@ -144,7 +144,7 @@ public sealed class ClusterWatch(
         }
     }
 
-    private void BeginDeploymentAndJudgement(WatchedCluster watched, DateTimeOffset now, CancellationToken stop)
+    private void BeginDeploymentAndJudgement(WatchedCluster watched, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var every =
             watched.View.Deployment is { Deployment.IsFinished: false } running ? Tick * (1 + running.Attempts.Count / AttemptsPerTick)
@@ -152,16 +152,16 @@ public sealed class ClusterWatch(
             : CurrentDeployment.Recent;
         if (watched.Deployment.IsDue(now, every))
         {
-            watched.Deployment.Begin(now, watched.ReadDeploymentAsync, stop);
+            watched.Deployment.Begin(now, watched.ReadDeploymentAsync, cancellationToken);
         }
 
         if (watched.Judgement.IsDue(now, ReferenceEquals(AttentionFor(watched, now), _quiet) ? QuietJudgement : Tick))
         {
-            watched.Judgement.Begin(now, watched.JudgeAsync, stop);
+            watched.Judgement.Begin(now, watched.JudgeAsync, cancellationToken);
         }
     }
 
-    private void BeginHosts(WatchedCluster watched, TimeSpan every, DateTimeOffset now, CancellationToken stop)
+    private void BeginHosts(WatchedCluster watched, TimeSpan every, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var spec = watched.Cluster.Spec;
         var pace =
@@ -172,20 +172,20 @@ public sealed class ClusterWatch(
         var begins = watched.Hosts.IsDue(now, every, pace, spec.Members.Count + spec.NotCleaned.Count);
         if (begins)
         {
-            watched.Hosts.Begin(now, watched.ReadHostsAsync, stop);
+            watched.Hosts.Begin(now, watched.ReadHostsAsync, cancellationToken);
         }
 
         // The other two use the same logins. Certificates that could not be read do not wait for the next day.
         var isIncomplete = watched.View is { Certificates: null or { Unreachable.Count: > 0 }, Health.Unreachable.Count: 0 };
         if (watched.IsReady && begins && watched.Certificates.IsDue(now, isIncomplete ? UnreadCertificates : Certificates))
         {
-            watched.Certificates.Begin(now, watched.ReadCertificatesAsync, stop);
+            watched.Certificates.Begin(now, watched.ReadCertificatesAsync, cancellationToken);
         }
 
         var edits = watched.IsShown(now) ? Hosts : UnwatchedEdits;
         if (watched.IsReady && watched.Edits.IsDue(now, begins ? edits : TimeSpan.MaxValue))
         {
-            watched.Edits.Begin(now, watched.ReadEditsAsync, stop);
+            watched.Edits.Begin(now, watched.ReadEditsAsync, cancellationToken);
         }
     }
 }

@@ -29,21 +29,21 @@ internal sealed class HostWatch(
 
     protected override bool BeginsAtOnce => false;
 
-    protected override Task RunOnceAsync(CancellationToken stop) => CheckAsync(stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => CheckAsync(cancellationToken);
 
     protected override void LogFailure(Exception e) => Log.WatchFailed(logger, e);
 
-    internal async Task CheckAsync(CancellationToken stop)
+    internal async Task CheckAsync(CancellationToken cancellationToken)
     {
-        await contacts.SaveAsync(stop);
+        await contacts.SaveAsync(cancellationToken);
         var now = Time.GetUtcNow();
         if (now - _listedAt >= Round)
         {
             _listedAt = now;
-            var watched = (await clusters.ListAsync(stop)).Where(ClusterCatalog.IsWatched);
+            var watched = (await clusters.ListAsync(cancellationToken)).Where(ClusterCatalog.IsWatched);
 
             // Only hosts with facts: the first login is up to a user.
-            _visits = (await hosts.ListAsync(stop))
+            _visits = (await hosts.ListAsync(cancellationToken))
                 .Where(h => h is { Facts: not null, Condition: HostCondition.Usable or HostCondition.Failing })
                 .Select(h => h.Id)
                 .Except(watched.SelectMany(c => c.Spec.Members.Concat(c.Spec.NotCleaned)).Select(m => m.HostId))
@@ -52,14 +52,14 @@ internal sealed class HostWatch(
 
         foreach (var (id, visit) in _visits.Where(v => v.Value.IsDue(now, Round)).OrderBy(v => v.Value.Began).Take(VisitsPerTick))
         {
-            visit.Begin(now, token => VisitAsync(id, token), stop);
+            visit.Begin(now, token => VisitAsync(id, token), cancellationToken);
         }
     }
 
-    private async Task VisitAsync(Guid id, CancellationToken stop)
+    private async Task VisitAsync(Guid id, CancellationToken cancellationToken)
     {
         // Refused logins could lock the account, so the next one is up to a user as well.
-        if (await hosts.FindAsync(id, stop) is not { } host || (host.LastError is not null && _refusing.ContainsKey(id)))
+        if (await hosts.FindAsync(id, cancellationToken) is not { } host || (host.LastError is not null && _refusing.ContainsKey(id)))
         {
             return;
         }
@@ -67,11 +67,11 @@ internal sealed class HostWatch(
         _refusing.TryRemove(id, out _);
         try
         {
-            await using var session = await sessions.OpenAsync(host, stop);
+            await using var session = await sessions.OpenAsync(host, cancellationToken);
             if (host.LastError is not null)
             {
                 // An answer ends the error, which may have been about the facts and not about the login.
-                HostFactsScript.Parse(host.Name, await session.RunAsync(HostFactsScript.Command, stop), Time.GetUtcNow());
+                HostFactsScript.Parse(host.Name, await session.RunAsync(HostFactsScript.Command, cancellationToken), Time.GetUtcNow());
             }
 
             contacts.Answered(id);

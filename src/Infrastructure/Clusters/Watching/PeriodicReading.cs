@@ -35,19 +35,19 @@ internal sealed class PeriodicReading(ILogger logger)
             || ((_isOutdated || (now - Began).Duration() > every - ClusterWatch.Tick / 2) && pace?.TryBegin(now, hosts) != false)
         );
 
-    public void Begin(DateTimeOffset now, Func<CancellationToken, Task> read, CancellationToken stop)
+    public void Begin(DateTimeOffset now, Func<CancellationToken, Task> read, CancellationToken cancellationToken)
     {
         (_isRequested, _isOutdated, Began) = (false, false, now);
-        _last = RunAsync(read, stop);
+        _last = RunAsync(read, cancellationToken);
     }
 
-    private async Task RunAsync(Func<CancellationToken, Task> read, CancellationToken stop)
+    private async Task RunAsync(Func<CancellationToken, Task> read, CancellationToken cancellationToken)
     {
         try
         {
-            await read(stop);
+            await read(cancellationToken);
         }
-        catch (Exception e) when (!stop.IsCancellationRequested)
+        catch (Exception e) when (!cancellationToken.IsCancellationRequested)
         {
             Log.WatchFailed(logger, e);
         }

@@ -136,15 +136,15 @@ internal sealed class WatchedCluster(
     }
 
     /// <summary>Health also changes without a reading: when the last one grows old, and when a fault has lasted.</summary>
-    public Task JudgeAsync(CancellationToken stop)
+    public Task JudgeAsync(CancellationToken cancellationToken)
     {
-        stop.ThrowIfCancellationRequested();
+        cancellationToken.ThrowIfCancellationRequested();
         Set(v => v);
         return Task.CompletedTask;
     }
 
     /// <summary>Does not wait for them, so that a silent master delays only its own next probe.</summary>
-    public Task StartProbesAsync(CancellationToken stop)
+    public Task StartProbesAsync(CancellationToken cancellationToken)
     {
         var (spec, now) = (Cluster.Spec, time.GetUtcNow());
         var prober = new MasterProber(connections, () => View, Report, time);
@@ -152,27 +152,27 @@ internal sealed class WatchedCluster(
         {
             if (_masters.TryGetValue(master.HostId, out var probe) && probe.IsDue(now, TimeSpan.Zero))
             {
-                probe.Begin(now, token => prober.ProbeAsync(spec, master, token), stop);
+                probe.Begin(now, token => prober.ProbeAsync(spec, master, token), cancellationToken);
             }
         }
 
         return Task.CompletedTask;
     }
 
-    public async Task ReadNodesAsync(CancellationToken stop)
+    public async Task ReadNodesAsync(CancellationToken cancellationToken)
     {
         var (cluster, before, began) = (Cluster, View, time.GetUtcNow());
         try
         {
-            var state = await api.ReadAsync(cluster, stop);
+            var state = await api.ReadAsync(cluster, cancellationToken);
             foreach (var node in state.Nodes.Where(n => n.Schedulable && IsLeft(cluster.Spec, n)).ToList())
             {
-                await api.SetSchedulableAsync(cluster, node.Name, false, stop);
+                await api.SetSchedulableAsync(cluster, node.Name, false, cancellationToken);
                 Log.Cordoned(logger, cluster.Name, node.Name);
                 state = state with { Nodes = [.. state.Nodes.Select(n => n == node ? n with { Schedulable = false } : n)] };
             }
 
-            state = await api.ReadWorkloadsAsync(cluster, stop) is { } workloads
+            state = await api.ReadWorkloadsAsync(cluster, cancellationToken) is { } workloads
                 ? state with
                 {
                     Workloads = workloads,
@@ -184,9 +184,9 @@ internal sealed class WatchedCluster(
                     WorkloadsAt = before.State?.WorkloadsAt ?? DateTimeOffset.MinValue,
                 };
             // A command without a panel prints the first report, so that one waits for this reading. Later, the Nodes do not wait for it.
-            await (before.State is null ? ReadWorkAsync(began, stop) : Task.CompletedTask);
+            await (before.State is null ? ReadWorkAsync(began, cancellationToken) : Task.CompletedTask);
             Set(v => v with { State = state, Error = null, NodesBeganAt = began });
-            await (before.State is null ? Task.CompletedTask : ReadWorkAsync(began, stop));
+            await (before.State is null ? Task.CompletedTask : ReadWorkAsync(began, cancellationToken));
         }
         catch (HostException e)
         {
@@ -207,17 +207,17 @@ internal sealed class WatchedCluster(
         }
     }
 
-    public async Task ReadHostsAsync(CancellationToken stop)
+    public async Task ReadHostsAsync(CancellationToken cancellationToken)
     {
         var (cluster, before) = (Cluster, View.Health);
         _hosts ??= new HostsReader(connections, views, contacts, () => Changed(Hosts), time);
         if (work.IsLimited && IsReady)
         {
             // The API says which pods the hosts are to try, and a command may not see a second reading.
-            await views.OnceAsync(cluster.Id, v => v.NodesBeganAt != default, stop);
+            await views.OnceAsync(cluster.Id, v => v.NodesBeganAt != default, cancellationToken);
         }
 
-        var health = await _hosts.ReadAsync(cluster, stop);
+        var health = await _hosts.ReadAsync(cluster, cancellationToken);
         Set(v => v with { Health = health });
         if (before is not null && Faults(before) != Faults(health))
         {
@@ -232,13 +232,13 @@ internal sealed class WatchedCluster(
 
         await using var scope = scopes.CreateAsyncScope();
         var queue = scope.ServiceProvider.GetRequiredService<QueueingService>();
-        if (!work.IsLimited && await _returned.StartRepairAsync(cluster, health, queue, stop) is { } deployment)
+        if (!work.IsLimited && await _returned.StartRepairAsync(cluster, health, queue, cancellationToken) is { } deployment)
         {
             Log.ListsSet(logger, cluster.Name, deployment.Id);
         }
     }
 
-    public async Task ReadEditsAsync(CancellationToken stop)
+    public async Task ReadEditsAsync(CancellationToken cancellationToken)
     {
         var (version, now) = (Cluster.Version, time.GetUtcNow());
         HandEdits edits = new(View.Edits?.All ?? [], [ClusterApiMessages.EditsNotRead], now);
@@ -248,12 +248,18 @@ internal sealed class WatchedCluster(
             var members = scope.ServiceProvider.GetRequiredService<MemberReader>();
             var watch = scope.ServiceProvider.GetRequiredService<EditWatch>();
             // What a deployment changes would look like edits, also beside the spec from just before its end.
-            edits = await deployments.FindCurrentAsync(Cluster.Id, stop) is { IsFinished: false } current
+            edits = await deployments.FindCurrentAsync(Cluster.Id, cancellationToken) is { IsFinished: false } current
                 ? edits with
                 {
                     Unread = [current.InTheWay],
                 }
-                : await watch.ReadAsync(await clusters.FindAsync(Cluster.Id, stop) ?? Cluster, members, clusters, now, stop);
+                : await watch.ReadAsync(
+                    await clusters.FindAsync(Cluster.Id, cancellationToken) ?? Cluster,
+                    members,
+                    clusters,
+                    now,
+                    cancellationToken
+                );
         }
         finally
         {
@@ -262,32 +268,32 @@ internal sealed class WatchedCluster(
         }
     }
 
-    public async Task ReadCertificatesAsync(CancellationToken stop)
+    public async Task ReadCertificatesAsync(CancellationToken cancellationToken)
     {
-        await certificates.ReadAsync(Cluster, stop);
-        await JudgeAsync(stop);
+        await certificates.ReadAsync(Cluster, cancellationToken);
+        await JudgeAsync(cancellationToken);
     }
 
-    public async Task ReadDeploymentAsync(CancellationToken stop)
+    public async Task ReadDeploymentAsync(CancellationToken cancellationToken)
     {
         var cluster = Cluster;
         CurrentDeployment? current = null;
-        if (await deployments.FindCurrentAsync(Cluster.Id, stop) is { } found)
+        if (await deployments.FindCurrentAsync(Cluster.Id, cancellationToken) is { } found)
         {
             var isOld = found.IsFinished && time.GetUtcNow() - found.EndedAt > CurrentDeployment.Recent;
-            var plan = isOld ? null : await ReadPlanAsync(found.Id, stop);
-            current = new(found, plan, plan is null ? [] : await deployments.ListAttemptsAsync(found.Id, stop));
+            var plan = isOld ? null : await ReadPlanAsync(found.Id, cancellationToken);
+            current = new(found, plan, plan is null ? [] : await deployments.ListAttemptsAsync(found.Id, cancellationToken));
         }
 
         Set(v => v with { Deployment = current, PanelNode = panel.Server.Among(cluster.Spec.Members) });
         _judged = cluster;
     }
 
-    private async Task ReadWorkAsync(DateTimeOffset now, CancellationToken stop)
+    private async Task ReadWorkAsync(DateTimeOffset now, CancellationToken cancellationToken)
     {
         var isFresh = !_isWorkOutdated && (now - View.Work?.ReadAt)?.Duration() < WorkInterval;
         _isWorkOutdated = false;
-        if (!isFresh && await api.ReadWorkAsync(Cluster, stop) is { } done)
+        if (!isFresh && await api.ReadWorkAsync(Cluster, cancellationToken) is { } done)
         {
             Set(v => v with { Work = done.After(v.Work) });
         }
@@ -302,13 +308,13 @@ internal sealed class WatchedCluster(
     private static (int, int, int, int) Faults(HostsHealth health) =>
         (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters, health.Exits.Count);
 
-    private async Task<Plan?> ReadPlanAsync(Guid id, CancellationToken stop)
+    private async Task<Plan?> ReadPlanAsync(Guid id, CancellationToken cancellationToken)
     {
         try
         {
             return View.Deployment is { Plan: { } plan } last && last.Deployment.Id == id
                 ? plan
-                : await deployments.ReadPlanAsync(id, stop);
+                : await deployments.ReadPlanAsync(id, cancellationToken);
         }
         catch (Exception e) when (e is JsonException or KeyNotFoundException)
         {

@@ -9,10 +9,10 @@ namespace ClusterPanel.Infrastructure.Packages;
 internal sealed class ImageUpkeep(ImageFolder folder, IServiceScopeFactory scopes, TimeProvider time, ILogger<ImageUpkeep> logger)
     : PeriodicService(TimeSpan.FromHours(1), time)
 {
-    protected override async Task RunOnceAsync(CancellationToken stop)
+    protected override async Task RunOnceAsync(CancellationToken cancellationToken)
     {
         await using var scope = scopes.CreateAsyncScope();
-        var clusters = await scope.ServiceProvider.GetRequiredService<IClusterStore>().ListAsync(stop);
+        var clusters = await scope.ServiceProvider.GetRequiredService<IClusterStore>().ListAsync(cancellationToken);
         folder.DeleteUnused(clusters.Where(c => c.Status != ClusterStatus.Removed).SelectMany(c => c.Spec.Images ?? []));
     }
 

@@ -98,7 +98,12 @@ internal sealed class PackagePieces(IOptions<PanelOptions> options, TimeProvider
     }
 
     // Another panel can split the same package in this directory, or end in the middle of it.
-    private List<PackagePiece> Split(OfflinePackage package, PieceCompression compression, string folder, CancellationToken stop)
+    private List<PackagePiece> Split(
+        OfflinePackage package,
+        PieceCompression compression,
+        string folder,
+        CancellationToken cancellationToken
+    )
     {
         var now = time.GetUtcNow().UtcDateTime;
         foreach (var other in Directory.CreateDirectory(_root).GetDirectories())
@@ -116,7 +121,7 @@ internal sealed class PackagePieces(IOptions<PanelOptions> options, TimeProvider
         PrivateFiles.CreateDirectory(work);
         try
         {
-            var pieces = PackageSplitter.Split(package, new(work, compression, stop), stop);
+            var pieces = PackageSplitter.Split(package, new(work, compression, cancellationToken), cancellationToken);
             File.WriteAllBytes(Path.Combine(work, Index), JsonSerializer.SerializeToUtf8Bytes(pieces));
             if (Read(folder) is null)
             {

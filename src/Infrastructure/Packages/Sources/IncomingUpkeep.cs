@@ -18,7 +18,7 @@ internal sealed class IncomingUpkeep(IncomingFolder folder, TimeProvider time, I
         }
     }
 
-    protected override Task RunOnceAsync(CancellationToken stop) => Task.Run(Clean, stop);
+    protected override Task RunOnceAsync(CancellationToken cancellationToken) => Task.Run(Clean, cancellationToken);
 
     protected override void LogFailure(Exception e) => Log.NotCleaned(logger, e);
 }

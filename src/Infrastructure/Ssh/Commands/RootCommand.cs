@@ -111,7 +111,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
         // The first command may meet a login shell that never runs it. The time limit of the command can be hours.
         using var timeout = new CancellationTokenSource(access == RootAccess.Unknown ? link.Settings.DialTimeout : command.Timeout, time);
         using var gate = new InputGate(login, Receive);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         ChannelEnd end;
         try
         {
@@ -133,7 +133,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
                 },
                 gate.Add,
                 bytes => Store(error, errorLines, bytes),
-                stop.Token
+                cancellation.Token
             );
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)

@@ -34,7 +34,7 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
         CancellationToken cancellationToken
     )
     {
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection.Lost);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection.Lost);
         watchdog.CommandStarted();
         var opening = DedicatedThread.RunAsync(() => SshChannel.Open(client, commandLine, watchdog.Heard));
         var writing = Task.CompletedTask;
@@ -44,7 +44,7 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
             SshChannel channel;
             try
             {
-                channel = await opening.WaitAsync(stop.Token);
+                channel = await opening.WaitAsync(cancellation.Token);
                 watchdog.Heard();
             }
             catch (Exception e)
@@ -65,8 +65,8 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
                         FailureAsync(error),
                         WriteFailureAsync(writing, channel.Ended)
                     )
-                    .WaitAsync(stop.Token);
-                await reading.WaitAsync(stop.Token);
+                    .WaitAsync(cancellation.Token);
+                await reading.WaitAsync(cancellation.Token);
                 ended = true;
             }
             catch (ReceiverException e)

@@ -41,19 +41,19 @@ internal sealed record Greeting(string Text)
     )
     {
         using var limit = new CancellationTokenSource(timeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
         var text = "";
         try
         {
             using var client = new TcpClient();
-            await client.ConnectAsync(address, port, stop.Token);
+            await client.ConnectAsync(address, port, cancellation.Token);
             await using var stream = client.GetStream();
 
             // Most other programs respond only to a request.
-            await stream.WriteAsync(Own, stop.Token);
+            await stream.WriteAsync(Own, cancellation.Token);
             var buffer = new byte[MaxLength];
             int count;
-            while (text.Length < MaxLength && !IsSsh(text) && (count = await stream.ReadAsync(buffer, stop.Token)) > 0)
+            while (text.Length < MaxLength && !IsSsh(text) && (count = await stream.ReadAsync(buffer, cancellation.Token)) > 0)
             {
                 text += Encoding.Latin1.GetString(buffer, 0, count);
             }

@@ -181,9 +181,9 @@ internal sealed class SshDialer(SshSettings settings, TimeProvider time, ILogger
         // One timeout covers everything until the host's greeting, because a host may send one character a minute. The steps after it
         // cannot be canceled, but each has a timeout of its own. The client of an abandoned attempt is disposed when they end.
         using var greeting = new CancellationTokenSource(settings.AnswerTimeout, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(greeting.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(greeting.Token, cancellationToken);
         client.ServerIdentificationReceived += (_, _) => greeting.CancelAfter(Timeout.InfiniteTimeSpan);
-        var connecting = Task.Run(() => client.ConnectAsync(stop.Token), CancellationToken.None);
+        var connecting = Task.Run(() => client.ConnectAsync(cancellation.Token), CancellationToken.None);
         try
         {
             await connecting.WaitAsync(settings.DialTimeout, time, cancellationToken);

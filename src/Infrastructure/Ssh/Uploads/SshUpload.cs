@@ -99,7 +99,7 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
             },
         };
         using var pace = new UploadPace(stall, time);
-        using var stop = CancellationTokenSource.CreateLinkedTokenSource(pace.Token, cancellationToken);
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(pace.Token, cancellationToken);
         CommandResult result;
         try
         {
@@ -107,10 +107,10 @@ internal sealed class SshUpload(RootCommand root, string hostName, IScriptFence 
                 command,
                 stream =>
                 {
-                    Copy(file, offset, stream, () => Volatile.Read(ref stopped) != 0, pace.Sent, progress, stop.Token);
+                    Copy(file, offset, stream, () => Volatile.Read(ref stopped) != 0, pace.Sent, progress, cancellation.Token);
                     pace.Restart();
                 },
-                stop.Token
+                cancellation.Token
             );
         }
         catch (OperationCanceledException e) when (!cancellationToken.IsCancellationRequested)

@@ -25,35 +25,51 @@ internal static class BackupTargetsApi
             new(body.S3?.SecretKey ?? body.Sftp?.Password, body.Sftp?.PrivateKey)
         );
 
-    private static async Task<Page<TargetAnswer>> ListAsync(int? skip, int? take, BackupTargetService targets, CancellationToken stop) =>
-        Page<TargetAnswer>.Of(await targets.ListAsync(stop), skip, take, TargetAnswer.Of);
+    private static async Task<Page<TargetAnswer>> ListAsync(
+        int? skip,
+        int? take,
+        BackupTargetService targets,
+        CancellationToken cancellationToken
+    ) => Page<TargetAnswer>.Of(await targets.ListAsync(cancellationToken), skip, take, TargetAnswer.Of);
 
-    private static async Task<Created<TargetAnswer>> AddAsync(TargetBody body, BackupTargetService targets, CancellationToken stop)
+    private static async Task<Created<TargetAnswer>> AddAsync(
+        TargetBody body,
+        BackupTargetService targets,
+        CancellationToken cancellationToken
+    )
     {
         var (target, secrets) = Read(body);
-        await targets.AddAsync(target, secrets, stop);
+        await targets.AddAsync(target, secrets, cancellationToken);
         return TypedResults.Created($"{ApiRoutes.Root}/backups/targets", TargetAnswer.Of(target));
     }
 
-    private static async Task<TargetAnswer> ChangeAsync(Guid id, TargetBody body, BackupTargetService targets, CancellationToken stop)
+    private static async Task<TargetAnswer> ChangeAsync(
+        Guid id,
+        TargetBody body,
+        BackupTargetService targets,
+        CancellationToken cancellationToken
+    )
     {
         var (target, secrets) = Read(body);
-        await targets.ChangeAsync(target with { Id = id }, secrets, stop);
+        await targets.ChangeAsync(target with { Id = id }, secrets, cancellationToken);
         return TargetAnswer.Of(target with { Id = id });
     }
 
-    private static async Task<NoContent> DeleteAsync(Guid id, BackupTargetService targets, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, BackupTargetService targets, CancellationToken cancellationToken)
     {
-        await targets.DeleteAsync(id, stop);
+        await targets.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<NoContent> TestAsync(Guid id, BackupTargetService targets, CancellationToken stop)
+    private static async Task<NoContent> TestAsync(Guid id, BackupTargetService targets, CancellationToken cancellationToken)
     {
-        await targets.TestAsync(id, stop);
+        await targets.TestAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<SftpHostKey> ReadHostKeyAsync(SftpServer body, BackupTargetService targets, CancellationToken stop) =>
-        new(await targets.ReadHostKeyAsync(body.Host ?? "", body.Port ?? SftpBody.DefaultPort, stop));
+    private static async Task<SftpHostKey> ReadHostKeyAsync(
+        SftpServer body,
+        BackupTargetService targets,
+        CancellationToken cancellationToken
+    ) => new(await targets.ReadHostKeyAsync(body.Host ?? "", body.Port ?? SftpBody.DefaultPort, cancellationToken));
 }

@@ -30,11 +30,13 @@ internal static class BackupsApi
         backups.MapGet("/recovery-key", DescribeKeyAsync).WithSummary("Get the fingerprint and date of the recovery key");
         backups.MapPost("/recovery-key/test", TestKeyAsync).WithMetadata(administrator).WithSummary("Test your copy of a recovery key");
         backups
-            .MapGet("/schedule", (BackupService service, CancellationToken stop) => GetScheduleAsync(Backup.OfPanel, service, stop))
+            .MapGet("/schedule", (BackupService service, CancellationToken cancellationToken) =>
+                GetScheduleAsync(Backup.OfPanel, service, cancellationToken)
+            )
             .WithSummary("Get the schedule of the panel's own backups");
         backups
-            .MapPut("/schedule", (ScheduleBody body, BackupService service, CancellationToken stop) =>
-                SaveScheduleAsync(Backup.OfPanel, body, service, stop)
+            .MapPut("/schedule", (ScheduleBody body, BackupService service, CancellationToken cancellationToken) =>
+                SaveScheduleAsync(Backup.OfPanel, body, service, cancellationToken)
             )
             .WithMetadata(administrator)
             .WithSummary("Change the schedule of the panel's own backups");
@@ -45,9 +47,14 @@ internal static class BackupsApi
         BackupTargetsApi.Map(backups.MapGroup("/targets"));
     }
 
-    public static async Task<FileStreamHttpResult> FileAsync(Guid id, BackupService backups, HttpResponse response, CancellationToken stop)
+    public static async Task<FileStreamHttpResult> FileAsync(
+        Guid id,
+        BackupService backups,
+        HttpResponse response,
+        CancellationToken cancellationToken
+    )
     {
-        var (backup, file) = await backups.DownloadAsync(id, stop);
+        var (backup, file) = await backups.DownloadAsync(id, cancellationToken);
         response.Headers.CacheControl = "no-store";
         return TypedResults.File(file, "application/octet-stream", backup.FileName);
     }
@@ -57,38 +64,53 @@ internal static class BackupsApi
         int? skip,
         int? take,
         BackupService backups,
-        CancellationToken stop
-    ) => Page<BackupAnswer>.Of(await backups.ListAsync(clusterId, stop), skip, take, BackupAnswer.Of);
+        CancellationToken cancellationToken
+    ) => Page<BackupAnswer>.Of(await backups.ListAsync(clusterId, cancellationToken), skip, take, BackupAnswer.Of);
 
-    private static async Task<NoContent> DeleteAsync(Guid id, BackupService backups, CancellationToken stop)
+    private static async Task<NoContent> DeleteAsync(Guid id, BackupService backups, CancellationToken cancellationToken)
     {
-        await backups.DeleteAsync(id, stop);
+        await backups.DeleteAsync(id, cancellationToken);
         return TypedResults.NoContent();
     }
 
-    private static async Task<BackupAnswer> ImportAsync(ImportBody body, BackupImport import, CancellationToken stop) =>
+    private static async Task<BackupAnswer> ImportAsync(ImportBody body, BackupImport import, CancellationToken cancellationToken) =>
         BackupAnswer.Of(
-            await import.ImportAsync(body.TargetId ?? BackupTarget.Disk.Id, body.File, body.RecoveryKey, body.CredentialId, stop)
+            await import.ImportAsync(
+                body.TargetId ?? BackupTarget.Disk.Id,
+                body.File,
+                body.RecoveryKey,
+                body.CredentialId,
+                cancellationToken
+            )
         );
 
-    private static async Task<RecoveryKeyAnswer> CreateKeyAsync(BackupService backups, CancellationToken stop) =>
-        new(await backups.CreateRecoveryKeyAsync(stop));
+    private static async Task<RecoveryKeyAnswer> CreateKeyAsync(BackupService backups, CancellationToken cancellationToken) =>
+        new(await backups.CreateRecoveryKeyAsync(cancellationToken));
 
-    private static async Task<Contracts.RecoveryKeyFacts> DescribeKeyAsync(BackupService backups, CancellationToken stop) =>
-        await backups.DescribeRecoveryKeyAsync(stop) is { } key ? new(key.Fingerprint, key.Since) : new(null, null);
+    private static async Task<Contracts.RecoveryKeyFacts> DescribeKeyAsync(BackupService backups, CancellationToken cancellationToken) =>
+        await backups.DescribeRecoveryKeyAsync(cancellationToken) is { } key ? new(key.Fingerprint, key.Since) : new(null, null);
 
-    private static async Task<RecoveryKeyTest> TestKeyAsync(RecoveryKeyBody body, BackupService backups, CancellationToken stop)
+    private static async Task<RecoveryKeyTest> TestKeyAsync(
+        RecoveryKeyBody body,
+        BackupService backups,
+        CancellationToken cancellationToken
+    )
     {
-        var (fingerprint, isCurrent, opened, all) = await backups.TestRecoveryKeyAsync(body.RecoveryKey, stop);
+        var (fingerprint, isCurrent, opened, all) = await backups.TestRecoveryKeyAsync(body.RecoveryKey, cancellationToken);
         return new(fingerprint, isCurrent, opened, all);
     }
 
-    private static async Task<ScheduleAnswer> GetScheduleAsync(Guid id, BackupService backups, CancellationToken stop) =>
-        ScheduleAnswer.Of(await backups.GetScheduleAsync(id, stop));
+    private static async Task<ScheduleAnswer> GetScheduleAsync(Guid id, BackupService backups, CancellationToken cancellationToken) =>
+        ScheduleAnswer.Of(await backups.GetScheduleAsync(id, cancellationToken));
 
-    private static async Task<ScheduleAnswer> SaveScheduleAsync(Guid id, ScheduleBody body, BackupService backups, CancellationToken stop)
+    private static async Task<ScheduleAnswer> SaveScheduleAsync(
+        Guid id,
+        ScheduleBody body,
+        BackupService backups,
+        CancellationToken cancellationToken
+    )
     {
-        var old = await backups.GetScheduleAsync(id, stop);
+        var old = await backups.GetScheduleAsync(id, cancellationToken);
         var schedule = old with
         {
             Cron = body.Cron ?? old.Cron,
@@ -97,6 +119,6 @@ internal static class BackupsApi
             KeepCount = body.KeepCount ?? old.KeepCount,
             KeepDays = body.KeepDays ?? old.KeepDays,
         };
-        return ScheduleAnswer.Of(await backups.SaveScheduleAsync(schedule, stop));
+        return ScheduleAnswer.Of(await backups.SaveScheduleAsync(schedule, cancellationToken));
     }
 }

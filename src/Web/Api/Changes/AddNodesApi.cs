@@ -43,17 +43,17 @@ internal sealed class AddNodesApi : ChangeApi
         ClusterService clusters,
         ClusterChangeService changes,
         ClusterResolver resolver,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var joining = await resolver.ResolveAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, stop);
+        var joining = await resolver.ResolveAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), body, cancellationToken);
         var change = new AddNodes(id, joining.MasterHostIds, joining.WorkerHostIds)
         {
             Addresses = joining.Addresses,
             Labels = joining.Labels,
             Accepted = body.Accept ?? [],
         };
-        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, stop);
+        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, cancellationToken);
     }
 
     private static async Task<PreflightReport> PreflightAsync(
@@ -61,10 +61,10 @@ internal sealed class AddNodesApi : ChangeApi
         Add body,
         ClusterService clusters,
         ClusterResolver resolver,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var joining = await resolver.ResolveAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, stop);
-        return PreflightReport.Of(await resolver.CheckAsync(joining, stop));
+        var joining = await resolver.ResolveAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), body, cancellationToken);
+        return PreflightReport.Of(await resolver.CheckAsync(joining, cancellationToken));
     }
 }

@@ -25,11 +25,11 @@ internal abstract class ChangeApi
         string? hash,
         bool? dryRun,
         ClusterChangeService changes,
-        CancellationToken stop
+        CancellationToken cancellationToken
     ) =>
         dryRun == true
-            ? TypedResults.Ok(PlanAnswer.Of(await changes.PreviewAsync(change, stop), change.ClusterId))
-            : DeploymentsApi.Accepted(await changes.StartAsync(change, ClustersApi.PlanHash(hash), stop));
+            ? TypedResults.Ok(PlanAnswer.Of(await changes.PreviewAsync(change, cancellationToken), change.ClusterId))
+            : DeploymentsApi.Accepted(await changes.StartAsync(change, ClustersApi.PlanHash(hash), cancellationToken));
 
     /// <summary>
     /// Does the same for a change in which hosts join the cluster. If the client accepts warnings, it starts only after preflight.
@@ -42,7 +42,7 @@ internal abstract class ChangeApi
         bool? dryRun,
         ClusterChangeService changes,
         ClusterResolver resolver,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         if (dryRun != true && accepted is not null)
@@ -50,10 +50,10 @@ internal abstract class ChangeApi
             // Without a hash, the panel refuses the request before it connects to a host.
             ClustersApi.PlanHash(hash);
             var source = $"POST {ApiRoutes.Root}/clusters/{change.ClusterId}/{(change is RestoreCluster ? "restore" : "nodes")}/preflight";
-            change = change with { AcceptedWarnings = await resolver.AcceptAsync(joining, accepted, source, stop) };
+            change = change with { AcceptedWarnings = await resolver.AcceptAsync(joining, accepted, source, cancellationToken) };
         }
 
-        return await DoAsync(change, hash, dryRun, changes, stop);
+        return await DoAsync(change, hash, dryRun, changes, cancellationToken);
     }
 
     /// <summary>The options of a drain, with the default timeout if the client sends none.</summary>

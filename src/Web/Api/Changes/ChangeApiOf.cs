@@ -25,15 +25,15 @@ internal abstract class ChangeApi<TBody>(string route, string summary) : ChangeA
         bool? dryRun,
         ClusterService clusters,
         ClusterChangeService changes,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         if (dryRun != true && body is INamedChangeBody named && named.Name != cluster.Name)
         {
             throw new InvalidInputException("name", ApiMessages.ConfirmationMissing(cluster.Name));
         }
 
-        return await DoAsync(Change(cluster, body), body.PlanHash, dryRun, changes, stop);
+        return await DoAsync(Change(cluster, body), body.PlanHash, dryRun, changes, cancellationToken);
     }
 }

@@ -45,13 +45,13 @@ internal sealed class ReplaceMasterApi : ChangeApi
         ClusterService clusters,
         ClusterChangeService changes,
         ClusterResolver resolver,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         var with = NamedHosts.Find(
             [body.With ?? throw new InvalidInputException("with", ApiMessages.NewHostMissing)],
-            await hosts.ListAsync(stop),
+            await hosts.ListAsync(cancellationToken),
             "with"
         );
         var change = new ReplaceMaster(
@@ -73,6 +73,6 @@ internal sealed class ReplaceMasterApi : ChangeApi
             joining.Addresses[change.NewHostId] = address;
         }
 
-        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, stop);
+        return await JoinAsync(change, joining, body.PlanHash, body.AcceptedWarnings, dryRun, changes, resolver, cancellationToken);
     }
 }

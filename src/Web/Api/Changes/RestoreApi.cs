@@ -45,16 +45,16 @@ internal sealed class RestoreApi : ChangeApi
         ClusterChangeService changes,
         ClusterResolver resolver,
         BackupService backups,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         if (dryRun != true && body.Name != cluster.Name)
         {
             throw new InvalidInputException("name", ApiMessages.ConfirmationMissing(cluster.Name));
         }
 
-        var masters = await MastersAsync(cluster, body, resolver, backups, stop);
+        var masters = await MastersAsync(cluster, body, resolver, backups, cancellationToken);
         var change = new RestoreCluster(id, body.Backup!.Value)
         {
             MasterHostIds = masters.MasterHostIds,
@@ -62,7 +62,7 @@ internal sealed class RestoreApi : ChangeApi
             Accepted = body.Accept ?? [],
         };
         var accepted = masters.MasterHostIds.Count > 0 ? body.AcceptedWarnings : null;
-        return await JoinAsync(change, masters, body.PlanHash, accepted, dryRun, changes, resolver, stop);
+        return await JoinAsync(change, masters, body.PlanHash, accepted, dryRun, changes, resolver, cancellationToken);
     }
 
     private static async Task<PreflightReport> PreflightAsync(
@@ -71,11 +71,17 @@ internal sealed class RestoreApi : ChangeApi
         ClusterService clusters,
         ClusterResolver resolver,
         BackupService backups,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var masters = await MastersAsync(await ClustersApi.RequireAsync(id, clusters, stop), body, resolver, backups, stop);
-        return PreflightReport.Of(await resolver.CheckAsync(masters, stop));
+        var masters = await MastersAsync(
+            await ClustersApi.RequireAsync(id, clusters, cancellationToken),
+            body,
+            resolver,
+            backups,
+            cancellationToken
+        );
+        return PreflightReport.Of(await resolver.CheckAsync(masters, cancellationToken));
     }
 
     private static async Task<ClusterRequest> MastersAsync(
@@ -83,11 +89,11 @@ internal sealed class RestoreApi : ChangeApi
         Restore body,
         ClusterResolver resolver,
         BackupService backups,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var backup = (await backups.ListAsync(null, stop)).FirstOrDefault(b => b.Id == body.Backup)
+        var backup = (await backups.ListAsync(null, cancellationToken)).FirstOrDefault(b => b.Id == body.Backup)
             ?? throw new InvalidInputException("backup", ApiMessages.BackupUnknown);
-        return await resolver.ResolveAsync(ClusterResolver.WithoutMasters(cluster, backup), body, stop);
+        return await resolver.ResolveAsync(ClusterResolver.WithoutMasters(cluster, backup), body, cancellationToken);
     }
 }

@@ -64,22 +64,22 @@ internal sealed class UpgradeClusterApi : ChangeApi
         Guid id,
         ClusterService clusters,
         UpgradeService upgrades,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await ClustersApi.RequireAsync(id, clusters, stop);
-        return [.. (await upgrades.TargetsAsync(id, stop)).Select(ContractMapping.ToContract)];
+        await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        return [.. (await upgrades.TargetsAsync(id, cancellationToken)).Select(ContractMapping.ToContract)];
     }
 
     private static async Task<IReadOnlyList<MissingPackagesAnswer>> MissingAsync(
         Guid id,
         ClusterService clusters,
         UpgradeService upgrades,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await ClustersApi.RequireAsync(id, clusters, stop);
-        return [.. (await upgrades.MissingAsync(id, stop)).Select(MissingPackagesAnswer.Of)];
+        await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        return [.. (await upgrades.MissingAsync(id, cancellationToken)).Select(MissingPackagesAnswer.Of)];
     }
 
     private static async Task<IReadOnlyList<UpgradeGateAnswer>> CheckAsync(
@@ -89,12 +89,12 @@ internal sealed class UpgradeClusterApi : ChangeApi
         ClusterService clusters,
         PackageService packages,
         UpgradeService upgrades,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await ClustersApi.RequireAsync(id, clusters, stop);
-        var package = await packages.FindAsync(packageId, stop) ?? throw new NotFoundException(ApiMessages.PackageNotFound);
-        return [.. (await upgrades.CheckAsync(id, package.Id, allowCgroupV1 == true, stop)).Select(UpgradeGateAnswer.Of)];
+        await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        var package = await packages.FindAsync(packageId, cancellationToken) ?? throw new NotFoundException(ApiMessages.PackageNotFound);
+        return [.. (await upgrades.CheckAsync(id, package.Id, allowCgroupV1 == true, cancellationToken)).Select(UpgradeGateAnswer.Of)];
     }
 
     private static async Task<PlanOrDeployment> UpgradeAsync(
@@ -105,13 +105,13 @@ internal sealed class UpgradeClusterApi : ChangeApi
         PackageService packages,
         UpgradeService upgrades,
         ClusterChangeService changes,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await ClustersApi.RequireAsync(id, clusters, stop);
+        await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         var change = new UpgradeCluster(
             id,
-            Find(body.Packages ?? [], await packages.ListAsync(stop), await upgrades.TargetsAsync(id, stop)),
+            Find(body.Packages ?? [], await packages.ListAsync(cancellationToken), await upgrades.TargetsAsync(id, cancellationToken)),
             body.WorkersAtOnce ?? 1,
             body.DrainMinutes,
             body.MaxUnavailable,
@@ -123,7 +123,7 @@ internal sealed class UpgradeClusterApi : ChangeApi
             UpdatesParts = body.UpdateParts == true,
             AllowDowngrade = body.AllowDowngrade == true,
         };
-        return await DoAsync(change, body.PlanHash, dryRun, changes, stop);
+        return await DoAsync(change, body.PlanHash, dryRun, changes, cancellationToken);
     }
 
     // Several packages can have the same version. The one that is for this cluster takes precedence.

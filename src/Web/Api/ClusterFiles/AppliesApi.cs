@@ -32,12 +32,12 @@ internal static class AppliesApi
         Guid id,
         Core.Changes.ClusterService clusters,
         ClusterFileService files,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        return await clusters.FindAsync(id, stop) is { } cluster
+        return await clusters.FindAsync(id, cancellationToken) is { } cluster
             ? Results.File(
-                System.Text.Encoding.UTF8.GetBytes(await files.ExportAsync(id, stop)),
+                System.Text.Encoding.UTF8.GetBytes(await files.ExportAsync(id, cancellationToken)),
                 "application/yaml",
                 $"{cluster.Name}.yaml"
             )
@@ -48,38 +48,38 @@ internal static class AppliesApi
         ApplyBody body,
         ClusterFileService files,
         ApplyService applies,
-        CancellationToken stop
-    ) => DiffAnswer.Of(await files.CompareAsync(await RequestAsync(body, applies, stop), stop));
+        CancellationToken cancellationToken
+    ) => DiffAnswer.Of(await files.CompareAsync(await RequestAsync(body, applies, cancellationToken), cancellationToken));
 
     private static async Task<IReadOnlyList<HostAnswer>> AddHostsAsync(
         FileHostsBody body,
         ClusterFileService files,
         Core.Hosts.HostService hosts,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var unready = await files.AddHostsAsync(body.File ?? "", body.CredentialId, stop);
-        return [.. (await Task.WhenAll(unready.Select(h => hosts.ReadKeyAsync(h.Id, stop)))).Select(HostAnswer.Of)];
+        var unready = await files.AddHostsAsync(body.File ?? "", body.CredentialId, cancellationToken);
+        return [.. (await Task.WhenAll(unready.Select(h => hosts.ReadKeyAsync(h.Id, cancellationToken)))).Select(HostAnswer.Of)];
     }
 
     private static async Task<Results<Ok<ApplyPreviewAnswer>, Accepted<ApplyAnswer>>> ApplyAsync(
         ApplyBody body,
         bool? dryRun,
         ApplyService applies,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var request = await RequestAsync(body, applies, stop);
+        var request = await RequestAsync(body, applies, cancellationToken);
         if (dryRun == true)
         {
-            return TypedResults.Ok(ApplyPreviewAnswer.Of(await applies.PreviewAsync(request, stop)));
+            return TypedResults.Ok(ApplyPreviewAnswer.Of(await applies.PreviewAsync(request, cancellationToken)));
         }
 
         var hash = ClustersApi.PlanHash(body.PlanHash);
         var apply = body.ClusterId is null
             ? throw new InvalidInputException("clusterId", ApiMessages.ClusterIdMissing)
-            : await applies.StartAsync(request, hash, stop);
-        return TypedResults.Accepted($"{ApiRoutes.Root}/applies/{apply.Id}", await GetAsync(apply.Id, applies, stop));
+            : await applies.StartAsync(request, hash, cancellationToken);
+        return TypedResults.Accepted($"{ApiRoutes.Root}/applies/{apply.Id}", await GetAsync(apply.Id, applies, cancellationToken));
     }
 
     private static async Task<Page<ApplyAnswer>> ListAsync(
@@ -87,33 +87,35 @@ internal static class AppliesApi
         int? skip,
         int? take,
         ApplyService applies,
-        CancellationToken stop
+        CancellationToken cancellationToken
     ) =>
         Page<ApplyAnswer>.Of(
-            await Task.WhenAll((await applies.ListOpenAsync(clusterId, stop)).Select(a => GetAsync(a.Id, applies, stop))),
+            await Task.WhenAll(
+                (await applies.ListOpenAsync(clusterId, cancellationToken)).Select(a => GetAsync(a.Id, applies, cancellationToken))
+            ),
             skip,
             take,
             a => a
         );
 
-    private static async Task<ApplyAnswer> GetAsync(Guid id, ApplyService applies, CancellationToken stop)
+    private static async Task<ApplyAnswer> GetAsync(Guid id, ApplyService applies, CancellationToken cancellationToken)
     {
-        var (apply, deployments) = await applies.GetAsync(id, stop);
+        var (apply, deployments) = await applies.GetAsync(id, cancellationToken);
         return ApplyAnswer.Of(apply, deployments);
     }
 
-    private static async Task<ApplyAnswer> CancelAsync(Guid id, ApplyService applies, CancellationToken stop)
+    private static async Task<ApplyAnswer> CancelAsync(Guid id, ApplyService applies, CancellationToken cancellationToken)
     {
-        await applies.CancelAsync(id, stop);
-        return await GetAsync(id, applies, stop);
+        await applies.CancelAsync(id, cancellationToken);
+        return await GetAsync(id, applies, cancellationToken);
     }
 
-    private static async Task<ApplyRequest> RequestAsync(ApplyBody body, ApplyService applies, CancellationToken stop)
+    private static async Task<ApplyRequest> RequestAsync(ApplyBody body, ApplyService applies, CancellationToken cancellationToken)
     {
         var basis = body switch
         {
             { File: { } file, Continues: null } => new ApplyRequest(file),
-            { File: null, Continues: { } id } => await applies.OpenRequestAsync(id, stop),
+            { File: null, Continues: { } id } => await applies.OpenRequestAsync(id, cancellationToken),
             _ => throw new InvalidInputException("file", ApiMessages.FileOrApply),
         };
         return basis with

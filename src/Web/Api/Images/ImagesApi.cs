@@ -31,19 +31,25 @@ internal static class ImagesApi
         group.MapGet("/clusters/{id:guid}/images", ListOfClusterAsync).WithSummary("List the uploaded images that a cluster's nodes have");
     }
 
-    private static async Task<IReadOnlyList<ImageAnswer>> ListAsync(ImageService images, CancellationToken stop) =>
-        ImageAnswer.Of(await images.ListAsync(stop));
+    private static async Task<IReadOnlyList<ImageAnswer>> ListAsync(ImageService images, CancellationToken cancellationToken) =>
+        ImageAnswer.Of(await images.ListAsync(cancellationToken));
 
     private static async Task<Created<IReadOnlyList<ImageAnswer>>> AddAsync(
         UploadedImages body,
         ImageService images,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         var id = body.UploadId ?? throw new InvalidInputException("uploadId", ApiMessages.UploadIdMissing);
-        return TypedResults.Created($"{ApiRoutes.Root}/images", ImageAnswer.Of(await images.FinishAsync(id, body.Sha256, stop)));
+        return TypedResults.Created(
+            $"{ApiRoutes.Root}/images",
+            ImageAnswer.Of(await images.FinishAsync(id, body.Sha256, cancellationToken))
+        );
     }
 
-    private static async Task<IReadOnlyList<ImageAnswer>> ListOfClusterAsync(Guid id, ClusterService clusters, CancellationToken stop) =>
-        ImageAnswer.Of((await ClustersApi.RequireAsync(id, clusters, stop)).Spec.Images);
+    private static async Task<IReadOnlyList<ImageAnswer>> ListOfClusterAsync(
+        Guid id,
+        ClusterService clusters,
+        CancellationToken cancellationToken
+    ) => ImageAnswer.Of((await ClustersApi.RequireAsync(id, clusters, cancellationToken)).Spec.Images);
 }

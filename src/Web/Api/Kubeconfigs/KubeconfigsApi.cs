@@ -34,19 +34,24 @@ internal static class KubeconfigsApi
         ClusterService clusters,
         AdminKubeconfigService kubeconfigs,
         HttpResponse response,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         response.Headers.CacheControl = "no-store";
         return server is null && KubeconfigServers.Of(cluster).Count == 0
             ? throw new ConflictException(ApiMessages.ClusterReset(cluster.Name))
-            : Results.Text(await kubeconfigs.DownloadAsync(cluster, server, stop), "application/yaml", Encoding.UTF8);
+            : Results.Text(await kubeconfigs.DownloadAsync(cluster, server, cancellationToken), "application/yaml", Encoding.UTF8);
     }
 
-    private static async Task<NoContent> ForgetAsync(Guid id, ClusterService clusters, AdminKubeconfigService admin, CancellationToken stop)
+    private static async Task<NoContent> ForgetAsync(
+        Guid id,
+        ClusterService clusters,
+        AdminKubeconfigService admin,
+        CancellationToken cancellationToken
+    )
     {
-        await admin.ForgetAsync((await ClustersApi.RequireAsync(id, clusters, stop)).Id, stop);
+        await admin.ForgetAsync((await ClustersApi.RequireAsync(id, clusters, cancellationToken)).Id, cancellationToken);
         return TypedResults.NoContent();
     }
 
@@ -56,11 +61,11 @@ internal static class KubeconfigsApi
         int? take,
         ClusterService clusters,
         PersonalKubeconfigService kubeconfigs,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
-        return Page<KubeconfigAnswer>.Of(await kubeconfigs.ListAsync(cluster.Id, stop), skip, take, KubeconfigAnswer.Of);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        return Page<KubeconfigAnswer>.Of(await kubeconfigs.ListAsync(cluster.Id, cancellationToken), skip, take, KubeconfigAnswer.Of);
     }
 
     private static async Task<KubeconfigAnswer> IssueAsync(
@@ -69,10 +74,10 @@ internal static class KubeconfigsApi
         ClusterService clusters,
         PersonalKubeconfigService kubeconfigs,
         HttpResponse response,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        var cluster = await ClustersApi.RequireAsync(id, clusters, stop);
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         var roles = Enum.GetValues<KubernetesRole>().ToDictionary(PersonalKubeconfig.NameOf);
         var role = KubernetesRole.ClusterAdmin;
         if (body.Role is { } name && !roles.TryGetValue(name, out role))
@@ -80,7 +85,13 @@ internal static class KubeconfigsApi
             throw new InvalidInputException("role", ApiMessages.KubernetesRoleUnknown(string.Join(", ", roles.Keys)));
         }
 
-        var (issued, text) = await kubeconfigs.IssueAsync(cluster, role, body.Days ?? PersonalKubeconfig.DefaultDays, body.Server, stop);
+        var (issued, text) = await kubeconfigs.IssueAsync(
+            cluster,
+            role,
+            body.Days ?? PersonalKubeconfig.DefaultDays,
+            body.Server,
+            cancellationToken
+        );
         response.Headers.CacheControl = "no-store";
         return KubeconfigAnswer.Of(issued) with { Kubeconfig = text };
     }
@@ -90,6 +101,9 @@ internal static class KubeconfigsApi
         Guid kubeconfigId,
         ClusterService clusters,
         PersonalKubeconfigService kubeconfigs,
-        CancellationToken stop
-    ) => KubeconfigAnswer.Of(await kubeconfigs.RevokeAsync(await ClustersApi.RequireAsync(id, clusters, stop), kubeconfigId, stop));
+        CancellationToken cancellationToken
+    ) =>
+        KubeconfigAnswer.Of(
+            await kubeconfigs.RevokeAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), kubeconfigId, cancellationToken)
+        );
 }

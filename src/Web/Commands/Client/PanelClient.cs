@@ -27,9 +27,9 @@ internal sealed class PanelClient : IDisposable
     private readonly HttpClient _http;
     private PanelLogin _login;
 
-    public PanelClient(Func<PanelLogin> find, CancellationToken stop)
+    public PanelClient(Func<PanelLogin> find, CancellationToken cancellationToken)
     {
-        (_find, _login, Stop) = (find, find(), stop);
+        (_find, _login, Stop) = (find, find(), cancellationToken);
         var handler = new SocketsHttpHandler
         {
             AllowAutoRedirect = false,
@@ -43,8 +43,8 @@ internal sealed class PanelClient : IDisposable
     }
 
     /// <summary>A client that starts the panel with its first request.</summary>
-    public PanelClient(TemporaryPanel panel, CancellationToken stop)
-        : this(() => new("http://localhost", "", null), stop) => Temporary = panel;
+    public PanelClient(TemporaryPanel panel, CancellationToken cancellationToken)
+        : this(() => new("http://localhost", "", null), cancellationToken) => Temporary = panel;
 
     public CancellationToken Stop { get; }
 

@@ -22,20 +22,20 @@ internal static class MetricsEndpoint
         IChannelStore channels,
         BackupService backups,
         TimeProvider time,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
         var gauges = new Gauges();
         gauges.Add("build_info", "Always 1.", 1, ("version", PanelVersion.Current));
-        var counts = await deployments.CountAsync(stop);
-        var states = (await backups.ListStatesAsync(stop)).ToDictionary(s => s.Schedule.ClusterId);
+        var counts = await deployments.CountAsync(cancellationToken);
+        var states = (await backups.ListStatesAsync(cancellationToken)).ToDictionary(s => s.Schedule.ClusterId);
         if (states.GetValueOrDefault(Backup.OfPanel) is { } own)
         {
             gauges.Add("panel_backup_verified", "When a backup of the panel was last read back.", own.VerifiedAt);
             gauges.Add("panel_backup_failed", "1 if the last backup of the panel has failed.", own.Schedule.Problem is not null);
         }
 
-        foreach (var cluster in (await clusters.ListAsync(stop)).Where(c => c.Status != ClusterStatus.Removed))
+        foreach (var cluster in (await clusters.ListAsync(cancellationToken)).Where(c => c.Status != ClusterStatus.Removed))
         {
             if (states.GetValueOrDefault(cluster.Id) is { } state)
             {
@@ -48,7 +48,7 @@ internal static class MetricsEndpoint
             new ClusterMetrics(gauges, cluster, views.Of(cluster.Id), time.GetUtcNow()).Add(s => counts.GetValueOrDefault((cluster.Id, s)));
         }
 
-        foreach (var deliveries in await channels.CountDeliveriesAsync(stop))
+        foreach (var deliveries in await channels.CountDeliveriesAsync(cancellationToken))
         {
             const string Help = "Stored notifications that have this status now.";
             var channel = ("channel", deliveries.Channel);

@@ -53,10 +53,10 @@ internal static class HostDialogs
         this IDialogService dialogs,
         IReadOnlyList<Host> hosts,
         HostService service,
-        CancellationToken stop
+        CancellationToken cancellationToken
     )
     {
-        await Task.WhenAll(hosts.Where(h => h.TrustedKey is not null).Select(h => service.ProbeAsync(h.Id, stop)));
+        await Task.WhenAll(hosts.Where(h => h.TrustedKey is not null).Select(h => service.ProbeAsync(h.Id, cancellationToken)));
         if (hosts.Where(h => h.TrustedKey is null).ToList() is [_, ..] unknown)
         {
             await dialogs.ApproveKeysAsync(unknown);

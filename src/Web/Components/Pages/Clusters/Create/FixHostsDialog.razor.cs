@@ -86,8 +86,8 @@ public sealed partial class FixHostsDialog
         try
         {
             var options = new ParallelOptions { MaxDegreeOfParallelism = Width, CancellationToken = Leaving };
-            await Parallel.ForEachAsync(Chosen.ToList(), options, async (chosen, stop) =>
-                await ChangeAsync(chosen.Host, chosen.Fix, input, failures, stop)
+            await Parallel.ForEachAsync(Chosen.ToList(), options, async (chosen, cancellationToken) =>
+                await ChangeAsync(chosen.Host, chosen.Fix, input, failures, cancellationToken)
             );
         }
         catch (InvalidInputException e)

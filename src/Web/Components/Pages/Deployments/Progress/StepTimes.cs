@@ -12,18 +12,22 @@ public sealed class StepTimes(IReadOnlyDictionary<string, double> seconds)
     private const int Compared = 3;
 
     /// <summary>Takes the last deployments of the same kind. Steps that those lack may be in the last creation.</summary>
-    public static async Task<StepTimes> ReadAsync(DeploymentService deployments, DeploymentSnapshot current, CancellationToken stop)
+    public static async Task<StepTimes> ReadAsync(
+        DeploymentService deployments,
+        DeploymentSnapshot current,
+        CancellationToken cancellationToken
+    )
     {
-        var succeeded = (await deployments.ListAsync(null, Searched, stop))
+        var succeeded = (await deployments.ListAsync(null, Searched, cancellationToken))
             .Where(d => d.Status == DeploymentStatus.Succeeded)
             .OrderByDescending(d => d.ClusterId == current.Deployment.ClusterId)
             .ToLookup(d => d.Kind);
         var times = new List<(string Step, DeploymentKind Kind, double Seconds)>();
         foreach (var earlier in succeeded[current.Deployment.Kind].Take(Compared).Union(succeeded[DeploymentKind.CreateCluster].Take(1)))
         {
-            var plan = await deployments.ReadPlanAsync(earlier.Id, stop);
+            var plan = await deployments.ReadPlanAsync(earlier.Id, cancellationToken);
             times.AddRange(
-                from attempt in await deployments.ListAttemptsAsync(earlier.Id, stop)
+                from attempt in await deployments.ListAttemptsAsync(earlier.Id, cancellationToken)
                 where
                     attempt is { Status: StepStatus.Succeeded, EndedAt: not null } && plan.Spec.IsSimulator == current.Plan.Spec.IsSimulator
                 join stage in plan.Stages on attempt.Stage equals stage.Key
