@@ -135,7 +135,7 @@ internal static class LogBenchmark
             DateTimeOffset? first = null;
             var (last, printed) = (0L, new Dictionary<string, int>());
             while (
-                await hosts.Panel.Log.ReadAsync(id, new LogQuery(last, LogQuery.MostLines), CancellationToken.None) is { Count: > 0 } lines
+                await hosts.Panel.Log.ReadAsync(id, new LogQuery(last, LogQuery.MaxLines), CancellationToken.None) is { Count: > 0 } lines
             )
             {
                 foreach (var line in lines)

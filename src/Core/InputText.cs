@@ -7,7 +7,7 @@ namespace ClusterPanel.Core;
 /// <summary>Rules for typed text that the panel stores, searches for or shows again.</summary>
 public static class InputText
 {
-    private const int MaximumShownLength = 64;
+    private const int MaxShownLength = 64;
 
     /// <summary>True for text within the length limit that is not blank and has no hidden characters.</summary>
     public static bool IsName(string text, int maximumLength) =>
@@ -36,8 +36,8 @@ public static class InputText
     /// <summary>The beginning of the text, short enough for a message.</summary>
     public static string Shown(string? text) =>
         text is null ? ""
-        : text.Length <= MaximumShownLength ? text
-        : text[..MaximumShownLength] + "…";
+        : text.Length <= MaxShownLength ? text
+        : text[..MaxShownLength] + "…";
 
     /// <summary>The known word that a misspelled one probably stands for, or null.</summary>
     internal static string? Similar(string word, IEnumerable<string> known)

@@ -7,10 +7,10 @@ namespace ClusterPanel.Core;
 public static class YamlInput
 {
     /// <summary>The maximum number of characters in a text. Its aliases may stand for as many again.</summary>
-    public const int MaximumLength = 1_000_000;
+    public const int MaxLength = 1_000_000;
 
     /// <summary>The maximum number of lists and maps inside each other.</summary>
-    public const int MaximumDepth = 32;
+    public const int MaxDepth = 32;
 
     private static readonly YamlScalarNode MergeKey = new("<<");
 
@@ -18,9 +18,9 @@ public static class YamlInput
     /// <exception cref="YamlInputException">The text is invalid or exceeds a limit.</exception>
     public static IReadOnlyList<YamlNode> Read(string text)
     {
-        if (text.Length > MaximumLength)
+        if (text.Length > MaxLength)
         {
-            throw new YamlInputException(1, YamlMessages.TooLong(MaximumLength));
+            throw new YamlInputException(1, YamlMessages.TooLong(MaxLength));
         }
 
         text = PastedYaml.Clean(text);

@@ -51,7 +51,7 @@ internal sealed class YamlRules(string text, Scanner scanner)
             var copy = _anchors.GetValueOrDefault(alias.Value) ?? throw Refusal(YamlMessages.AnchorMissing);
             RefuseDepth(depth + copy.Height);
             _copied += copy.Size;
-            return _copied <= YamlInput.MaximumLength ? copy : throw Refusal(YamlMessages.AliasesTooLarge(YamlInput.MaximumLength));
+            return _copied <= YamlInput.MaxLength ? copy : throw Refusal(YamlMessages.AliasesTooLarge(YamlInput.MaxLength));
         }
 
         // A node cannot contain itself. If it contains another with the same anchor, that one counts from then on.
@@ -90,9 +90,9 @@ internal sealed class YamlRules(string text, Scanner scanner)
 
     private void RefuseDepth(int depth)
     {
-        if (depth > YamlInput.MaximumDepth)
+        if (depth > YamlInput.MaxDepth)
         {
-            throw Refusal(YamlMessages.TooDeep(YamlInput.MaximumDepth));
+            throw Refusal(YamlMessages.TooDeep(YamlInput.MaxDepth));
         }
     }
 

@@ -84,9 +84,9 @@ public sealed class YamlInputTests
                 Enumerable.Range(0, 40).Select(i => $"- &a{i + 1} [{string.Join(", ", Enumerable.Repeat($"*a{i}", width))}]\n")
             );
 
-        Assert.Equal("Yaml.TooLong", Refusal(new string('a', YamlInput.MaximumLength + 1)).Reason.Key);
-        Assert.Equal("Yaml.TooDeep", Refusal(new string('[', YamlInput.MaximumLength)).Reason.Key);
-        Assert.NotNull(Refusal(new string('{', YamlInput.MaximumLength)));
+        Assert.Equal("Yaml.TooLong", Refusal(new string('a', YamlInput.MaxLength + 1)).Reason.Key);
+        Assert.Equal("Yaml.TooDeep", Refusal(new string('[', YamlInput.MaxLength)).Reason.Key);
+        Assert.NotNull(Refusal(new string('{', YamlInput.MaxLength)));
         Assert.Equal("Yaml.TooDeep", Refusal(Chain(1)).Reason.Key);
         Assert.Equal("Yaml.AliasesTooLarge", Refusal(Chain(9)).Reason.Key);
     }

@@ -49,7 +49,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
 
     private async Task RetryAsync(string name, Stream content, Func<Task> receive, CancellationToken cancellationToken)
     {
-        var (failures, most) = (0, content.Length);
+        var (failures, max) = (0, content.Length);
         while (true)
         {
             try
@@ -59,7 +59,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
             }
             catch (SourceException e) when (e.Passes && Tries > 1)
             {
-                (failures, most) = content.Length > most ? (1, content.Length) : (failures + 1, most);
+                (failures, max) = content.Length > max ? (1, content.Length) : (failures + 1, max);
                 var pause = e.RetryAfter > TimeSpan.Zero ? e.RetryAfter.Value : TimeSpan.FromSeconds(1 << (failures - 1));
                 if (failures == Tries || pause > LongestWait)
                 {

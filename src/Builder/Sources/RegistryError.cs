@@ -6,13 +6,13 @@ namespace ClusterPanel.Builder.Sources;
 /// <summary>An error as the OCI distribution specification has it. A mirror explains there that its allow-list lacks an image.</summary>
 internal sealed record RegistryError(string? Message)
 {
-    private const int MostBytesRead = 8192;
+    private const int MaxBytesRead = 8192;
     private const int LongestQuote = 300;
 
     /// <summary>The first message in a response as one line of plain text, or null if it has none.</summary>
     public static async Task<string?> ReadAsync(HttpContent content, CancellationToken cancellationToken)
     {
-        var bytes = new byte[MostBytesRead];
+        var bytes = new byte[MaxBytesRead];
         var body = await content.ReadAsStreamAsync(cancellationToken);
         var count = await body.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, cancellationToken);
         try

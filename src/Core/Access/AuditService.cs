@@ -4,9 +4,9 @@ namespace ClusterPanel.Core.Access;
 public sealed class AuditService(IAccess access, IAuditStore store)
 {
     /// <summary>The maximum number of entries in one response.</summary>
-    public const int MostAtOnce = 500;
+    public const int MaxAtOnce = 500;
 
-    private const int MaximumSearchLength = 200;
+    private const int MaxSearchLength = 200;
 
     /// <summary>Returns entries, newest first, and adds an entry for this read.</summary>
     /// <exception cref="InvalidInputException">A part of the query is invalid.</exception>
@@ -22,9 +22,9 @@ public sealed class AuditService(IAccess access, IAuditStore store)
     private static List<FieldError> Check(AuditQuery query)
     {
         var errors = new List<FieldError>();
-        if (query.Take is < 1 or > MostAtOnce)
+        if (query.Take is < 1 or > MaxAtOnce)
         {
-            errors.Add(new("take", AccessMessages.AuditCountInvalid(MostAtOnce)));
+            errors.Add(new("take", AccessMessages.AuditCountInvalid(MaxAtOnce)));
         }
 
         if (query.Before is < 1)
@@ -38,9 +38,9 @@ public sealed class AuditService(IAccess access, IAuditStore store)
         }
 
         // The entry for this read contains the text.
-        if (query.Search is { } search && (search.Length > MaximumSearchLength || !InputText.IsPlain(search)))
+        if (query.Search is { } search && (search.Length > MaxSearchLength || !InputText.IsPlain(search)))
         {
-            errors.Add(new("search", AccessMessages.AuditSearchInvalid(MaximumSearchLength)));
+            errors.Add(new("search", AccessMessages.AuditSearchInvalid(MaxSearchLength)));
         }
 
         return errors;

@@ -10,7 +10,7 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
     public const string Prefix = "cpt_";
 
     /// <summary>The maximum validity of a token, in days.</summary>
-    public const int MostDays = 366;
+    public const int MaxDays = 366;
 
     private const int RandomBytes = 32;
 
@@ -47,9 +47,9 @@ public sealed class TokenService(IAccess access, ITokenStore store, TimeProvider
             errors.Add(new("role", AccessMessages.TokenRoleTooHigh(actor.Role)));
         }
 
-        if (days is < 1 or > MostDays)
+        if (days is < 1 or > MaxDays)
         {
-            errors.Add(new("days", AccessMessages.TokenValidityInvalid(MostDays)));
+            errors.Add(new("days", AccessMessages.TokenValidityInvalid(MaxDays)));
         }
 
         InvalidInputException.ThrowIfAny(errors);

@@ -34,9 +34,9 @@ internal static class BackupMessages
 
     public static Message CronInvalid(string cron, string example) => Texts.Get([cron, example]);
 
-    public static Message KeepCountInvalid(int most) => Texts.Get([most]);
+    public static Message KeepCountInvalid(int max) => Texts.Get([max]);
 
-    public static Message KeepDaysInvalid(int most) => Texts.Get([most]);
+    public static Message KeepDaysInvalid(int max) => Texts.Get([max]);
 
     public static Message DiskPlace => Texts.Get();
 

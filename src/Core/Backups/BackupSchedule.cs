@@ -10,10 +10,10 @@ public sealed record BackupSchedule(Guid ClusterId)
     public const string Daily = "0 2 * * *";
 
     /// <summary>The largest <see cref="KeepCount"/>.</summary>
-    public const int MostKept = 1000;
+    public const int MaxKept = 1000;
 
     /// <summary>The largest <see cref="KeepDays"/>.</summary>
-    public const int MostDays = 3650;
+    public const int MaxDays = 3650;
 
     /// <summary>A cron expression with five fields. Null if backups are only made on request, and before upgrades and restores.</summary>
     public string? Cron { get; init; }
@@ -79,14 +79,14 @@ public sealed record BackupSchedule(Guid ClusterId)
             yield return new("cron", BackupMessages.CronInvalid(InputText.Shown(Cron), Daily));
         }
 
-        if (KeepCount is < 1 or > MostKept)
+        if (KeepCount is < 1 or > MaxKept)
         {
-            yield return new("keepCount", BackupMessages.KeepCountInvalid(MostKept));
+            yield return new("keepCount", BackupMessages.KeepCountInvalid(MaxKept));
         }
 
-        if (KeepDays is < 1 or > MostDays)
+        if (KeepDays is < 1 or > MaxDays)
         {
-            yield return new("keepDays", BackupMessages.KeepDaysInvalid(MostDays));
+            yield return new("keepDays", BackupMessages.KeepDaysInvalid(MaxDays));
         }
     }
 }

@@ -7,17 +7,17 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Validates the names in <see cref="ClusterChange.Accepted"/>.</summary>
 internal static class AcceptedRisks
 {
-    private const int MostNames = 1000;
-    private const int MostCharacters = 1000;
+    private const int MaxNames = 1000;
+    private const int MaxCharacters = 1000;
 
     /// <summary>The names for the plan, or null. One that nothing has is no error, because its cause can disappear at any time.</summary>
     /// <exception cref="InvalidInputException">A name is impossible, or that of a whole check.</exception>
     public static IReadOnlyList<string>? Of(ClusterChange change)
     {
         var names = change.Accepted;
-        if (names.Count > MostNames || names.Any(n => n is not { Length: > 0 and <= MostCharacters } || !InputText.IsPlain(n)))
+        if (names.Count > MaxNames || names.Any(n => n is not { Length: > 0 and <= MaxCharacters } || !InputText.IsPlain(n)))
         {
-            throw new InvalidInputException("accept", ChangesMessages.AcceptedNamesInvalid(MostNames));
+            throw new InvalidInputException("accept", ChangesMessages.AcceptedNamesInvalid(MaxNames));
         }
 
         if (UpgradeChecks.All.FirstOrDefault(c => names.Contains(c.Key)) is { } check)

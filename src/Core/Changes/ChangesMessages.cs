@@ -189,17 +189,17 @@ internal static class ChangesMessages
 
     public static Message CgroupV1NotSupported(KubernetesVersion version) => Texts.Get([version]);
 
-    public static Message WorkersAtOnceInvalid(int most) => Texts.Get([most]);
+    public static Message WorkersAtOnceInvalid(int max) => Texts.Get([max]);
 
-    public static Message MaxUnavailableInvalid(int most) => Texts.Get([most]);
+    public static Message MaxUnavailableInvalid(int max) => Texts.Get([max]);
 
     public static Message HostUnreadable => Texts.Get();
     public static Message RunningCommand => Texts.Get();
     public static Message NothingToMaintain => Texts.Get();
 
-    public static Message CommandTimeoutInvalid(int most) => Texts.Get([most]);
+    public static Message CommandTimeoutInvalid(int max) => Texts.Get([max]);
 
-    public static Message CommandInvalid(int most) => Texts.Get([most]);
+    public static Message CommandInvalid(int max) => Texts.Get([max]);
 
     public static Message CommandLineReserved(string beginning) => Texts.Get([beginning]);
 
@@ -274,7 +274,7 @@ internal static class ChangesMessages
                 + (command is null ? null : Texts.Variant("Command", [command])),
         ]);
 
-    public static Message AcceptedNamesInvalid(int most) => Texts.Get([most]);
+    public static Message AcceptedNamesInvalid(int max) => Texts.Get([max]);
 
     public static Message CheckNotAcceptable(string key) => Texts.Get([key]);
 

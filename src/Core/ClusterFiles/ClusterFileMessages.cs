@@ -37,7 +37,7 @@ internal static class ClusterFileMessages
 
     public static Message ItemEmpty => Texts.Get();
 
-    public static Message TooManyHosts(int most) => Texts.Get([most]);
+    public static Message TooManyHosts(int max) => Texts.Get([max]);
 
     public static Message HostTwice(string host) => Texts.Get([host]);
 

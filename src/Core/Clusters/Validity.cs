@@ -9,7 +9,7 @@ public static class Validity
     public const int DefaultYears = 99;
 
     /// <summary>The maximum that users can select.</summary>
-    public const int MostYears = 100;
+    public const int MaxYears = 100;
 
     // kubeadm's default (CertificateAuthorityCAValidity). CAs are not renewed with the certificates they sign, so they never get less.
     private const int MinimumCaYears = 10;

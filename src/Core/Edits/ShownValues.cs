@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Edits;
 /// <summary>Puts what hosts have into short lines without secrets.</summary>
 internal static partial class ShownValues
 {
-    private const int MaximumLength = 400;
+    private const int MaxLength = 400;
 
     /// <summary>An edit, from its places.</summary>
     public static HandEdit Describe(IReadOnlyList<Difference> same)
@@ -53,8 +53,7 @@ internal static partial class ShownValues
     public static string Plain(string text, Redactor redactor)
     {
         var runes = redactor.Clean(text).EnumerateRunes().Select(r => r.ToString());
-        return string.Concat(runes.Take(MaximumLength).Select(r => InputText.IsPlain(r) ? r : " "))
-            + (text.Length > MaximumLength ? "…" : "");
+        return string.Concat(runes.Take(MaxLength).Select(r => InputText.IsPlain(r) ? r : " ")) + (text.Length > MaxLength ? "…" : "");
     }
 
     private static bool IsSecret(string name, string value) => SecretName().IsMatch(name) && !Harmless().IsMatch(value);

@@ -213,9 +213,9 @@ internal static class EngineMessages
 
     public static Message LogStartInvalid => Texts.Get();
 
-    public static Message LogLengthInvalid(int most) => Texts.Get([most]);
+    public static Message LogLengthInvalid(int max) => Texts.Get([max]);
 
-    public static Message LogFilterInvalid(int most) => Texts.Get([most]);
+    public static Message LogFilterInvalid(int max) => Texts.Get([max]);
 
     public static Message Title(DeploymentKind kind) => Texts.Variant(kind.ToString());
 

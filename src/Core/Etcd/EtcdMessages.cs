@@ -11,7 +11,7 @@ internal static class EtcdMessages
 
     public static Message EvenMasters(int masters) => Texts.Get([masters, masters - 1]);
 
-    public static Message QuotaOutOfRange(int leastGiB, int mostGiB, int defaultGiB) => Texts.Get([leastGiB, mostGiB, defaultGiB]);
+    public static Message QuotaOutOfRange(int minGiB, int maxGiB, int defaultGiB) => Texts.Get([minGiB, maxGiB, defaultGiB]);
 
     public static Message OutputInvalid => Texts.Get();
     public static Message LastMember => Texts.Get();

@@ -15,7 +15,7 @@ public static class EtcdQuota
     public const int LeastGiB = 1;
 
     /// <summary>The maximum that etcd recommends for normal environments: https://etcd.io/docs/v3.5/dev-guide/limit/</summary>
-    public const int MostGiB = 8;
+    public const int MaxGiB = 8;
 
     /// <summary>The panel warns when the database reaches this share of its quota.</summary>
     public const int WarnPercent = 80;
@@ -24,7 +24,7 @@ public static class EtcdQuota
 
     /// <summary>What is wrong with a selected quota. Null selects the default.</summary>
     public static IEnumerable<FieldError> Check(int? gibibytes) =>
-        gibibytes is < LeastGiB or > MostGiB ? [new("etcdQuotaGiB", EtcdMessages.QuotaOutOfRange(LeastGiB, MostGiB, DefaultGiB))] : [];
+        gibibytes is < LeastGiB or > MaxGiB ? [new("etcdQuotaGiB", EtcdMessages.QuotaOutOfRange(LeastGiB, MaxGiB, DefaultGiB))] : [];
 
     /// <summary>The quota in bytes, for etcd's argument.</summary>
     public static string Argument(int gibibytes) => (gibibytes * GiB).ToString(CultureInfo.InvariantCulture);

@@ -23,7 +23,7 @@ public sealed record EtcdStatus(
     IReadOnlyList<EtcdAlarm> Alarms
 )
 {
-    private const int MaximumItems = 100;
+    private const int MaxItems = 100;
 
     /// <summary>Parses the output. It has no entries for members that do not respond.</summary>
     /// <param name="json">The output, which can be empty.</param>
@@ -31,9 +31,7 @@ public sealed record EtcdStatus(
     public static IReadOnlyList<EtcdStatus> Parse(string json) =>
         json.Trim().Length == 0
             ? []
-            : HostJson.Read<IReadOnlyList<EtcdStatus>>(json, list =>
-                [.. list.Items(MaximumItems).Select(e => Read(e["Status"].Required()))]
-            );
+            : HostJson.Read<IReadOnlyList<EtcdStatus>>(json, list => [.. list.Items(MaxItems).Select(e => Read(e["Status"].Required()))]);
 
     private static EtcdStatus Read(HostJson status)
     {
@@ -46,7 +44,7 @@ public sealed record EtcdStatus(
             Size(status["dbSizeInUse"]),
             Size(status["dbSizeQuota"]),
             status["version"].Text(),
-            EtcdAlarm.OfLines(status["errors"].Items(MaximumItems).Select(e => e.Text(EtcdAlarm.LongestError)))
+            EtcdAlarm.OfLines(status["errors"].Items(MaxItems).Select(e => e.Text(EtcdAlarm.LongestError)))
         );
     }
 

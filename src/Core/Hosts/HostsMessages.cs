@@ -11,20 +11,20 @@ internal static class HostsMessages
 
     private const int ShownAddresses = 3;
 
-    public static Message CredentialNameInvalid(int most) => Texts.Get([most]);
+    public static Message CredentialNameInvalid(int max) => Texts.Get([max]);
 
     public static Message CredentialUserInvalid => Texts.Get();
 
     public static Message CredentialKindInvalid(IEnumerable<string> kinds) => Texts.Get([ListMessages.Or(kinds)]);
 
-    public static Message SecretTooLong(int most) => Texts.Get([most]);
+    public static Message SecretTooLong(int max) => Texts.Get([max]);
 
     public static Message PasswordInvalid => Texts.Get();
     public static Message PrivateKeyMissing => Texts.Get();
     public static Message PassphraseInvalid => Texts.Get();
     public static Message SudoPasswordInvalid => Texts.Get();
 
-    public static Message ScopeTooLong(int most) => Texts.Get([most]);
+    public static Message ScopeTooLong(int max) => Texts.Get([max]);
 
     public static Message ScopePlaceInvalid(string place) => Texts.Get([InputText.Shown(place)]);
 
@@ -73,9 +73,9 @@ internal static class HostsMessages
     public static Message SudoPasswordWrong => Texts.Get();
     public static Message HostListEmpty => Texts.Get();
 
-    public static Message HostListTooLong(int most) => Texts.Get([most]);
+    public static Message HostListTooLong(int max) => Texts.Get([max]);
 
-    public static Message HostCountInvalid(int most) => Texts.Get([most]);
+    public static Message HostCountInvalid(int max) => Texts.Get([max]);
 
     public static Message LineInvalid(int line, Message problem) => Texts.Get([line, problem]);
 
@@ -103,9 +103,9 @@ internal static class HostsMessages
 
     public static Message RangeReversed(string range) => Texts.Get([InputText.Shown(range)]);
 
-    public static Message RangeTooLong(string range, long count, int most) => Texts.Get([InputText.Shown(range), count, most]);
+    public static Message RangeTooLong(string range, long count, int max) => Texts.Get([InputText.Shown(range), count, max]);
 
-    public static Message RangeHasTooManyNumbers(string range, long count, int most) => Texts.Get([InputText.Shown(range), count, most]);
+    public static Message RangeHasTooManyNumbers(string range, long count, int max) => Texts.Get([InputText.Shown(range), count, max]);
 
     public static Message RangesDiffer(int names, int addresses) => Texts.Get([names, addresses]);
 
@@ -145,14 +145,14 @@ internal static class HostsMessages
 
     private static Message NewBastion(Credential credential) => Texts.Get([credential.Name]);
 
-    public static Message LabelInvalid(string label, int most) => Texts.Get([InputText.Shown(label), most]);
+    public static Message LabelInvalid(string label, int max) => Texts.Get([InputText.Shown(label), max]);
 
-    public static Message TooManyLabels(int most) => Texts.Get([most]);
+    public static Message TooManyLabels(int max) => Texts.Get([max]);
 
     public static Message ChoiceEmpty => Texts.Get();
     public static Message ChoiceNotPlain => Texts.Get();
 
-    public static Message ChoiceTooLong(int most) => Texts.Get([most]);
+    public static Message ChoiceTooLong(int max) => Texts.Get([max]);
 
     public static Message HostRemoved => Texts.Get();
 
@@ -163,7 +163,7 @@ internal static class HostsMessages
     public static Message ApprovingChangedKey => Texts.Get();
     public static Message KnownHostsEmpty => Texts.Get();
 
-    public static Message KnownHostsTooLong(int most) => Texts.Get([most]);
+    public static Message KnownHostsTooLong(int max) => Texts.Get([max]);
 
     public static Message KnownHostMissing(Host host) => Texts.Get([host.Endpoint]);
 
@@ -190,22 +190,22 @@ internal static class HostsMessages
 
     public static Message AnswerMalformed => Texts.Get();
 
-    public static Message AnswerTooLong(int most) => Texts.Get([most]);
+    public static Message AnswerTooLong(int max) => Texts.Get([max]);
 
-    public static Message AnswerHasTooManyLines(int most) => Texts.Get([most]);
+    public static Message AnswerHasTooManyLines(int max) => Texts.Get([max]);
 
-    public static Message AnswerLineTooLong(int most) => Texts.Get([most]);
+    public static Message AnswerLineTooLong(int max) => Texts.Get([max]);
 
     public static Message FieldMissing(Message field) => Texts.Get([field]);
 
-    public static Message FieldTooLong(Message field, int most) => Texts.Get([field, most]);
+    public static Message FieldTooLong(Message field, int max) => Texts.Get([field, max]);
 
     public static Message FieldNotPlain(Message field) => Texts.Get([field]);
 
-    public static Message FieldHasTooManyItems(Message field, int most) => Texts.Get([field, most]);
+    public static Message FieldHasTooManyItems(Message field, int max) => Texts.Get([field, max]);
 
     // Int128 contains every long and every ulong.
-    public static Message FieldOutOfRange(Message field, Int128 least, Int128 most) => Texts.Get([field, least, most]);
+    public static Message FieldOutOfRange(Message field, Int128 min, Int128 max) => Texts.Get([field, min, max]);
 
     public static Message FieldHasOtherType(Message field, JsonValueKind expected)
     {

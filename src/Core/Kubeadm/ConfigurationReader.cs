@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Kubeadm;
 internal sealed class ConfigurationReader(IEnumerator<ParsingEvent> events)
 {
     // A few aliases of aliases can stand for gigabytes.
-    private const int MostCopied = 128 * 1024;
+    private const int MaxCopied = 128 * 1024;
     private const int DeepestCopy = 16;
 
     private readonly Dictionary<AnchorName, ConfigurationNode> _anchors = [];
@@ -75,7 +75,7 @@ internal sealed class ConfigurationReader(IEnumerator<ParsingEvent> events)
     private ConfigurationNode Copy(ConfigurationNode node, int depth)
     {
         _copied += 1 + (node.Written?.Length ?? node.Fields?.Keys.Sum(k => k.Length) ?? 0);
-        return _copied > MostCopied || depth > DeepestCopy ? throw new MalformedException(KubeadmMessages.AliasesTooLarge)
+        return _copied > MaxCopied || depth > DeepestCopy ? throw new MalformedException(KubeadmMessages.AliasesTooLarge)
             : node.Fields is { } fields ? ConfigurationNode.Map(fields.Select(f => (f.Key, Copy(f.Value, depth + 1))))
             : node.Items is { } items ? ConfigurationNode.List(items.Select(i => Copy(i, depth + 1)))
             : node;

@@ -7,7 +7,7 @@ internal static class KubeadmMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(KubeadmMessages));
 
-    public static Message TooLong(int most) => Texts.Get([most]);
+    public static Message TooLong(int max) => Texts.Get([max]);
 
     public static Message NotYaml => Texts.Get();
 

@@ -16,11 +16,11 @@ internal sealed class OwnConfiguration
     public const string Field = "kubeadmConfiguration";
 
     /// <summary>The maximum length of its text.</summary>
-    public const int MaximumLength = 32 * 1024;
+    public const int MaxLength = 32 * 1024;
 
     // The stored form has quotation marks, and lists for maps. It must be readable again.
-    private const int LongestStored = 8 * MaximumLength;
-    private const int MostErrors = 20;
+    private const int LongestStored = 8 * MaxLength;
+    private const int MaxErrors = 20;
     private const string Timeout = "controlPlaneComponentHealthCheck",
         EarlierTimeout = "timeoutForControlPlane";
 
@@ -114,12 +114,12 @@ internal sealed class OwnConfiguration
             own.Combine();
         }
 
-        if (own.Text?.Length > LongestStored || (text.Length > MaximumLength && own.Text?.TrimEnd() != text.TrimEnd()))
+        if (own.Text?.Length > LongestStored || (text.Length > MaxLength && own.Text?.TrimEnd() != text.TrimEnd()))
         {
-            found = [KubeadmMessages.TooLong(MaximumLength)];
+            found = [KubeadmMessages.TooLong(MaxLength)];
         }
 
-        errors.AddRange(found.Take(MostErrors).Select(e => new FieldError(Field, e)));
+        errors.AddRange(found.Take(MaxErrors).Select(e => new FieldError(Field, e)));
         return found.Count == 0 ? own : null;
     }
 

@@ -10,7 +10,7 @@ internal static class KubernetesMessages
 
     public static Message EtcdCanCorruptData(KubernetesVersion version, KubernetesVersion recommended) => Texts.Get([version, recommended]);
 
-    public static Message TooManyLabels(int most) => Texts.Get([most]);
+    public static Message TooManyLabels(int max) => Texts.Get([max]);
 
     public static Message LabelInvalid(string word) => Texts.Get([InputText.Shown(word)]);
 

@@ -18,7 +18,7 @@ public sealed partial record NodeLabel(string Key, string Value, string? Effect,
         Master = RolePrefix + "master";
 
     // Longer than the longest word with a prefix, a name, a value and an effect.
-    private const int MaximumLength = 512;
+    private const int MaxLength = 512;
 
     // kubelet, kubeadm and the controllers of the cluster need them, and would set most of them again.
     private static readonly string[] KubernetesLabels =
@@ -61,7 +61,7 @@ public sealed partial record NodeLabel(string Key, string Value, string? Effect,
     /// </summary>
     public static NodeLabel? Parse(string word)
     {
-        var match = word.Length <= MaximumLength ? Pattern().Match(word) : Match.Empty;
+        var match = word.Length <= MaxLength ? Pattern().Match(word) : Match.Empty;
         var (value, effect) = (match.Groups["value"], match.Groups["effect"]);
         var isRemoved = match.Groups["removed"].Success;
 

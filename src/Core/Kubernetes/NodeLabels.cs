@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Kubernetes;
 public static class NodeLabels
 {
     /// <summary>The most labels and taints that a text can have.</summary>
-    public const int MaximumCount = 50;
+    public const int MaxCount = 50;
 
     /// <summary>The words of a text, which blanks, commas or line breaks separate.</summary>
     public static IReadOnlyList<string> Words(string? text) =>
@@ -16,9 +16,9 @@ public static class NodeLabels
     public static Message? WhyInvalid(string? text)
     {
         var words = Words(text);
-        if (words.Count > MaximumCount)
+        if (words.Count > MaxCount)
         {
-            return KubernetesMessages.TooManyLabels(MaximumCount);
+            return KubernetesMessages.TooManyLabels(MaxCount);
         }
 
         var labels = new Dictionary<string, NodeLabel>(StringComparer.Ordinal);

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Monitoring;
 public sealed record BalancerState(ClusterMember Worker, string Mode, IReadOnlyList<BalancedMaster> Masters)
 {
     // It probes the masters about once a second. A round with two probes of a master that does not respond takes up to five.
-    private static readonly TimeSpan MaximumAge = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(15);
 
     /// <summary>How long ago it last probed the masters. Null if unknown.</summary>
     public TimeSpan? Age { get; init; }
@@ -25,7 +25,7 @@ public sealed record BalancerState(ClusterMember Worker, string Mode, IReadOnlyL
     /// <param name="master">The master.</param>
     public bool Reaches(ClusterMember master) => !HasStopped && Masters.Any(m => m.Address == master.Address && m.Answer != "000");
 
-    internal bool HasStopped => Age > MaximumAge;
+    internal bool HasStopped => Age > MaxAge;
 
     /// <summary>True if the configuration contains every master that exists, and no address that is not the cluster's.</summary>
     /// <param name="spec">The cluster. After an incomplete change, it has masters that may be listed or not.</param>

@@ -13,7 +13,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// </summary>
 public sealed class CertificateReader(MemberReader reader, IDeploymentStore deployments, ClusterViews views, TimeProvider time)
 {
-    private static readonly TimeSpan MaximumAge = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(30);
 
     // Components that sign a certificate for themselves when they start: https://github.com/kubernetes/kubernetes/issues/86552
@@ -65,7 +65,7 @@ public sealed class CertificateReader(MemberReader reader, IDeploymentStore depl
     }
 
     private bool IsFresh(Task<ClusterCertificates> read) =>
-        !read.IsCompleted || (read.IsCompletedSuccessfully && time.GetUtcNow() - read.Result.ReadAt < MaximumAge);
+        !read.IsCompleted || (read.IsCompletedSuccessfully && time.GetUtcNow() - read.Result.ReadAt < MaxAge);
 
     private async Task<ClusterCertificates> ReadNowAsync(Cluster cluster, CancellationToken cancellationToken)
     {

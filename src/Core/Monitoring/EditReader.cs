@@ -99,7 +99,7 @@ internal sealed class EditReader(Guid clusterId, MemberReader reader, SettingSec
             cancellationToken
         );
         var contents = answers.SelectMany(a => a.Answer ?? []).DistinctBy(Checksum).ToList();
-        return contents is [{ Length: <= MasterFileRules.MaximumKiB * 1024 } content] && answers.All(a => a.Answer is [_]) ? content : null;
+        return contents is [{ Length: <= MasterFileRules.MaxKiB * 1024 } content] && answers.All(a => a.Answer is [_]) ? content : null;
     }
 
     private static string Checksum(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));

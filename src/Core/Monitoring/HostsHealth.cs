@@ -24,7 +24,7 @@ public sealed record HostsHealth(
 )
 {
     // While a user looks at a cluster, the panel reads its hosts every 30 s, which takes at most 30 s.
-    private static readonly TimeSpan MaximumAge = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(2);
 
     /// <summary>The IDs of those unreachable members at whose address nothing responds.</summary>
     public IReadOnlyCollection<Guid> MayBeOff { get; init; } = [];
@@ -46,7 +46,7 @@ public sealed record HostsHealth(
 
     /// <summary>True if the last successful read is too old to rely on.</summary>
     /// <param name="now">The current time.</param>
-    public bool IsOld(DateTimeOffset now) => now - ReadAt > MaximumAge;
+    public bool IsOld(DateTimeOffset now) => now - ReadAt > MaxAge;
 
     /// <summary>
     /// A message if the etcd of a master is not the cluster's, although it can be healthy, with the way out. Otherwise null.

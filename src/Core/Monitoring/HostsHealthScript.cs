@@ -44,8 +44,8 @@ internal static class HostsHealthScript
 
     private static string ApiServer { get; } = ShellScript.Text("api-server-health", ("ACCESS_IS_MISSING", KubeletAccess.IsMissing));
 
-    private const int MaximumWordLength = 64;
-    private const int MaximumMasters = 100;
+    private const int MaxWordLength = 64;
+    private const int MaxMasters = 100;
     private const long LastSecond = 253_402_300_799;
 
     // Pages subtract durations from the current time, which fails before the year 1.
@@ -101,7 +101,7 @@ internal static class HostsHealthScript
             if (state is not [_, "active", "enabled"])
             {
                 var wrong = string.Join(", ", state.Skip(1).Except(["active", "enabled", ""]));
-                var reported = wrong.Length > 0 ? HostAnswer.Text(unit, wrong, MaximumWordLength) : null;
+                var reported = wrong.Length > 0 ? HostAnswer.Text(unit, wrong, MaxWordLength) : null;
                 drift.Add(MonitoringMessages.UnitNotActive(unit, reported));
             }
         }
@@ -145,22 +145,22 @@ internal static class HostsHealthScript
                 .Select(l => l.Split(' '))
                 .Where(w => w.Length == 5)
                 .Select(w => new BalancedMaster(
-                    HostAnswer.Text(MonitoringMessages.BalancedMasterAddress, w[0], MaximumWordLength),
+                    HostAnswer.Text(MonitoringMessages.BalancedMasterAddress, w[0], MaxWordLength),
                     w[1] switch
                     {
                         "in" => BalancedState.In,
                         "leaving" => BalancedState.Leaving,
                         _ => BalancedState.Out,
                     },
-                    HostAnswer.Text(MonitoringMessages.BalancedMasterResponse, w[2], MaximumWordLength),
+                    HostAnswer.Text(MonitoringMessages.BalancedMasterResponse, w[2], MaxWordLength),
                     TimeSpan.FromSeconds(Math.Clamp(now - Time(w[3]), 0, CenturySeconds)),
                     (int)HostAnswer.NumberOrZero(MonitoringMessages.BalancedMasterConnections, w[4], int.MaxValue)
                 )),
-            MaximumMasters
+            MaxMasters
         );
         var balancer = new BalancerState(
             member,
-            HostAnswer.Text(MonitoringMessages.BalancerMode, lines["mode"].FirstOrDefault() ?? "", MaximumWordLength),
+            HostAnswer.Text(MonitoringMessages.BalancerMode, lines["mode"].FirstOrDefault() ?? "", MaxWordLength),
             masters
         )
         {

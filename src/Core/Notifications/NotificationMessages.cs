@@ -60,7 +60,7 @@ internal static class NotificationMessages
 
     public static Message SecretInvalid(int shortest) => Texts.Get([shortest]);
 
-    public static Message RecipientsInvalid(int most) => Texts.Get([most]);
+    public static Message RecipientsInvalid(int max) => Texts.Get([max]);
 
     // Parts of the audit log's entries.
     public static Message AuditedSecrets => Texts.Get();

@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Packages;
 /// <summary>The HTTP or HTTPS URL of a package.</summary>
 public sealed partial class PackageAddress
 {
-    private const int MaximumLength = 2048;
+    private const int MaxLength = 2048;
 
     private PackageAddress(Uri uri) => Uri = uri;
 
@@ -25,7 +25,7 @@ public sealed partial class PackageAddress
     /// <exception cref="InvalidInputException">The text is not an HTTP or HTTPS URL. The error names <paramref name="field"/>.</exception>
     public static PackageAddress Parse(string? text, string field) =>
         text is not null
-        && InputText.IsName(text, MaximumLength)
+        && InputText.IsName(text, MaxLength)
         && Uri.TryCreate(text.Trim(), UriKind.Absolute, out var uri)
         && (uri.Scheme == Uri.UriSchemeHttps || uri.Scheme == Uri.UriSchemeHttp)
         && uri.Host.Length > 0

@@ -3,7 +3,7 @@ namespace ClusterPanel.Core.Packages;
 /// <summary>Makes file names from users and servers safe.</summary>
 public static class PackageFileName
 {
-    private const int MaximumLength = 120;
+    private const int MaxLength = 120;
 
     /// <summary>
     /// The last part of a path as a name that is valid on every disk, in shells and in logs. Null if no character is left.
@@ -14,7 +14,7 @@ public static class PackageFileName
         var safe = string.Concat(last.Select(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '_' or '+' or '-' ? c : '-'))
             .TrimStart('.', '-');
         return safe.Length == 0 ? null
-            : safe.Length <= MaximumLength ? safe
-            : safe[^MaximumLength..].TrimStart('.', '-');
+            : safe.Length <= MaxLength ? safe
+            : safe[^MaxLength..].TrimStart('.', '-');
     }
 }

@@ -12,7 +12,7 @@ public sealed class PackageService(
 )
 {
     // PATH_MAX of Linux.
-    private const int MaximumPathLength = 4096;
+    private const int MaxPathLength = 4096;
 
     /// <summary>All packages.</summary>
     public async Task<IReadOnlyList<OfflinePackage>> ListAsync(CancellationToken cancellationToken)
@@ -117,7 +117,7 @@ public sealed class PackageService(
     }
 
     private static string FullPath(string path) =>
-        InputText.IsName(path, MaximumPathLength) && Path.IsPathFullyQualified(path.Trim())
+        InputText.IsName(path, MaxPathLength) && Path.IsPathFullyQualified(path.Trim())
             ? path.Trim()
             : throw new InvalidInputException("path", PackageMessages.PathInvalid);
 }

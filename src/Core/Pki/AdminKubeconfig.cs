@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Pki;
 public sealed record AdminKubeconfig
 {
     // kubeadm's file has 6 KiB. During the manual replacement of a CA it contains both.
-    private const int MaximumLength = 256 * 1024;
+    private const int MaxLength = 256 * 1024;
 
     private AdminKubeconfig(string authority, CertificateAndKey client) => (Authority, Client) = (authority, client);
 
@@ -29,7 +29,7 @@ public sealed record AdminKubeconfig
     /// </exception>
     public static AdminKubeconfig Read(string kubeconfig)
     {
-        if (kubeconfig.Length > MaximumLength)
+        if (kubeconfig.Length > MaxLength)
         {
             throw new MalformedException(PkiMessages.KubeconfigTooLong);
         }

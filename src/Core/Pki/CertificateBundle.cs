@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Pki;
 /// <summary>Files with one or more certificates, such as <c>ca.crt</c> while a CA is being replaced.</summary>
 internal static class CertificateBundle
 {
-    private const int MaximumCertificates = 10;
+    private const int MaxCertificates = 10;
 
     /// <summary>The certificates in a text. The caller must dispose them.</summary>
     /// <exception cref="FormatException">The text contains no certificate, an invalid one, or too many.</exception>
@@ -22,9 +22,9 @@ internal static class CertificateBundle
             throw new MalformedException(PkiMessages.CertificateUnreadable, e);
         }
 
-        return certificates.Count is > 0 and <= MaximumCertificates
+        return certificates.Count is > 0 and <= MaxCertificates
             ? certificates
-            : throw new MalformedException(PkiMessages.CertificateCountOutOfRange(MaximumCertificates));
+            : throw new MalformedException(PkiMessages.CertificateCountOutOfRange(MaxCertificates));
     }
 
     /// <summary>The certificates in PEM, without other text.</summary>

@@ -12,9 +12,9 @@ internal static class CertificateScript
     /// <summary>A script that prints, for each file, a line <c>file PATH</c> and its certificates in PEM.</summary>
     public static string Text { get; } = ShellScript.Text("read-certificates");
 
-    private const int MaximumCertificates = 1000;
-    private const int MaximumNames = 1000;
-    private const int MaximumNameLength = 1024;
+    private const int MaxCertificates = 1000;
+    private const int MaxNames = 1000;
+    private const int MaxNameLength = 1024;
 
     // The panel compares these paths. If a password is part of one, it must still match.
     private static readonly HashSet<string> KnownFiles =
@@ -33,7 +33,7 @@ internal static class CertificateScript
     /// <exception cref="HostAnswerException">The output is invalid.</exception>
     public static IReadOnlyList<NodeCertificate> Parse(ClusterMember member, CommandResult result, ClusterSpec? spec = null) =>
         HostAnswer.Read(member.HostName, PkiMessages.CertificatesAnswer, result.Output, text =>
-            HostAnswer.List(PkiMessages.CertificateList, Find(member, text, result.Redactor, spec), MaximumCertificates)
+            HostAnswer.List(PkiMessages.CertificateList, Find(member, text, result.Redactor, spec), MaxCertificates)
         );
 
     /// <summary>The same, each with the difference between the host's clock and this time.</summary>
@@ -61,7 +61,7 @@ internal static class CertificateScript
         {
             if (line.StartsWith("file ", StringComparison.Ordinal))
             {
-                var path = HostAnswer.Text(PkiMessages.FileName, line["file ".Length..], MaximumNameLength);
+                var path = HostAnswer.Text(PkiMessages.FileName, line["file ".Length..], MaxNameLength);
                 (file, pem) = (KnownFiles.Contains(path) ? path : redactor.Clean(path), []);
                 required = spec is null ? [] : RequiredNames.Of(spec, member, file);
                 continue;
@@ -90,14 +90,14 @@ internal static class CertificateScript
                 member.HostName,
                 file,
                 inMemory,
-                redactor.Clean(HostAnswer.Text(PkiMessages.Subject, certificate.Subject, MaximumNameLength)),
-                redactor.Clean(HostAnswer.Text(PkiMessages.Issuer, certificate.Issuer, MaximumNameLength)),
+                redactor.Clean(HostAnswer.Text(PkiMessages.Subject, certificate.Subject, MaxNameLength)),
+                redactor.Clean(HostAnswer.Text(PkiMessages.Issuer, certificate.Issuer, MaxNameLength)),
                 HostAnswer.List(
                     PkiMessages.NameList,
                     CertificateProfile
                         .NamesOf(certificate)
-                        .Select(n => redactor.Clean(HostAnswer.Text(PkiMessages.Name, n, MaximumNameLength))),
-                    MaximumNames
+                        .Select(n => redactor.Clean(HostAnswer.Text(PkiMessages.Name, n, MaxNameLength))),
+                    MaxNames
                 ),
                 certificate.NotBefore.ToUniversalTime(),
                 certificate.NotAfter.ToUniversalTime()

@@ -15,7 +15,7 @@ public sealed record PersonalKubeconfig
     public const int DefaultDays = 30;
 
     /// <summary>The longest lifetime.</summary>
-    public const int MostDays = 3650;
+    public const int MaxDays = 3650;
 
     /// <summary>ID of the kubeconfig.</summary>
     public Guid Id { get; init; } = Guid.NewGuid();

@@ -21,7 +21,7 @@ internal static class PkiMessages
     public static Message KubeconfigUnreadable => Texts.Get();
     public static Message CertificateUnreadable => Texts.Get();
 
-    public static Message CertificateCountOutOfRange(int most) => Texts.Get([most]);
+    public static Message CertificateCountOutOfRange(int max) => Texts.Get([max]);
 
     public static Message KeyTypeNotSupported => Texts.Get();
     public static Message NoPrivateKey => Texts.Get();

@@ -14,7 +14,7 @@ public sealed class RsaKeys(Func<RSA> create)
     private const int Bits = 2048;
 
     // Keys that nobody takes, because the deployment was stopped, are for the next one.
-    private const int MostInAdvance = 100;
+    private const int MaxInAdvance = 100;
 
     private readonly ConcurrentQueue<RSA> _inAdvance = new();
     private int _missing;
@@ -49,7 +49,7 @@ public sealed class RsaKeys(Func<RSA> create)
     {
         do
         {
-            if (_inAdvance.Count < MostInAdvance)
+            if (_inAdvance.Count < MaxInAdvance)
             {
                 _inAdvance.Enqueue(create());
             }

@@ -11,7 +11,7 @@ internal static class PlanMessages
     private static readonly MessageCatalog Texts = new(nameof(PlanMessages));
 
     // A wave can have hundreds of nodes.
-    private const int MostNamed = 10;
+    private const int MaxNamed = 10;
 
     public static Message CreateCluster(ClusterSpec spec) => Texts.Get([spec.Name]);
 
@@ -66,7 +66,7 @@ internal static class PlanMessages
 
     public static Message MaintainNodes(IReadOnlyList<ClusterMember> nodes, MaintenanceWork work, ClusterSpec spec)
     {
-        var which = nodes.Count <= MostNamed ? Names(nodes) : Texts.Variant("Nodes", [nodes.Count]);
+        var which = nodes.Count <= MaxNamed ? Names(nodes) : Texts.Variant("Nodes", [nodes.Count]);
         return Texts.Variant(
             work.Command is not null ? "Command"
                 : work.Restart is not null ? "Restart"

@@ -13,7 +13,7 @@ internal static class PodNetworkMessages
 
     public static Message InterfaceIsMethod => Texts.Get();
 
-    public static Message MtuOutOfRange(int least, int most) => Texts.Get([least, most]);
+    public static Message MtuOutOfRange(int min, int max) => Texts.Get([min, max]);
 
     public static Message ManifestMissing => Texts.Get([ClusterSpec.OwnNetwork]);
 
@@ -35,8 +35,8 @@ internal static class PodNetworkMessages
     public static Message MtuTooLarge(int hostMtu, PodNetworkManifest manifest) =>
         Texts.Get([hostMtu, manifest.Network, manifest.Overhead, hostMtu - manifest.Overhead]);
 
-    public static Message HostMtuTooSmall(Host host, int? mtu, PodNetworkManifest manifest, int least) =>
-        Texts.Get([host.Name, mtu, manifest.Network, least]);
+    public static Message HostMtuTooSmall(Host host, int? mtu, PodNetworkManifest manifest, int min) =>
+        Texts.Get([host.Name, mtu, manifest.Network, min]);
 
     public static Message OwnNetworkChosen(ClusterSpec spec) => Texts.Get([spec.PodSubnet]);
 

@@ -11,7 +11,7 @@ public static partial class PodNetworkRules
 {
     // The minimum of IPv4, and the largest frame of common network cards.
     private const int MinimumMtu = 576;
-    private const int MaximumMtu = 9216;
+    private const int MaxMtu = 9216;
 
     /// <summary>The default Pod CIDR of a cluster: the one that the manifest requires, or else the panel's.</summary>
     /// <param name="package">The selected package, or null.</param>
@@ -42,9 +42,9 @@ public static partial class PodNetworkRules
             yield return new("podInterface", PodNetworkMessages.InterfaceInvalid);
         }
 
-        if (request.Settings.PodMtu is < MinimumMtu or > MaximumMtu)
+        if (request.Settings.PodMtu is < MinimumMtu or > MaxMtu)
         {
-            yield return new("podMtu", PodNetworkMessages.MtuOutOfRange(MinimumMtu, MaximumMtu));
+            yield return new("podMtu", PodNetworkMessages.MtuOutOfRange(MinimumMtu, MaxMtu));
         }
     }
 
@@ -97,10 +97,10 @@ public static partial class PodNetworkRules
         }
 
         // The smallest MTU can count for all nodes, so a single host must not be able to stop their traffic.
-        var least = MinimumMtu + manifest.Overhead;
-        if (hosts.FirstOrDefault(h => MtuOf(h, request) < least) is { } host)
+        var min = MinimumMtu + manifest.Overhead;
+        if (hosts.FirstOrDefault(h => MtuOf(h, request) < min) is { } host)
         {
-            yield return new("podMtu", PodNetworkMessages.HostMtuTooSmall(host, MtuOf(host, request), manifest, least));
+            yield return new("podMtu", PodNetworkMessages.HostMtuTooSmall(host, MtuOf(host, request), manifest, min));
         }
         else if (Mtu(hosts, request) is { } mtu && request.Settings.PodMtu + manifest.Overhead > mtu)
         {

@@ -10,8 +10,8 @@ namespace ClusterPanel.Core.PodNetworks;
 /// <param name="KeepsFirstToken">True for a Calico that does not renew the token of its CNI plugin.</param>
 internal sealed record RunningPodNetwork(IReadOnlyList<string> Images, bool KeepsFirstToken)
 {
-    private const int MaximumImages = 100;
-    private const int MaximumImageLength = 512;
+    private const int MaxImages = 100;
+    private const int MaxImageLength = 512;
 
     /// <summary>The script that reads it on a master.</summary>
     public static string Script { get; } = ShellScript.Text("running-pod-network", ("KUBECTL", KubeadmText.Kubectl));
@@ -21,8 +21,8 @@ internal sealed record RunningPodNetwork(IReadOnlyList<string> Images, bool Keep
     public static RunningPodNetwork Parse(string output)
     {
         var lines = HostAnswer.Lines(output);
-        var images = lines["image"].Distinct().Select(i => HostAnswer.Text("image", i, MaximumImageLength));
-        return new(HostAnswer.List("images", images, MaximumImages), lines.Contains("token"));
+        var images = lines["image"].Distinct().Select(i => HostAnswer.Text("image", i, MaxImageLength));
+        return new(HostAnswer.List("images", images, MaxImages), lines.Contains("token"));
     }
 
     /// <summary>The images that new nodes do not get from the package. Users who install their own network also provide these.</summary>

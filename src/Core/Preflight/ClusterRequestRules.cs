@@ -15,7 +15,7 @@ namespace ClusterPanel.Core.Preflight;
 public static partial class ClusterRequestRules
 {
     /// <summary>The maximum number of additional API server names.</summary>
-    public const int MaximumSans = 50;
+    public const int MaxSans = 50;
 
     /// <summary>The invalid fields of a request.</summary>
     public static IReadOnlyList<FieldError> Check(ClusterRequest request)
@@ -47,9 +47,9 @@ public static partial class ClusterRequestRules
             errors.Add(new("kubeProxyMode", PreflightMessages.KubeProxyModeInvalid(Enum.GetNames<KubeProxyMode>())));
         }
 
-        if (request.Settings.CertificateYears is < 1 or > Validity.MostYears)
+        if (request.Settings.CertificateYears is < 1 or > Validity.MaxYears)
         {
-            errors.Add(new("certificateYears", PreflightMessages.CertificateYearsOutOfRange(Validity.MostYears)));
+            errors.Add(new("certificateYears", PreflightMessages.CertificateYearsOutOfRange(Validity.MaxYears)));
         }
 
         errors.AddRange(EtcdQuota.Check(request.Settings.EtcdQuotaGiB));
@@ -88,16 +88,16 @@ public static partial class ClusterRequestRules
 
     private static IPNetwork? CheckSubnet(string field, Message label, string text, List<FieldError> errors)
     {
-        const int MaximumPrefixLength = 24;
+        const int MaxPrefixLength = 24;
         if (!Ipv4Networks.TryParse(text, out var subnet))
         {
             errors.Add(new(field, PreflightMessages.SubnetInvalid(label)));
             return null;
         }
 
-        if (subnet.PrefixLength > MaximumPrefixLength)
+        if (subnet.PrefixLength > MaxPrefixLength)
         {
-            errors.Add(new(field, PreflightMessages.SubnetTooSmall(label, MaximumPrefixLength)));
+            errors.Add(new(field, PreflightMessages.SubnetTooSmall(label, MaxPrefixLength)));
         }
 
         if (subnet.HasReserved())
@@ -141,8 +141,8 @@ public static partial class ClusterRequestRules
 
     /// <summary>What is wrong with the additional API server names.</summary>
     public static IEnumerable<FieldError> CheckSans(IReadOnlyList<string> sans) =>
-        sans.Count > MaximumSans
-            ? [new("extraSans", PreflightMessages.SansTooMany(MaximumSans))]
+        sans.Count > MaxSans
+            ? [new("extraSans", PreflightMessages.SansTooMany(MaxSans))]
             : sans.Where(s => !MasterCertificates.IsSan(s)).Select(s => new FieldError("extraSans", PreflightMessages.SanInvalid(s)));
 
     [GeneratedRegex(@"^[a-z0-9](?:[a-z0-9-]{0,38}[a-z0-9])?\z", RegexOptions.CultureInvariant)]

@@ -17,7 +17,7 @@ internal static class PreflightMessages
 
     public static Message LoadBalancerInvalid(IReadOnlyList<string> choices) => Texts.Get([ListMessages.Or(choices)]);
 
-    public static Message CertificateYearsOutOfRange(int most) => Texts.Get([most]);
+    public static Message CertificateYearsOutOfRange(int max) => Texts.Get([max]);
 
     public static Message SubnetsOverlap(IPNetwork pods, IPNetwork services) => Texts.Get([pods, services]);
 
@@ -38,7 +38,7 @@ internal static class PreflightMessages
     public static Message DnsDomainInvalid => Texts.Get();
     public static Message ApiServerNameInvalid => Texts.Get();
 
-    public static Message SansTooMany(int most) => Texts.Get([most]);
+    public static Message SansTooMany(int max) => Texts.Get([max]);
 
     public static Message SanInvalid(string san) => Texts.Get([InputText.Shown(san)]);
 
@@ -76,7 +76,7 @@ internal static class PreflightMessages
 
     public static Message CalicoNeedsCpu(IReadOnlyList<string> flags) => Texts.Get([flags]);
 
-    public static Message CpusTooFew(int least) => Texts.Get([least]);
+    public static Message CpusTooFew(int min) => Texts.Get([min]);
 
     public static Message Memory(long mebibytes) => Texts.Get([mebibytes / 1024.0]);
 
@@ -89,11 +89,11 @@ internal static class PreflightMessages
 
     public static Message DiskLeft(long percent) => Texts.Get([percent]);
 
-    public static Message DiskWouldBeFull(string path, int least) => Texts.Get([least, path]);
+    public static Message DiskWouldBeFull(string path, int min) => Texts.Get([min, path]);
 
     public static Message InodesFree(long percent) => Texts.Get([percent]);
 
-    public static Message InodesMissing(string path, int least) => Texts.Get([least, path]);
+    public static Message InodesMissing(string path, int min) => Texts.Get([min, path]);
 
     public static Message DiskTight => Texts.Get();
     public static Message MeasureEtcdDisk => Texts.Get();

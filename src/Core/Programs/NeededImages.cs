@@ -8,8 +8,8 @@ namespace ClusterPanel.Core.Programs;
 /// <param name="Missing">Those that kubeadm would have to download.</param>
 internal sealed record NeededImages(IReadOnlyList<string> Present, IReadOnlyList<string> Missing)
 {
-    private const int MaximumImages = 100;
-    private const int MaximumLength = 512;
+    private const int MaxImages = 100;
+    private const int MaxLength = 512;
 
     /// <summary>Parses the output of <c>needed-images.sh</c>.</summary>
     /// <exception cref="FormatException">There are too many images, or a name is impossible.</exception>
@@ -20,8 +20,8 @@ internal sealed record NeededImages(IReadOnlyList<string> Present, IReadOnlyList
         // kubeadm also prints notices. Runtimes list an image with a digest under another name.
         var names = lines["needs"].Where(l => !l.AsSpan().ContainsAny(' ', '@'));
         var needed = HostAnswer
-            .List(ProgramsMessages.Image, names, MaximumImages)
-            .Select(i => ImageName.Full(HostAnswer.Text(ProgramsMessages.Image, i, MaximumLength)))
+            .List(ProgramsMessages.Image, names, MaxImages)
+            .Select(i => ImageName.Full(HostAnswer.Text(ProgramsMessages.Image, i, MaxLength)))
             .ToLookup(present.Contains);
         return new([.. needed[true]], [.. needed[false]]);
     }

@@ -12,7 +12,7 @@ internal sealed partial record Question(string Program, string Source, IReadOnly
     /// <summary>The only program that is not in an image.</summary>
     public const string Kubelet = "kubelet";
 
-    private const int MaximumLineLength = 1000;
+    private const int MaxLineLength = 1000;
 
     /// <summary>The last arguments, with which the program ends.</summary>
     public IReadOnlyList<string> Ending { get; init; } = [];
@@ -28,7 +28,7 @@ internal sealed partial record Question(string Program, string Source, IReadOnly
         var line = lines.LastOrDefault(l => ErrorMark().IsMatch(l)) ?? lines.FirstOrDefault() ?? HostsMessages.NoOutput.English;
         var error = ErrorMark().Replace(line, "").Replace("\\\"", "\"", StringComparison.Ordinal);
         error = OnlyError is null ? error : string.Join(", ", OnlyError.Matches(error).Select(m => m.Value));
-        return result.Succeeded || error.Length == 0 ? null : string.Concat(error.Take(MaximumLineLength));
+        return result.Succeeded || error.Length == 0 ? null : string.Concat(error.Take(MaxLineLength));
     }
 
     [GeneratedRegex("""^(?:Error: |[EF]\d{4} [^\]]*\] (?:"command failed" err=)?)""", RegexOptions.CultureInvariant)]

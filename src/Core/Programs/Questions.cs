@@ -11,8 +11,8 @@ internal static partial class Questions
 {
     private const string ApiServer = "kube-apiserver";
     private const string KubeadmFlags = "/var/lib/kubelet/kubeadm-flags.env";
-    private const int MaximumFlags = 300;
-    private const int MaximumLength = 4096;
+    private const int MaxFlags = 300;
+    private const int MaxLength = 4096;
 
     private static readonly string[] OfPanel =
     [
@@ -85,13 +85,13 @@ internal static partial class Questions
         HostAnswer.List(
             ProgramsMessages.Flags,
             from file in HostAnswer.Lines(output)
-            let source = HostAnswer.Text(ProgramsMessages.File, file.Key, MaximumLength)
-            from flag in file.Select(f => HostAnswer.Text(ProgramsMessages.Flags, f, MaximumLength)).Except(OfPanel)
+            let source = HostAnswer.Text(ProgramsMessages.File, file.Key, MaxLength)
+            from flag in file.Select(f => HostAnswer.Text(ProgramsMessages.Flags, f, MaxLength)).Except(OfPanel)
             where source != KubeadmFlags || !version.Release.HasRemovedFlag(flag)
             select flag.Contains('=', StringComparison.Ordinal)
                 ? new Question(Question.Kubelet, source, [$"--{flag}"])
                 : new Question(Question.Kubelet, source, [$"--{flag}="]) { OnlyError = UnknownFlag() },
-            MaximumFlags
+            MaxFlags
         );
 
     private static Question OfGatesIn(ConfigurationNode? document, string program, string source)

@@ -17,9 +17,9 @@ internal static class ConfigurationChecks
     private const string Renamed = "experimental-cluster-signing-duration";
 
     // Far more than kubeadm writes.
-    private const int MaximumLength = 128 * 1024;
-    private const int MaximumNameLength = 256;
-    private const int MaximumItems = 1000;
+    private const int MaxLength = 128 * 1024;
+    private const int MaxNameLength = 256;
+    private const int MaxItems = 1000;
 
     private static readonly string[] Components = ["apiServer", "controllerManager", "scheduler"];
 
@@ -28,7 +28,7 @@ internal static class ConfigurationChecks
     public static IReadOnlyList<Finding> Of(KubernetesVersion version, string output)
     {
         var documents = ConfigurationText.Read(
-            output.Length <= MaximumLength ? output : throw new MalformedException(HostsMessages.AnswerTooLong(MaximumLength))
+            output.Length <= MaxLength ? output : throw new MalformedException(HostsMessages.AnswerTooLong(MaxLength))
         );
         return [OfApi(version, documents), OfSettings(version, documents)];
     }
@@ -37,7 +37,7 @@ internal static class ConfigurationChecks
     public static Finding OfApi(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
     {
         var api = Find(documents, ConfigurationFields.Cluster)?.Find("apiVersion")?.Value;
-        HostAnswer.Text("apiVersion", api ?? "", MaximumNameLength);
+        HostAnswer.Text("apiVersion", api ?? "", MaxNameLength);
         var found = UpgradeChecks.Configuration.Found(api ?? UpgradesMessages.None, KubeadmApi.For(version));
         return api is not null && version.Release.HasRemovedApi(api) ? found.Fails(UpgradesMessages.MigrateConfiguration) : found;
     }
@@ -51,7 +51,7 @@ internal static class ConfigurationChecks
             .. Components.SelectMany(c => Arguments(cluster?.Find($"{c}.extraArgs")).SelectMany(a => Removed(version, c, a.Name, a.Value))),
             .. Arguments(cluster?.Find("etcd.local.extraArgs"))
                 .Where(a => version.Release.HasRemovedEtcdFlag(a.Name))
-                .Select(a => $"etcd: --{HostAnswer.Text("extraArgs", a.Name, MaximumNameLength)}"),
+                .Select(a => $"etcd: --{HostAnswer.Text("extraArgs", a.Name, MaxNameLength)}"),
             .. new[] { ConfigurationFields.Cluster, ConfigurationFields.Kubelet, ConfigurationFields.KubeProxy }.SelectMany(kind =>
                 (Find(documents, kind)?.Find("featureGates")?.Fields?.Keys ?? Enumerable.Empty<string>())
                     .Where(version.Release.HasRemovedGate)
@@ -63,7 +63,7 @@ internal static class ConfigurationChecks
             : UpgradeChecks
                 .Settings.Found(UpgradesMessages.Removed(removed.Count))
                 .Fails(UpgradesMessages.RemoveSettings(version))
-                .Affects(HostAnswer.List("extraArgs", removed, MaximumItems));
+                .Affects(HostAnswer.List("extraArgs", removed, MaxItems));
     }
 
     private static IEnumerable<string> Removed(KubernetesVersion version, string component, string name, string value)

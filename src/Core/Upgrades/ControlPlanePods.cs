@@ -8,8 +8,8 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>Reads the static pods of a master, in their manifests and as the cluster's API reports them.</summary>
 internal static class ControlPlanePods
 {
-    private const int MaximumPods = 4;
-    private const int MaximumImageLength = 512;
+    private const int MaxPods = 4;
+    private const int MaxImageLength = 512;
 
     public static readonly ReadCommand List = new("pods");
 
@@ -28,7 +28,7 @@ internal static class ControlPlanePods
         HostAnswer.List(
             UpgradesMessages.PodList,
             output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => Read(l.Split(' '))),
-            MaximumPods
+            MaxPods
         );
 
     private static ControlPlanePod Read(string[] words) =>
@@ -36,5 +36,5 @@ internal static class ControlPlanePods
             ? new(Text(component), Text(manifest), Text(image), ready == "true")
             : throw new MalformedException(UpgradesMessages.PodLineInvalid);
 
-    private static string Text(string word) => HostAnswer.Text(UpgradesMessages.PodWord, word, MaximumImageLength);
+    private static string Text(string word) => HostAnswer.Text(UpgradesMessages.PodWord, word, MaxImageLength);
 }

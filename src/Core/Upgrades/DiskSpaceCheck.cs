@@ -11,7 +11,7 @@ internal static class DiskSpaceCheck
 {
     private const string DefaultImageThreshold = "85";
     private const long MiB = 1 << 20;
-    private const long MaximumKiB = 1L << 50;
+    private const long MaxKiB = 1L << 50;
 
     /// <summary>The finding, from the lines of <c>used-disk.sh</c>.</summary>
     /// <exception cref="FormatException">A size is impossible.</exception>
@@ -48,6 +48,6 @@ internal static class DiskSpaceCheck
 
         static long RoundedUp(long bytes) => (bytes + MiB - 1) / MiB;
 
-        long MiBOf(string key) => HostAnswer.NumberOrZero(key, used[key].FirstOrDefault() ?? "", MaximumKiB) / 1024;
+        long MiBOf(string key) => HostAnswer.NumberOrZero(key, used[key].FirstOrDefault() ?? "", MaxKiB) / 1024;
     }
 }

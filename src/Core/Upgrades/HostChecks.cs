@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>The checks that each host must pass before an upgrade.</summary>
 internal static class HostChecks
 {
-    private const int MaximumFlagLength = 1024;
+    private const int MaxFlagLength = 1024;
     private const int ShownItems = 100;
 
     private static readonly ReadCommand ReadFacts = new("facts");
@@ -130,7 +130,7 @@ internal static class HostChecks
     internal static Finding OfFlags(KubernetesVersion version, IEnumerable<string> flags)
     {
         var removed = flags
-            .Select(line => HostAnswer.Text(UpgradesMessages.KubeletFlag, line, MaximumFlagLength).Split(' ', 2))
+            .Select(line => HostAnswer.Text(UpgradesMessages.KubeletFlag, line, MaxFlagLength).Split(' ', 2))
             .SelectMany(words => KubeletFlags.Removed(words[^1], version).Select(flag => $"{words[0]}: {flag}"))
             .ToList();
         return removed.Count == 0

@@ -8,8 +8,8 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>Reads the versions of all nodes through a master's own API server.</summary>
 internal static class NodeVersions
 {
-    private const int MaximumNodes = 10_000;
-    private const int MaximumNameLength = 253;
+    private const int MaxNodes = 10_000;
+    private const int MaxNameLength = 253;
 
     public static readonly ReadCommand List = new("nodes");
 
@@ -30,10 +30,10 @@ internal static class NodeVersions
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
                 .Select(l => l.Split(' '))
                 .Select(w => new NodeVersion(
-                    HostAnswer.Text(UpgradesMessages.NodeName, w[0], MaximumNameLength),
+                    HostAnswer.Text(UpgradesMessages.NodeName, w[0], MaxNameLength),
                     KubernetesVersion.TryParse(w.ElementAtOrDefault(1), out var version) ? version : null,
                     w.ElementAtOrDefault(2) == "True"
                 )),
-            MaximumNodes
+            MaxNodes
         );
 }

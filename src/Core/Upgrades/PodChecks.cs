@@ -9,11 +9,11 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>The upgrade checks that concern what users run in the cluster.</summary>
 internal static class PodChecks
 {
-    private const int MaximumItems = 10_000;
+    private const int MaxItems = 10_000;
     private const int ShownItems = 100;
 
     // A namespace, a slash and a name.
-    private const int MaximumWordLength = 63 + 1 + 253;
+    private const int MaxWordLength = 63 + 1 + 253;
 
     // Created once, and not for each word of a long answer.
     private static readonly Message Word = UpgradesMessages.ObjectWord;
@@ -93,7 +93,7 @@ internal static class PodChecks
             UpgradesMessages.ObjectList,
             output
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .Select(l => l.Split(' ').Select(w => HostAnswer.Text(Word, w, MaximumWordLength)).ToArray()),
-            MaximumItems
+                .Select(l => l.Split(' ').Select(w => HostAnswer.Text(Word, w, MaxWordLength)).ToArray()),
+            MaxItems
         );
 }

@@ -16,7 +16,7 @@ namespace ClusterPanel.Infrastructure.Builds;
 /// </summary>
 internal sealed class BuildFolder(IOptions<PanelOptions> options) : IBuilds
 {
-    private const int MostWaiting = 20;
+    private const int MaxWaiting = 20;
     private const string State = "state.json";
     private const string Order = "order.json";
     private static readonly JsonSerializerOptions Json = new()
@@ -63,9 +63,9 @@ internal sealed class BuildFolder(IOptions<PanelOptions> options) : IBuilds
                 return same;
             }
 
-            if (waiting.Count >= MostWaiting)
+            if (waiting.Count >= MaxWaiting)
             {
-                throw new ConflictException(BuildRunMessages.TooManyBuilds(MostWaiting));
+                throw new ConflictException(BuildRunMessages.TooManyBuilds(MaxWaiting));
             }
 
             try

@@ -6,7 +6,7 @@ internal static class BuildRunMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(BuildRunMessages));
 
-    public static Message TooManyBuilds(int mostWaiting) => Texts.Get([mostWaiting]);
+    public static Message TooManyBuilds(int maxWaiting) => Texts.Get([maxWaiting]);
 
     public static Message FolderNotWritable(string root) => Texts.Get([root]);
 
@@ -29,7 +29,7 @@ internal static class BuildRunMessages
     public static Message PrivateKeyAmongCertificates => Texts.Get();
     public static Message ProxyInvalid => Texts.Get();
 
-    public static Message EntriesInvalid(int mostEntries, Message what) => Texts.Get([mostEntries, what]);
+    public static Message EntriesInvalid(int maxEntries, Message what) => Texts.Get([maxEntries, what]);
 
     public static Message VersionsUnavailable(Message reason) => Texts.Get([reason]);
 }

@@ -9,7 +9,7 @@ namespace ClusterPanel.Infrastructure.Builds;
 /// <summary>The stored sources in the form that the builder takes.</summary>
 internal sealed partial class SourceConnection : IDisposable
 {
-    private const int MostEntries = 100;
+    private const int MaxEntries = 100;
     private const int LongestEntry = 500;
 
     /// <exception cref="InvalidInputException">A setting is invalid. It may hold a password, so it is not quoted.</exception>
@@ -76,9 +76,9 @@ internal sealed partial class SourceConnection : IDisposable
 
     private static void Require<T>(IReadOnlyList<T> entries, Func<T, bool> isValid, string field, Message what)
     {
-        if (entries.Count > MostEntries || !entries.All(isValid))
+        if (entries.Count > MaxEntries || !entries.All(isValid))
         {
-            throw new InvalidInputException(field, BuildRunMessages.EntriesInvalid(MostEntries, what));
+            throw new InvalidInputException(field, BuildRunMessages.EntriesInvalid(MaxEntries, what));
         }
     }
 

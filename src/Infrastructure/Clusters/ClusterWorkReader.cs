@@ -18,7 +18,7 @@ internal static class ClusterWorkReader
         "/apis/apiregistration.k8s.io/v1/apiservices?labelSelector=%21kube-aggregator.kubernetes.io%2Fautomanaged&resourceVersion=0";
 
     private const string Leases = "/apis/coordination.k8s.io/v1/namespaces/kube-system/leases/";
-    private const int MostApis = 5;
+    private const int MaxApis = 5;
 
     public static async Task<ClusterWork> ReadAsync(ApiClient client, DateTimeOffset now, CancellationToken cancellationToken)
     {
@@ -36,7 +36,7 @@ internal static class ClusterWorkReader
             from condition in api.Status?.Conditions ?? []
             where condition is { Type: "Available", Status: "False" }
             select (ApiText.Line(api.Metadata?.Name), ApiText.Line(condition.Message));
-        return new(now, leaders, [.. unavailable.Take(MostApis)], await WhyNotAdmittedAsync(client, cancellationToken));
+        return new(now, leaders, [.. unavailable.Take(MaxApis)], await WhyNotAdmittedAsync(client, cancellationToken));
     }
 
     // A policy or a quota that refuses the pod answers with 4xx, a webhook that cannot be reached with 5xx.

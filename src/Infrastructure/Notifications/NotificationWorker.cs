@@ -112,7 +112,7 @@ internal sealed class NotificationWorker(
     // From 5 seconds to 5 minutes after a failure. A receiver can ask for up to an hour.
     private static TimeSpan Pause(SendResult result, int earlierAttempts)
     {
-        var least = result.Status != DeliveryStatus.Delivered ? Math.Min(5 * Math.Pow(2, earlierAttempts), 300) : 0;
-        return TimeSpan.FromSeconds(Math.Clamp(result.RetryAfter.TotalSeconds, least, 3600));
+        var min = result.Status != DeliveryStatus.Delivered ? Math.Min(5 * Math.Pow(2, earlierAttempts), 300) : 0;
+        return TimeSpan.FromSeconds(Math.Clamp(result.RetryAfter.TotalSeconds, min, 3600));
     }
 }

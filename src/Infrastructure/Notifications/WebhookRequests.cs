@@ -11,7 +11,7 @@ namespace ClusterPanel.Infrastructure.Notifications;
 internal static class WebhookRequests
 {
     // WeCom's limit for a text. Even with JSON's escapes, it stays below the 20 KB of DingTalk and Feishu.
-    private const int MostBytes = 2048;
+    private const int MaxBytes = 2048;
 
     public static HttpRequestMessage Create(OutgoingMessage message, DateTimeOffset now) =>
         message.Channel.Kind switch
@@ -110,7 +110,7 @@ internal static class WebhookRequests
             .Replace('@', '＠')
             .Replace("](", "] (", StringComparison.Ordinal);
         var footer = "\n" + message.Footer;
-        return OutgoingMessage.Cut(text, MostBytes - Encoding.UTF8.GetByteCount(footer)) + footer;
+        return OutgoingMessage.Cut(text, MaxBytes - Encoding.UTF8.GetByteCount(footer)) + footer;
     }
 
     private static HttpRequestMessage Post(OutgoingMessage message, string json)

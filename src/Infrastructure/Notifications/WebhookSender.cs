@@ -8,7 +8,7 @@ namespace ClusterPanel.Infrastructure.Notifications;
 /// <summary>Posts a message and judges the response.</summary>
 internal static class WebhookSender
 {
-    private const int MostBytesRead = 8192;
+    private const int MaxBytesRead = 8192;
 
     // DingTalk and WeCom allow 20 messages a minute, and DingTalk then blocks the robot for ten minutes.
     private static readonly TimeSpan ChatPace = TimeSpan.FromSeconds(3.1);
@@ -66,7 +66,7 @@ internal static class WebhookSender
 
     private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
-        var bytes = new byte[MostBytesRead];
+        var bytes = new byte[MaxBytesRead];
         await using var content = await response.Content.ReadAsStreamAsync(cancellationToken);
         return Encoding.UTF8.GetString(
             bytes,

@@ -10,7 +10,7 @@ internal static class PackageFileMessages
 
     private static readonly MessageCatalog Texts = new(nameof(PackageFileMessages));
 
-    public static Message AddOnIgnored(string ignored, int most, int longestMiB) => Texts.Get([ignored, most, longestMiB]);
+    public static Message AddOnIgnored(string ignored, int max, int longestMiB) => Texts.Get([ignored, max, longestMiB]);
 
     public static Message AddOnLacksImages(string name, IEnumerable<string> missing) => Texts.Get([name, missing]);
 

@@ -11,9 +11,9 @@ internal sealed class CachedJsonColumn<T>() : ValueConverter<T, string>(value =>
     where T : class
 {
     // Enough for the facts of 2,000 hosts.
-    private const int MostCharacters = 4 << 20;
+    private const int MaxCharacters = 4 << 20;
 
-    private static readonly MemoryCache Parsed = new(new MemoryCacheOptions { SizeLimit = MostCharacters });
+    private static readonly MemoryCache Parsed = new(new MemoryCacheOptions { SizeLimit = MaxCharacters });
 
     public static T Read(string text) =>
         Parsed.Get<T>(text) ?? Parsed.Set(text, JsonColumn<T>.Read(text), new MemoryCacheEntryOptions { Size = text.Length });

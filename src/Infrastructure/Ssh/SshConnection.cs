@@ -85,13 +85,13 @@ internal sealed class SshConnection : IDisposable
     public SshLease? TryLend() => TryLend(0, int.MaxValue);
 
     /// <summary>Returns a lease for a command, or null if the connection accepts no more or has that many.</summary>
-    public SshLease? TryLendForCommand(int most) => TryLend(1, most);
+    public SshLease? TryLendForCommand(int max) => TryLend(1, max);
 
-    private SshLease? TryLend(int commands, int most)
+    private SshLease? TryLend(int commands, int max)
     {
         lock (_lock)
         {
-            if (!IsUsable || _commands + commands > most)
+            if (!IsUsable || _commands + commands > max)
             {
                 return null;
             }

@@ -16,7 +16,7 @@ internal sealed class OwnPassword<TUser>(IServiceScopeFactory scopes, ConfirmedS
         var name = user.Identity?.Name ?? "";
         var attempt = tries.Begin(TryKeys.Own(name));
         if (
-            password.Length > AccountRules.MaximumPasswordLength
+            password.Length > AccountRules.MaxPasswordLength
             || !await WithAsync(user, (users, account) => users.CheckPasswordAsync(account, password))
         )
         {

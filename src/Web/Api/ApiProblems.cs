@@ -103,7 +103,7 @@ internal static class ApiProblems
             StatusCodes.Status404NotFound => ApiMessages.NotFound,
             StatusCodes.Status405MethodNotAllowed => ApiMessages.MethodNotAllowed,
             StatusCodes.Status409Conflict => ApiMessages.Conflict,
-            StatusCodes.Status413PayloadTooLarge => ApiMessages.BodyTooLarge(ApiRoutes.MaximumBody),
+            StatusCodes.Status413PayloadTooLarge => ApiMessages.BodyTooLarge(ApiRoutes.MaxBody),
             StatusCodes.Status415UnsupportedMediaType => ApiMessages.NotJson,
             StatusCodes.Status429TooManyRequests => ApiMessages.TooManyAttempts,
             StatusCodes.Status503ServiceUnavailable => ApiMessages.HostUnreachable,

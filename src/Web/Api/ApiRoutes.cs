@@ -14,7 +14,7 @@ internal static class ApiRoutes
     public const string Metrics = "/metrics";
 
     /// <summary>Maximum size of a request's body.</summary>
-    public const int MaximumBody = 1024 * 1024;
+    public const int MaxBody = 1024 * 1024;
 
     public static bool IsApi(HttpContext context) =>
         context.Request.Path.StartsWithSegments("/api", StringComparison.OrdinalIgnoreCase)
@@ -22,7 +22,7 @@ internal static class ApiRoutes
 
     public static void MapApi(this IEndpointRouteBuilder endpoints)
     {
-        var api = endpoints.MapGroup(Root).WithMetadata(new RequestSizeLimitAttribute(MaximumBody)).AddEndpointFilter(NeedsRole.AskAsync);
+        var api = endpoints.MapGroup(Root).WithMetadata(new RequestSizeLimitAttribute(MaxBody)).AddEndpointFilter(NeedsRole.AskAsync);
         SetupApi.Map(api);
         VersionApi.Map(api);
         HostsApi.Map(api.MapGroup("/hosts").WithTags("Hosts"));

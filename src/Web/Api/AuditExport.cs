@@ -35,7 +35,7 @@ internal sealed class AuditExport
     public async Task WriteAsync(HttpContext context, AuditService audit, string? search, DateTimeOffset? since, DateTimeOffset? until)
     {
         var (cancellationToken, response) = (context.RequestAborted, context.Response);
-        var query = new AuditQuery(AuditService.MostAtOnce, null, search, since, until);
+        var query = new AuditQuery(AuditService.MaxAtOnce, null, search, since, until);
         var part = await audit.ReadAsync(query, cancellationToken);
         (response.ContentType, response.Headers.CacheControl, response.Headers.ContentDisposition) = (
             $"{ContentType}; charset=utf-8",

@@ -121,7 +121,7 @@ internal static class Idempotency
 
     private static async Task<string> HashAsync(HttpRequest request)
     {
-        request.EnableBuffering(ApiRoutes.MaximumBody);
+        request.EnableBuffering(ApiRoutes.MaxBody);
         using var sha = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         sha.AppendData(Encoding.UTF8.GetBytes($"{request.Path}{request.QueryString}\n"));
         var buffer = new byte[16 * 1024];

@@ -11,7 +11,7 @@ namespace ClusterPanel.Web.Api;
 internal static class NotificationsApi
 {
     private const string Channels = "/notifications/channels";
-    private const int MostDeliveries = 500;
+    private const int MaxDeliveries = 500;
 
     public static void Map(RouteGroupBuilder api)
     {
@@ -76,7 +76,7 @@ internal static class NotificationsApi
     )
     {
         var channel = await channels.GetAsync(id, cancellationToken);
-        var last = await channels.ListDeliveriesAsync(channel.Id, MostDeliveries, cancellationToken);
+        var last = await channels.ListDeliveriesAsync(channel.Id, MaxDeliveries, cancellationToken);
         return Page<DeliveryAnswer>.Of(last, skip, take, ContractMapping.ToContract);
     }
 

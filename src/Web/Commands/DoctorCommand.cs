@@ -11,7 +11,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
     private const int Attempts = 20;
 
     // More would hide the findings, and usually have the same cause.
-    private const int MostDiagnoses = 3;
+    private const int MaxDiagnoses = 3;
 
     // The only advice that is not about one cluster.
     private const string NewKey = "backups new-key";
@@ -86,7 +86,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
         return cluster
             .Health.Findings.Where(f => f is { Remedy: Remedy.Diagnose, Level: not HealthLevel.Healthy })
             .DistinctBy(f => f.HostId)
-            .Take(MostDiagnoses)
+            .Take(MaxDiagnoses)
             .ToDictionary(f => f.Key, f => diagnosis.ReadAsync(f, cluster.Members.FirstOrDefault(m => m.HostId == f.HostId)));
     }
 

@@ -8,7 +8,7 @@ namespace ClusterPanel.Web.Commands;
 /// <param name="get">Reads a route below that of the cluster.</param>
 internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> get)
 {
-    private const int MostLines = 5;
+    private const int MaxLines = 5;
     private const int LongestLine = 300;
 
     /// <summary>Reads all sources at once. One that fails, or needs another role, gives its reason instead.</summary>
@@ -56,7 +56,7 @@ internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> ge
         try
         {
             List<string> lines = [.. await read()];
-            return new(title, lines.Count > MostLines ? [.. lines.Take(MostLines), $"and {lines.Count - MostLines} more"] : lines);
+            return new(title, lines.Count > MaxLines ? [.. lines.Take(MaxLines), $"and {lines.Count - MaxLines} more"] : lines);
         }
         catch (Exception e) when (e is CommandException or TimeoutException)
         {
@@ -92,9 +92,7 @@ internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> ge
                 );
             }),
             PartAsync($"Last lines of {program}", async () =>
-                (await GetAsync<LastLinesAnswer>($"{route}/logs/{program}"))
-                    .Lines.Where(l => !StackOrUsage().IsMatch(l))
-                    .TakeLast(MostLines)
+                (await GetAsync<LastLinesAnswer>($"{route}/logs/{program}")).Lines.Where(l => !StackOrUsage().IsMatch(l)).TakeLast(MaxLines)
             ),
         ];
     }

@@ -61,7 +61,7 @@ internal static class SupportBundle
             parts.AddRange([
                 (route[1..], route),
                 ($"{route[1..]}/stages", $"{route}/stages"),
-                ($"{route[1..]}/log", $"{route}/logs?take={Core.Engine.LogQuery.MostLines}"),
+                ($"{route[1..]}/log", $"{route}/logs?take={Core.Engine.LogQuery.MaxLines}"),
             ]);
         }
 

@@ -9,7 +9,7 @@ internal static class WhatIfCommand
     private const string Flag = "--what-if";
 
     // The plan must not scroll out of sight.
-    private const int MostBelowAPlan = 20;
+    private const int MaxBelowAPlan = 20;
 
     public static Option<string> NewOption() =>
         Flags.New<string>(Flag, "NODE", "Instead, print what the loss of this node would cost; exit with 1 unless everything survives");
@@ -18,18 +18,18 @@ internal static class WhatIfCommand
     public static Func<Session, Task> Or(Func<Session, Task> usual) =>
         session => session.Line.GetValue<string>(Flag) is { } node ? RunAsync(session, node) : usual(session);
 
-    public static void Print(WhatIfAnswer report, int most = MostBelowAPlan)
+    public static void Print(WhatIfAnswer report, int max = MaxBelowAPlan)
     {
         Terminal.Print($"{report.Premise}:", "bold");
         foreach (var part in Parts(report))
         {
             Terminal.Print($"  {part.Text}", part.Outcome == WhatIfOutcome.Survives ? null : "yellow");
-            foreach (var (kind, space, name, nodes, volume) in part.Affected.Take(most))
+            foreach (var (kind, space, name, nodes, volume) in part.Affected.Take(max))
             {
                 Terminal.Print($"    {kind} {space}/{name}{(volume is null ? "" : $": {volume}")} ({string.Join(", ", nodes)})");
             }
 
-            if (part.Omitted + Math.Max(0, part.Affected.Count - most) is > 0 and var more)
+            if (part.Omitted + Math.Max(0, part.Affected.Count - max) is > 0 and var more)
             {
                 Terminal.Print($"    and {more} more");
             }

@@ -34,7 +34,7 @@ internal static class PanelWeb
         services
             .AddRazorComponents()
             .AddInteractiveServerComponents()
-            .AddHubOptions(o => o.MaximumReceiveMessageSize = FieldBase.MaximumMessageSize);
+            .AddHubOptions(o => o.MaximumReceiveMessageSize = FieldBase.MaxMessageSize);
         services.AddMudServices(options =>
         {
             options.SnackbarConfiguration.PositionClass = Defaults.Classes.Position.BottomRight;

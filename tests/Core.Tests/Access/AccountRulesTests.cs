@@ -15,14 +15,10 @@ public sealed class AccountRulesTests
     [Fact]
     public void Check_LongestFields_AreAccepted()
     {
-        Assert.Empty(
-            AccountRules.Check(new string('a', AccountRules.MaximumNameLength), new string('p', AccountRules.MaximumPasswordLength))
-        );
+        Assert.Empty(AccountRules.Check(new string('a', AccountRules.MaxNameLength), new string('p', AccountRules.MaxPasswordLength)));
         Assert.Equal(
             2,
-            AccountRules
-                .Check(new string('a', AccountRules.MaximumNameLength + 1), new string('p', AccountRules.MaximumPasswordLength + 1))
-                .Count
+            AccountRules.Check(new string('a', AccountRules.MaxNameLength + 1), new string('p', AccountRules.MaxPasswordLength + 1)).Count
         );
     }
 }

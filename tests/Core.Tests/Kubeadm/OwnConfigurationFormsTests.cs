@@ -71,7 +71,7 @@ public sealed class OwnConfigurationFormsTests
     {
         var arguments = string.Join(',', Enumerable.Range(0, 2000).Select(i => $"a{i}: b"));
 
-        Assert.True(Read($"{Cluster}scheduler: {{extraArgs: {{{arguments}}}}}").Text!.Length > OwnConfiguration.MaximumLength);
+        Assert.True(Read($"{Cluster}scheduler: {{extraArgs: {{{arguments}}}}}").Text!.Length > OwnConfiguration.MaxLength);
     }
 
     [Theory]

@@ -4,9 +4,9 @@ namespace ClusterPanel.Web.Tests.Architecture;
 
 public sealed class SizeTests
 {
-    private const int MostLines = 400;
-    private const int MostColumns = 140;
-    private const int MostFiles = 30;
+    private const int MaxLines = 400;
+    private const int MaxColumns = 140;
+    private const int MaxFiles = 30;
 
     private static readonly string[] Extensions = [".cs", ".razor", ".sh", ".css", ".js"];
 
@@ -30,7 +30,7 @@ public sealed class SizeTests
 
         Assert.True(
             tooLong.Count == 0,
-            $"Files have at most {MostLines} lines, and lines at most {MostColumns} columns:\n{string.Join('\n', tooLong)}"
+            $"Files have at most {MaxLines} lines, and lines at most {MaxColumns} columns:\n{string.Join('\n', tooLong)}"
         );
     }
 
@@ -42,20 +42,20 @@ public sealed class SizeTests
         var crowded = Directory
             .EnumerateFiles(Path.Combine(Root(), top), "*", SearchOption.AllDirectories)
             .CountBy(f => Path.GetRelativePath(Root(), Path.GetDirectoryName(f)!))
-            .Where(d => d.Value > MostFiles && !d.Key.Split(Path.DirectorySeparatorChar).Intersect(GeneratedFolders).Any())
+            .Where(d => d.Value > MaxFiles && !d.Key.Split(Path.DirectorySeparatorChar).Intersect(GeneratedFolders).Any())
             .ToList();
 
-        Assert.True(crowded.Count == 0, $"Folders have at most {MostFiles} files. Divide these by feature: {string.Join(", ", crowded)}");
+        Assert.True(crowded.Count == 0, $"Folders have at most {MaxFiles} files. Divide these by feature: {string.Join(", ", crowded)}");
     }
 
     private static IEnumerable<string> TooLong(string file, string[] lines)
     {
-        if (lines.Length > MostLines)
+        if (lines.Length > MaxLines)
         {
             yield return $"{file}: {lines.Length} lines";
         }
 
-        foreach (var (number, line) in lines.Index().Where(l => l.Item.Length > MostColumns))
+        foreach (var (number, line) in lines.Index().Where(l => l.Item.Length > MaxColumns))
         {
             yield return $"{file}:{number + 1}: {line.Length} columns";
         }

@@ -18,6 +18,6 @@ public sealed class PageConnectionTests
 
         var limit = ((IOptions<HubOptions>)panel.Services.GetRequiredService(options)).Value.MaximumReceiveMessageSize;
 
-        Assert.Equal<long?>(FieldBase.MaximumMessageSize, limit);
+        Assert.Equal<long?>(FieldBase.MaxMessageSize, limit);
     }
 }

@@ -17,7 +17,7 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
     private const string SnapshotName = "etcd.db";
 
     // The settings have up to 5 MiB of files, and the panel fetches up to 4 MiB from the master.
-    private const int MostBytes = 32 << 20;
+    private const int MaxBytes = 32 << 20;
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
@@ -95,7 +95,7 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
             }
 
             total += entry.Length + entry.Name.Length;
-            files[entry.Name] = total <= MostBytes ? new byte[entry.Length] : throw new InvalidDataException();
+            files[entry.Name] = total <= MaxBytes ? new byte[entry.Length] : throw new InvalidDataException();
             entry.DataStream?.ReadExactly(files[entry.Name]);
         }
 

@@ -98,7 +98,7 @@ public sealed class AdoptionService(
                 .. addresses
                     .Select(HostRange.Parse)
                     .SelectMany(r => r.Hosts, (r, a) => new NewHost(HostList.NameOf(a), a, r.Port ?? like.Port, like.User, like.BastionId))
-                    .Take(HostList.MaximumHosts + 1),
+                    .Take(HostList.MaxHosts + 1),
             ];
         }
         catch (FormatException e)

@@ -19,7 +19,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
     /// <summary>The risk that users accept to let all nodes join again with the package's runtime.</summary>
     public const string PackagedRuntime = "runtime-of-package";
 
-    private const int MostNamed = 50;
+    private const int MaxNamed = 50;
 
     public override Message? Confirms => BackupChangeMessages.Restoring;
 
@@ -107,7 +107,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         {
             Warning = ChangesMessages.Together(
                 RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
-                builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MostNamed)) : null,
+                builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MaxNamed)) : null,
                 input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.OfRuntime(spec, input.Spec),
                 images.Count > 0 ? ImageMessages.NotRestored(images.Select(i => i.Name)) : null,
                 unread

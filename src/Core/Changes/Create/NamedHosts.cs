@@ -117,9 +117,9 @@ public static class NamedHosts
 
     private static void CheckCount(int? count, string field)
     {
-        if (count > HostList.MaximumHosts)
+        if (count > HostList.MaxHosts)
         {
-            throw new InvalidInputException(field, RequestMessages.TooManyHosts(HostList.MaximumHosts));
+            throw new InvalidInputException(field, RequestMessages.TooManyHosts(HostList.MaxHosts));
         }
     }
 

@@ -10,7 +10,7 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>The edits by hand that a cluster has while a change is planned.</summary>
 internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecrets secrets, ClusterComparison cluster)
 {
-    private const int MostNamed = 20;
+    private const int MaxNamed = 20;
 
     private readonly Dictionary<string, Message> _refused = [];
 
@@ -134,7 +134,7 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
         edits.Count == 0 ? null : sentence(Some([.. edits.Select(d => cluster.Describe(d).Text)]));
 
     private static Message Some(List<Message> all) =>
-        Message.Join("; ", all.Count > MostNamed ? [.. all.Take(MostNamed), EditMessages.More(all.Count - MostNamed)] : all);
+        Message.Join("; ", all.Count > MaxNamed ? [.. all.Take(MaxNamed), EditMessages.More(all.Count - MaxNamed)] : all);
 
     // One edit that kubeadm rejects must not cost the others, and a node that has stopped responding must cost none.
     private async Task RefuseRejectedAsync(Message problem, KubernetesVersion version, CancellationToken cancellationToken)
@@ -177,7 +177,7 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
         foreach (var path in paths)
         {
             var others = (spec.Files ?? []).Where(f => f.Path != path).ToList();
-            if (others.Count < MasterFileRules.MostFiles && await reader.ReadContentAsync(path, cancellationToken) is { } content)
+            if (others.Count < MasterFileRules.MaxFiles && await reader.ReadContentAsync(path, cancellationToken) is { } content)
             {
                 spec = spec with { Files = [.. others, new(path, ClusterSecret.Of(content))] };
             }

@@ -5,7 +5,7 @@ internal static class KubeconfigMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(KubeconfigMessages));
 
-    public static Message DaysInvalid(int most) => Texts.Get([most]);
+    public static Message DaysInvalid(int max) => Texts.Get([max]);
 
     public static Message Simulated => Texts.Get();
 

@@ -42,9 +42,9 @@ public sealed class PersonalKubeconfigService(
     )
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (days is < 1 or > PersonalKubeconfig.MostDays)
+        if (days is < 1 or > PersonalKubeconfig.MaxDays)
         {
-            throw new InvalidInputException("days", KubeconfigMessages.DaysInvalid(PersonalKubeconfig.MostDays));
+            throw new InvalidInputException("days", KubeconfigMessages.DaysInvalid(PersonalKubeconfig.MaxDays));
         }
 
         cluster.ThrowUnlessReady();

@@ -20,7 +20,7 @@ public sealed record MaintainNodes(
 ) : ClusterChange(ClusterId)
 {
     /// <summary>The maximum of <see cref="WorkersAtOnce"/>.</summary>
-    public const int MostWorkersAtOnce = 100;
+    public const int MaxWorkersAtOnce = 100;
 
     internal override ChangePlanner NewPlanner(PlannerServices services) => new MaintainNodesPlanner(services.Running, services.Health);
 }

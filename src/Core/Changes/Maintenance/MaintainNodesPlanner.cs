@@ -58,7 +58,7 @@ internal sealed class MaintainNodesPlanner(RunningCluster running, HostsHealthSe
         }
 
         var errors = new List<FieldError>();
-        WorkerWaves.Check(change.WorkersAtOnce, MaintainNodes.MostWorkersAtOnce, change.MaxUnavailable, errors);
+        WorkerWaves.Check(change.WorkersAtOnce, MaintainNodes.MaxWorkersAtOnce, change.MaxUnavailable, errors);
         LeavingMembers.CheckDrain(change.Work.Drain ?? new DrainOptions(), errors);
         foreach (var error in errors)
         {
@@ -70,19 +70,19 @@ internal sealed class MaintainNodesPlanner(RunningCluster running, HostsHealthSe
             yield break;
         }
 
-        if (command.Minutes is < 1 or > CommandOptions.MostMinutes)
+        if (command.Minutes is < 1 or > CommandOptions.MaxMinutes)
         {
-            yield return new("commandMinutes", ChangesMessages.CommandTimeoutInvalid(CommandOptions.MostMinutes));
+            yield return new("commandMinutes", ChangesMessages.CommandTimeoutInvalid(CommandOptions.MaxMinutes));
         }
 
         var lines = command.Text.Split('\n');
         if (
             string.IsNullOrWhiteSpace(command.Text)
-            || command.Text.Length > CommandOptions.MostCharacters
+            || command.Text.Length > CommandOptions.MaxCharacters
             || lines.Any(l => !InputText.IsPlain(l.Replace("\t", "", StringComparison.Ordinal)))
         )
         {
-            yield return new("command", ChangesMessages.CommandInvalid(CommandOptions.MostCharacters));
+            yield return new("command", ChangesMessages.CommandInvalid(CommandOptions.MaxCharacters));
         }
         else if (Array.Find(Reserved, r => lines.Any(l => l.StartsWith(r, StringComparison.Ordinal))) is { } reserved)
         {

@@ -15,14 +15,14 @@ internal static class WorkerWaves
 
     /// <summary>Checks the numbers that a user has chosen.</summary>
     /// <param name="workersAtOnce">The maximum number of workers at once.</param>
-    /// <param name="mostAtOnce">The limit for it.</param>
+    /// <param name="maxAtOnce">The limit for it.</param>
     /// <param name="maxUnavailable">The maximum number of unavailable nodes, or null.</param>
     /// <param name="errors">Receives the errors.</param>
-    public static void Check(int workersAtOnce, int mostAtOnce, int? maxUnavailable, List<FieldError> errors)
+    public static void Check(int workersAtOnce, int maxAtOnce, int? maxUnavailable, List<FieldError> errors)
     {
-        if (workersAtOnce < 1 || workersAtOnce > mostAtOnce)
+        if (workersAtOnce < 1 || workersAtOnce > maxAtOnce)
         {
-            errors.Add(new("workersAtOnce", ChangesMessages.WorkersAtOnceInvalid(mostAtOnce)));
+            errors.Add(new("workersAtOnce", ChangesMessages.WorkersAtOnceInvalid(maxAtOnce)));
         }
 
         if (maxUnavailable is < 1 or > Most)
@@ -52,15 +52,15 @@ internal static class WorkerWaves
         var cordoned = nodes.Where(n => !n.Schedulable && !staysCordoned && IsAmong(n, changed)).ToList();
         // No worker's turn ends this.
         var lasting = nodes.Where(n => !IsAvailable(n) && !IsAmong(n, changed)).Concat(cordoned).ToList();
-        var most = maxUnavailable ?? workersAtOnce + cordoned.Count;
-        var free = most - lasting.Count;
+        var max = maxUnavailable ?? workersAtOnce + cordoned.Count;
+        var free = max - lasting.Count;
         if (free < 1 && changed.Any(m => m.Role == NodeRole.Worker && !IsUnavailable(m, nodes)))
         {
             throw new InvalidInputException(Field, ChangesMessages.NodesUnavailable(lasting));
         }
 
         var atOnce = Math.Clamp(free, 1, workersAtOnce);
-        return new(atOnce, most, Math.Max(0, free - atOnce));
+        return new(atOnce, max, Math.Max(0, free - atOnce));
     }
 
     /// <summary>The members in the order of a wave: unavailable ones first, because the others wait for them.</summary>

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Changes;
 public sealed class HostLeftovers(IAccess access, IHostStore hosts, IHostSessions sessions)
 {
     /// <summary>A list ends after so many.</summary>
-    public const int Most = HostRestore.MostLines;
+    public const int Most = HostRestore.MaxLines;
 
     /// <summary>The remains that cleaning the host would undo. Empty if it is clean.</summary>
     /// <exception cref="HostException">The host does not respond, or its output is invalid.</exception>

@@ -11,7 +11,7 @@ internal sealed class UpdatePartsPlanner(PlannerServices services)
     protected override async Task<Plan> PlanAsync(Cluster cluster, UpdateParts change, CancellationToken cancellationToken)
     {
         var (drain, errors) = (new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes), new List<FieldError>());
-        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MostWorkersAtOnce, change.MaxUnavailable, errors);
+        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MaxWorkersAtOnce, change.MaxUnavailable, errors);
         LeavingMembers.CheckDrain(drain, errors);
         InvalidInputException.ThrowIfAny(errors);
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);

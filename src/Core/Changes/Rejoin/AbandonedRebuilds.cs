@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Changes;
 internal static class AbandonedRebuilds
 {
     // Scheduled backups are deployments too.
-    private const int MostDeployments = 2000;
+    private const int MaxDeployments = 2000;
 
     /// <summary>Those that a rebuild has taken from a host's Node and not given back, unless the host has joined since.</summary>
     public static async Task<IReadOnlyList<string>> FindLostLabelsAsync(
@@ -18,7 +18,7 @@ internal static class AbandonedRebuilds
         CancellationToken cancellationToken
     )
     {
-        var sinceAbandoned = (await store.ListAsync(clusterId, MostDeployments, cancellationToken))
+        var sinceAbandoned = (await store.ListAsync(clusterId, MaxDeployments, cancellationToken))
             .Reverse()
             .SkipWhile(d => !IsAbandoned(d));
         foreach (var deployment in sinceAbandoned.Reverse().Where(d => d.Kind.ChangesSpec()))

@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>What a change to containerd carries over from Docker, and what users must accept to lose.</summary>
 internal static class DockerRisks
 {
-    private const int MostNamed = 5;
+    private const int MaxNamed = 5;
 
     /// <summary>The registries of the settings together with Docker's, and the hosts of those that the settings cannot hold.</summary>
     public static (List<Registry> Kept, List<string> Lost) Merge(ClusterSpec spec, IEnumerable<Registry> found)
@@ -41,13 +41,13 @@ internal static class DockerRisks
     {
         foreach (var same in nodes.SelectMany(n => n.Found.Users).GroupBy(u => $"{u.Namespace}/{u.Container}", u => u.Pod))
         {
-            yield return new($"docker-socket:{same.Key}", RuntimeChangeMessages.MountsDocker(same.Key, same.Take(MostNamed)));
+            yield return new($"docker-socket:{same.Key}", RuntimeChangeMessages.MountsDocker(same.Key, same.Take(MaxNamed)));
         }
 
         var settings = nodes.SelectMany(n => n.Found.Settings, (node, setting) => (node.Name, Setting: setting));
         foreach (var same in settings.Where(s => s.Setting != "proxy" || spec.ImageProxy is null).GroupBy(s => s.Setting, s => s.Name))
         {
-            var names = same.Take(MostNamed);
+            var names = same.Take(MaxNamed);
             var what = same.Key == "proxy" ? RuntimeChangeMessages.ProxyLost(names) : RuntimeChangeMessages.SettingLost(same.Key, names);
             yield return new($"docker-setting:{same.Key}", what);
         }

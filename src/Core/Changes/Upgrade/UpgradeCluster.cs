@@ -22,7 +22,7 @@ public sealed record UpgradeCluster(
 ) : ClusterChange(ClusterId)
 {
     /// <summary>The most workers that can be upgraded together.</summary>
-    public const int MostWorkersAtOnce = 50;
+    public const int MaxWorkersAtOnce = 50;
 
     /// <summary>True if the last package also updates the runtime and the add-ons, as in <see cref="UpdateParts"/>.</summary>
     public bool UpdatesParts { get; init; }

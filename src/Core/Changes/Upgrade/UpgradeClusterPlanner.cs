@@ -14,7 +14,7 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
     {
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var errors = new List<FieldError>();
-        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MostWorkersAtOnce, change.MaxUnavailable, errors);
+        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MaxWorkersAtOnce, change.MaxUnavailable, errors);
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         LeavingMembers.CheckDrain(drain, errors);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);

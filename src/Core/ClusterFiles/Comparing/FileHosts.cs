@@ -20,10 +20,10 @@ internal sealed class FileHosts(ClusterFile file, IReadOnlyList<Host> inventory,
     {
         var masters = (file.Spec.Masters ?? []).SelectMany((node, i) => Expand(node, NodeRole.ControlPlane, $"spec.masters[{i}]"));
         var workers = (file.Spec.Workers ?? []).SelectMany((node, i) => Expand(node, NodeRole.Worker, $"spec.workers[{i}]"));
-        var found = masters.Concat(workers).Take(HostList.MaximumHosts + 1).ToList();
-        if (found.Count > HostList.MaximumHosts)
+        var found = masters.Concat(workers).Take(HostList.MaxHosts + 1).ToList();
+        if (found.Count > HostList.MaxHosts)
         {
-            throw file.Invalid(found[^1].Path, ClusterFileMessages.TooManyHosts(HostList.MaximumHosts));
+            throw file.Invalid(found[^1].Path, ClusterFileMessages.TooManyHosts(HostList.MaxHosts));
         }
 
         return found.GroupBy(h => h.Name, StringComparer.OrdinalIgnoreCase).SelectMany(g => g.Skip(1)).FirstOrDefault() is { } twice

@@ -13,7 +13,7 @@ namespace ClusterPanel.Core.ClusterFiles;
 internal sealed class SchemaReader
 {
     private const string Field = "file";
-    private const int MostErrors = 20;
+    private const int MaxErrors = 20;
     private static readonly string[] SecretFields = ["password", "passwd", "privateKey", "passphrase", "sudoPassword", "content"];
 
     private readonly JsonNode _schema = JsonNode.Parse(ClusterFile.Schema)!;
@@ -128,7 +128,7 @@ internal sealed class SchemaReader
 
     private JsonNode? Wrong(string path, Message problem)
     {
-        if (_errors.Count < MostErrors)
+        if (_errors.Count < MaxErrors)
         {
             _errors.Add(At(path, problem));
         }

@@ -14,7 +14,7 @@ internal static class EditCommands
     public static readonly ReadCommand Objects = new("objects");
     public static readonly ReadCommand Render = new("render");
 
-    private const int MostSections = 200;
+    private const int MaxSections = 200;
 
     /// <summary>Runs one of them on a host, with a text on standard input.</summary>
     public delegate Task<CommandResult> Runner(ReadCommand command, string input);
@@ -41,7 +41,7 @@ internal static class EditCommands
     /// <summary>Parses the lines of <c>section-function.sh</c>.</summary>
     public static ILookup<string, string> Sections(string output) =>
         HostAnswer
-            .List(EditMessages.Answer, output.Split('\n', StringSplitOptions.RemoveEmptyEntries), MostSections)
+            .List(EditMessages.Answer, output.Split('\n', StringSplitOptions.RemoveEmptyEntries), MaxSections)
             .Select(line => line.Split(' ', 2))
             .ToLookup(words => words[0], words => Encoding.UTF8.GetString(Convert.FromBase64String(words[1])));
 

@@ -12,10 +12,10 @@ namespace ClusterPanel.Core.Edits;
 /// <param name="Problem">Why there can be more, or null.</param>
 internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Difference> Differences, Message? Problem)
 {
-    private const int MostDifferences = 500;
+    private const int MaxDifferences = 500;
 
     // More than ten times a manifest.
-    private const int MaximumLength = 64 * 1024;
+    private const int MaxLength = 64 * 1024;
 
     /// <summary>The name by which users accept the loss of what <see cref="Problem"/> hides.</summary>
     public string ProblemName => $"edits:{Node.NodeName}";
@@ -76,7 +76,7 @@ internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Differen
         }
 
         var masked = found.Select(d => d with { Redactor = files.Result.Redactor });
-        return new(files.Node, HostAnswer.List(EditMessages.Answer, masked, MostDifferences), problem);
+        return new(files.Node, HostAnswer.List(EditMessages.Answer, masked, MaxDifferences), problem);
 
         IEnumerable<Difference> Strays(string kind) =>
             files
@@ -135,8 +135,8 @@ internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Differen
     }
 
     private static ConfigurationNode Parse(string text) =>
-        text.Length > MaximumLength
-            ? throw new MalformedException(HostsMessages.AnswerTooLong(MaximumLength))
+        text.Length > MaxLength
+            ? throw new MalformedException(HostsMessages.AnswerTooLong(MaxLength))
             : ConfigurationText.Read(text).FirstOrDefault() ?? ConfigurationNode.Map();
 
     private static string Identity(ConfigurationNode item) => $"{item.Find("kind")?.Value} {item.Find("metadata.name")?.Value}";

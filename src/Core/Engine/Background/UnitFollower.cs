@@ -10,9 +10,9 @@ namespace ClusterPanel.Core.Engine;
 public sealed class UnitFollower
 {
     // More lines than a command could print in a year.
-    private const long MaximumLines = 1L << 50;
+    private const long MaxLines = 1L << 50;
 
-    private const int MaximumHeaderLength = 100;
+    private const int MaxHeaderLength = 100;
 
     private readonly BackgroundUnit _unit;
     private readonly Pending _output;
@@ -61,7 +61,7 @@ public sealed class UnitFollower
     public IReadOnlyList<OutputLine> Take(ReadOnlySpan<byte> answer)
     {
         var end = answer.IndexOf((byte)'\n');
-        var header = end is < 0 or > MaximumHeaderLength ? [] : Encoding.ASCII.GetString(answer[..end]).Split(' ');
+        var header = end is < 0 or > MaxHeaderLength ? [] : Encoding.ASCII.GetString(answer[..end]).Split(' ');
         if (
             header
             is not [var state and ("running" or "more" or "ended" or "rebooted" or "lost" or "absent"), var outputs, var errors, var code]
@@ -99,12 +99,12 @@ public sealed class UnitFollower
     public static (IReadOnlyList<OutputLine> Lines, long Missing) ReadEnds(ReadOnlySpan<byte> answer)
     {
         var header = answer.IndexOf((byte)'\n');
-        var numbers = header is < 0 or > MaximumHeaderLength
+        var numbers = header is < 0 or > MaxHeaderLength
             ? []
             : Encoding
                 .ASCII.GetString(answer[..header])
                 .Split(' ')
-                .Select(n => HostAnswer.Number(EngineMessages.UnitEndsLength, n, 0, MaximumLines))
+                .Select(n => HostAnswer.Number(EngineMessages.UnitEndsLength, n, 0, MaxLines))
                 .ToList();
         if (numbers.Count != 4 || answer.Length - header - 1 != numbers[0] + numbers[2])
         {

@@ -9,8 +9,8 @@ internal static class EvidenceScript
     private const string Mark = "clusterpanel-evidence ";
 
     // The script keeps to these limits, but a host's output may not.
-    private const int MaximumParts = 16;
-    private const int MaximumTitleLength = 100;
+    private const int MaxParts = 16;
+    private const int MaxTitleLength = 100;
 
     /// <summary>The script. It prints one limited section for each source. If a source fails, the others follow nevertheless.</summary>
     /// <param name="age">Time since the start of the attempt. The host subtracts it from its own clock, which can differ.</param>
@@ -44,15 +44,15 @@ internal static class EvidenceScript
     public static IReadOnlyList<Evidence> Read(string output) =>
         [
             .. output
-                .Split(Mark, MaximumParts + 1, StringSplitOptions.RemoveEmptyEntries)
-                .Take(MaximumParts)
+                .Split(Mark, MaxParts + 1, StringSplitOptions.RemoveEmptyEntries)
+                .Take(MaxParts)
                 .Select(p => p.Split('\n', 2))
                 .Where(p => p.Length == 2 && p[1].Trim().Length > 0)
                 .Select(p => new Evidence(
-                    EngineMessages.EvidenceTitle(Cut(p[0].Trim(), MaximumTitleLength)),
-                    Cut(p[1].TrimEnd(), CommandResult.MostShown)
+                    EngineMessages.EvidenceTitle(Cut(p[0].Trim(), MaxTitleLength)),
+                    Cut(p[1].TrimEnd(), CommandResult.MaxShown)
                 )),
         ];
 
-    private static string Cut(string text, int most) => text.Length <= most ? text : text[..most] + "…";
+    private static string Cut(string text, int max) => text.Length <= max ? text : text[..max] + "…";
 }

@@ -9,8 +9,8 @@ internal static class FullDisk
     public static string Script => ShellScript.Text("full-disks");
 
     // The script checks ten paths.
-    private const int MaximumDisks = 10;
-    private const int MaximumPathLength = 255;
+    private const int MaxDisks = 10;
+    private const int MaxPathLength = 255;
 
     /// <summary>
     /// A sentence that names the target's full disks. Null if there are none, or if the target does not respond or its output is invalid.
@@ -38,7 +38,7 @@ internal static class FullDisk
             EngineMessages.FullDisksItems,
             output
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-                .Select(d => HostAnswer.Text(EngineMessages.FullDisksPath, d, MaximumPathLength)),
-            MaximumDisks
+                .Select(d => HostAnswer.Text(EngineMessages.FullDisksPath, d, MaxPathLength)),
+            MaxDisks
         );
 }

@@ -8,9 +8,9 @@ namespace ClusterPanel.Core.Engine;
 public sealed record LogQuery(long After, int Take)
 {
     /// <summary>The maximum number of lines in one response.</summary>
-    public const int MostLines = 5000;
+    public const int MaxLines = 5000;
 
-    private const int MaximumTextLength = 200;
+    private const int MaxTextLength = 200;
 
     /// <summary>
     /// Return only lines with a lower number, and the last of them if there are more than <see cref="Take"/>. Null returns the first lines.
@@ -38,16 +38,16 @@ public sealed record LogQuery(long After, int Take)
             errors.Add(new("after", EngineMessages.LogStartInvalid));
         }
 
-        if (Take is < 1 or > MostLines)
+        if (Take is < 1 or > MaxLines)
         {
-            errors.Add(new("take", EngineMessages.LogLengthInvalid(MostLines)));
+            errors.Add(new("take", EngineMessages.LogLengthInvalid(MaxLines)));
         }
 
         foreach (var (field, text) in new[] { ("host", Host), ("stage", Stage), ("search", Search) })
         {
-            if (text is not null && (text.Length > MaximumTextLength || !InputText.IsPlain(text)))
+            if (text is not null && (text.Length > MaxTextLength || !InputText.IsPlain(text)))
             {
-                errors.Add(new(field, EngineMessages.LogFilterInvalid(MaximumTextLength)));
+                errors.Add(new(field, EngineMessages.LogFilterInvalid(MaxTextLength)));
             }
         }
 

@@ -20,12 +20,12 @@ internal sealed class BackOff(TimeProvider time, TimeSpan limit, TimeSpan longes
     /// </summary>
     public static readonly TimeSpan Total = TimeSpan.FromHours(24);
 
-    private static readonly TimeSpan MaximumPause = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(15);
 
     // Only draining has a longer timeout, and it consists of many short commands.
-    private static readonly TimeSpan MaximumTimeout = TimeSpan.FromMinutes(15);
+    private static readonly TimeSpan MaxTimeout = TimeSpan.FromMinutes(15);
 
-    private readonly TimeSpan _recovered = TimeSpan.FromMinutes(5) + (longestTimeout < MaximumTimeout ? longestTimeout : MaximumTimeout);
+    private readonly TimeSpan _recovered = TimeSpan.FromMinutes(5) + (longestTimeout < MaxTimeout ? longestTimeout : MaxTimeout);
 
     private readonly DateTimeOffset _end = time.GetUtcNow() + Total;
 
@@ -48,7 +48,7 @@ internal sealed class BackOff(TimeProvider time, TimeSpan limit, TimeSpan longes
             (Since, Deadline) = (now, now + limit < _end ? now + limit : _end);
         }
 
-        var wait = TimeSpan.FromSeconds(Math.Min(Math.Pow(2, _count), MaximumPause.TotalSeconds));
+        var wait = TimeSpan.FromSeconds(Math.Min(Math.Pow(2, _count), MaxPause.TotalSeconds));
         _attemptStart = now + wait;
         return _attemptStart > Deadline ? null : wait;
     }

@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Engine;
 internal sealed class DeploymentRun
 {
     // A reason for waiting can quote two lines of a command, with 2000 characters each.
-    private const int MaximumActivityLength = 5000;
+    private const int MaxActivityLength = 5000;
 
     private readonly ConcurrentDictionary<Guid, Attempt> _changedActivities = new();
     private readonly ConcurrentDictionary<(string Stage, Guid Host), Attempt> _lastAttempts = new();
@@ -103,7 +103,7 @@ internal sealed class DeploymentRun
     /// <summary>Sets an attempt's activity. It changes often and is therefore stored later, within a second.</summary>
     public void Report(Attempt attempt, Message? activity)
     {
-        activity = activity is null ? null : LogLimits.Shorten(Log.Redactor.Clean(activity), MaximumActivityLength);
+        activity = activity is null ? null : LogLimits.Shorten(Log.Redactor.Clean(activity), MaxActivityLength);
         if (attempt.Activity != activity)
         {
             attempt.Activity = activity;

@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Engine;
 internal sealed class Polling(AttemptScope scope)
 {
     private static readonly TimeSpan MinimumPause = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan MaximumPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromSeconds(5);
 
     /// <summary>Checks a condition until it is met. The attempt's activity shows the condition, the deadline and the last reason.</summary>
     /// <param name="wait">The condition and its time limit.</param>
@@ -50,7 +50,7 @@ internal sealed class Polling(AttemptScope scope)
             // Polls a slow host less often, so that the polling does not slow it down further.
             await Task.Delay(
                 pause < MinimumPause ? MinimumPause
-                    : pause > MaximumPause ? MaximumPause
+                    : pause > MaxPause ? MaxPause
                     : pause,
                 scope.Run.Time,
                 cancellationToken

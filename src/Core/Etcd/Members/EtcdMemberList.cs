@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Etcd;
 internal static class EtcdMemberList
 {
     // A safe limit for parsing. etcd recommends at most seven members.
-    private const int MaximumMembers = 100;
+    private const int MaxMembers = 100;
 
     /// <summary>The member with a master's address, or null.</summary>
     public static EtcdMember? Of(IReadOnlyList<EtcdMember> members, ClusterMember master) =>
@@ -36,11 +36,11 @@ internal static class EtcdMemberList
         return HostJson.Read<IReadOnlyList<EtcdMember>>(memberList, list => [
                 .. list["members"]
                     .Required()
-                    .Items(MaximumMembers)
+                    .Items(MaxMembers)
                     .Select(m =>
                     {
                         var endpointAlarms = m["clientURLs"]
-                            .Items(MaximumMembers)
+                            .Items(MaxMembers)
                             .Select(u => u.Text())
                             .Where(responses.ContainsKey)
                             .Select(u => responses[u])
@@ -48,7 +48,7 @@ internal static class EtcdMemberList
                         return new EtcdMember(
                             (m["ID"].IsThere ? m["ID"] : m["id"]).Required().Number().ToString("x", CultureInfo.InvariantCulture),
                             m["name"].Text(),
-                            m["peerURLs"].Required().Items(MaximumMembers).Select(u => u.Text()).FirstOrDefault() ?? "",
+                            m["peerURLs"].Required().Items(MaxMembers).Select(u => u.Text()).FirstOrDefault() ?? "",
                             endpointAlarms.Count > 0
                         )
                         {
@@ -66,7 +66,7 @@ internal static class EtcdMemberList
         health.Trim().Length == 0 ? []
         : health.TrimStart().StartsWith("http", StringComparison.Ordinal) ? PlainResponses(health)
         : HostJson.Read(health, list =>
-            list.Items(MaximumMembers)
+            list.Items(MaxMembers)
                 .Select(e =>
                     (
                         Endpoint: e["endpoint"].Text(),
@@ -83,7 +83,7 @@ internal static class EtcdMemberList
     private static Dictionary<string, IReadOnlyList<EtcdAlarm>> PlainResponses(string health) =>
         health
             .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-            .Take(MaximumMembers)
+            .Take(MaxMembers)
             .Select(l =>
                 l.Split(' ', 4) is [_, "is", "healthy:" or "unhealthy:", _] words
                     ? (Endpoint: words[0], IsHealthy: words[2] == "healthy:")

@@ -10,7 +10,7 @@ namespace ClusterPanel.Core.Hosts;
 /// </summary>
 public sealed record CredentialScope
 {
-    private const int MaximumTextLength = 64 * 1024;
+    private const int MaxTextLength = 64 * 1024;
     private const int FirstUnprivilegedPort = 1024;
     private const string Separator = ", ";
 
@@ -29,9 +29,9 @@ public sealed record CredentialScope
     /// <exception cref="InvalidInputException">Field "scope" is invalid.</exception>
     public static CredentialScope Parse(string text)
     {
-        if (text.Length > MaximumTextLength)
+        if (text.Length > MaxTextLength)
         {
-            throw new InvalidInputException("scope", HostsMessages.ScopeTooLong(MaximumTextLength));
+            throw new InvalidInputException("scope", HostsMessages.ScopeTooLong(MaxTextLength));
         }
 
         var places = text.Split([',', ';', ' ', '\t', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries);

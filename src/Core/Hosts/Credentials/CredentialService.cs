@@ -6,9 +6,9 @@ namespace ClusterPanel.Core.Hosts;
 public sealed class CredentialService(IAccess access, ICredentialStore store, IPrivateKeys keys, TimeProvider time)
 {
     /// <summary>The maximum length of a secret, in characters.</summary>
-    public const int MaximumSecretLength = 32 * 1024;
+    public const int MaxSecretLength = 32 * 1024;
 
-    private const int MaximumNameLength = 64;
+    private const int MaxNameLength = 64;
 
     /// <summary>All credentials without secrets, sorted by name.</summary>
     public async Task<IReadOnlyList<Credential>> ListAsync(CancellationToken cancellationToken)
@@ -120,9 +120,9 @@ public sealed class CredentialService(IAccess access, ICredentialStore store, IP
     private static List<FieldError> CheckNames(string name, string user)
     {
         var errors = new List<FieldError>();
-        if (!InputText.IsName(name, MaximumNameLength))
+        if (!InputText.IsName(name, MaxNameLength))
         {
-            errors.Add(new("name", HostsMessages.CredentialNameInvalid(MaximumNameLength)));
+            errors.Add(new("name", HostsMessages.CredentialNameInvalid(MaxNameLength)));
         }
 
         if (!HostRules.IsUser(user.Trim()))
@@ -137,7 +137,7 @@ public sealed class CredentialService(IAccess access, ICredentialStore store, IP
     {
         if (TooLong(secrets) is { } field)
         {
-            yield return new(field, HostsMessages.SecretTooLong(MaximumSecretLength));
+            yield return new(field, HostsMessages.SecretTooLong(MaxSecretLength));
             yield break;
         }
 
@@ -197,9 +197,9 @@ public sealed class CredentialService(IAccess access, ICredentialStore store, IP
         : secrets;
 
     private static string? TooLong(CredentialSecrets secrets) =>
-        secrets.Password?.Length > MaximumSecretLength ? "password"
-        : secrets.PrivateKey?.Length > MaximumSecretLength ? "privateKey"
-        : secrets.Passphrase?.Length > MaximumSecretLength ? "passphrase"
-        : secrets.SudoPassword?.Length > MaximumSecretLength ? "sudoPassword"
+        secrets.Password?.Length > MaxSecretLength ? "password"
+        : secrets.PrivateKey?.Length > MaxSecretLength ? "privateKey"
+        : secrets.Passphrase?.Length > MaxSecretLength ? "passphrase"
+        : secrets.SudoPassword?.Length > MaxSecretLength ? "sudoPassword"
         : null;
 }

@@ -38,7 +38,7 @@ public sealed class PublicKeyService(
     public async Task InstallAsync(Guid hostId, string password, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (password.Length is 0 or > CredentialService.MaximumSecretLength || password.Any(char.IsControl))
+        if (password.Length is 0 or > CredentialService.MaxSecretLength || password.Any(char.IsControl))
         {
             throw new InvalidInputException("password", HostsMessages.PasswordInvalid);
         }

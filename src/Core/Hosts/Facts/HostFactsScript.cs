@@ -141,11 +141,11 @@ public static class HostFactsScript
     ];
 
     // Far more than any host has. There can be many addresses: on a node that balances Services with IPVS, each Service adds one.
-    private const int MaximumCpus = 65_536;
-    private const long MaximumKiB = 1L << 50;
-    private const int MaximumItems = 1000;
-    private const int MaximumMtu = int.MaxValue;
-    private const int MaximumTextLength = 256;
+    private const int MaxCpus = 65_536;
+    private const long MaxKiB = 1L << 50;
+    private const int MaxItems = 1000;
+    private const int MaxMtu = int.MaxValue;
+    private const int MaxTextLength = 256;
     private const long LastSecond = 253_402_300_799;
 
     /// <summary>The command that prints the facts.</summary>
@@ -188,15 +188,15 @@ public static class HostFactsScript
             return null;
         }
 
-        string First(string key) => HostAnswer.Text(key, lines[key].FirstOrDefault() ?? "", MaximumTextLength);
-        IReadOnlyList<string> All(string key) => [.. lines[key].Take(MaximumItems).Select(v => HostAnswer.Text(key, v, MaximumTextLength))];
-        long Number(string key, long most) => HostAnswer.NumberOrZero(key, First(key), most);
-        Dictionary<string, long> ByPath(string key, long most, long unit) =>
+        string First(string key) => HostAnswer.Text(key, lines[key].FirstOrDefault() ?? "", MaxTextLength);
+        IReadOnlyList<string> All(string key) => [.. lines[key].Take(MaxItems).Select(v => HostAnswer.Text(key, v, MaxTextLength))];
+        long Number(string key, long max) => HostAnswer.NumberOrZero(key, First(key), max);
+        Dictionary<string, long> ByPath(string key, long max, long unit) =>
             All(key)
                 .Select(v => v.Split(' '))
                 .Where(p => p.Length == 2)
                 .DistinctBy(p => p[0])
-                .ToDictionary(p => p[0], p => HostAnswer.NumberOrZero(key, p[1], most) / unit);
+                .ToDictionary(p => p[0], p => HostAnswer.NumberOrZero(key, p[1], max) / unit);
         return new HostFacts
         {
             HostName = First("hostname"),
@@ -208,11 +208,11 @@ public static class HostFactsScript
                 "aarch64" => "arm64",
                 var other => other,
             },
-            Cpus = (int)Number("cpus", MaximumCpus),
+            Cpus = (int)Number("cpus", MaxCpus),
             MissingCpuFlags = All("missing-cpu-flag"),
-            MemoryMiB = Number("memory", MaximumKiB) / 1024,
-            FreeMiB = ByPath("free", MaximumKiB, 1024),
-            SizeMiB = ByPath("size", MaximumKiB, 1024),
+            MemoryMiB = Number("memory", MaxKiB) / 1024,
+            FreeMiB = ByPath("free", MaxKiB, 1024),
+            SizeMiB = ByPath("size", MaxKiB, 1024),
             FreeInodes = ByPath("inodes", 100, 1),
             MachineId = First("machine-id"),
             BootId = First("boot-id"),
@@ -223,7 +223,7 @@ public static class HostFactsScript
                 .Select(v => v.Split(' '))
                 .Where(p => p.Length == 2)
                 .DistinctBy(p => p[0])
-                .ToDictionary(p => p[0], p => (int)HostAnswer.NumberOrZero("mtu", p[1], MaximumMtu)),
+                .ToDictionary(p => p[0], p => (int)HostAnswer.NumberOrZero("mtu", p[1], MaxMtu)),
             DefaultInterface = First("default-interface"),
             // Parsed as decimal, because it has neither infinity nor NaN.
             ClockOffsetSeconds = decimal.TryParse(

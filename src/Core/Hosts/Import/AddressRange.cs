@@ -10,7 +10,7 @@ internal static class AddressRange
     /// <summary>Parses a range.</summary>
     /// <returns>Its addresses in order, or null if the text is not a range.</returns>
     /// <exception cref="FormatException">
-    /// The range ends before it starts, or has more than <see cref="HostList.MaximumHosts"/> addresses.
+    /// The range ends before it starts, or has more than <see cref="HostList.MaxHosts"/> addresses.
     /// </exception>
     public static IReadOnlyList<string>? Parse(string text)
     {
@@ -32,10 +32,10 @@ internal static class AddressRange
         }
 
         var (first, count) = (Number(from), (long)Number(end) - Number(from) + 1);
-        return count is > 0 and <= HostList.MaximumHosts
+        return count is > 0 and <= HostList.MaxHosts
             ? [.. Enumerable.Range(0, (int)count).Select(i => Text(first + (uint)i))]
             : throw new MalformedException(
-                count <= 0 ? HostsMessages.RangeReversed(text) : HostsMessages.RangeTooLong(text, count, HostList.MaximumHosts)
+                count <= 0 ? HostsMessages.RangeReversed(text) : HostsMessages.RangeTooLong(text, count, HostList.MaxHosts)
             );
     }
 

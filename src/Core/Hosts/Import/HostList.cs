@@ -11,9 +11,9 @@ namespace ClusterPanel.Core.Hosts;
 public static class HostList
 {
     /// <summary>The maximum number of hosts in a list.</summary>
-    public const int MaximumHosts = 2000;
+    public const int MaxHosts = 2000;
 
-    private const int MaximumErrors = 20;
+    private const int MaxErrors = 20;
 
     /// <summary>Parses the list.</summary>
     /// <exception cref="InvalidInputException">A line is invalid. Each error names its line.</exception>
@@ -23,7 +23,7 @@ public static class HostList
     /// <exception cref="InvalidInputException">A line is invalid. Each error names its line.</exception>
     public static ListedCluster ParseCluster(string text)
     {
-        var list = HostListReader.Read(text, [], MaximumErrors);
+        var list = HostListReader.Read(text, [], MaxErrors);
         InvalidInputException.ThrowIfAny(list.Errors);
         return list.Hosts.Count > 0 ? list.Cluster : throw new InvalidInputException("list", HostsMessages.HostListEmpty);
     }

@@ -10,8 +10,8 @@ namespace ClusterPanel.Core.Hosts;
 /// <summary>Reads a host list row by row.</summary>
 internal sealed partial class HostListReader
 {
-    private const int MaximumTitleLines = 20;
-    private const int MaximumLinesOfRow = 20;
+    private const int MaxTitleLines = 20;
+    private const int MaxLinesOfRow = 20;
 
     // Of drawn tables and of a spreadsheet's empty rows.
     private static readonly SearchValues<char> Lines = SearchValues.Create(" \t,;|+-=_:");
@@ -87,7 +87,7 @@ internal sealed partial class HostListReader
     // What is above the first header row is the table's title, unless it has hosts.
     private int TitleLines()
     {
-        var header = _lines.Take(MaximumTitleLines).ToList().FindIndex(l => FindHeader(l) is not null);
+        var header = _lines.Take(MaxTitleLines).ToList().FindIndex(l => FindHeader(l) is not null);
         return header > 0 && !_lines.Take(header).Any(l => HasAddress(PasswordKeys.Remove(l))) ? header : 0;
     }
 
@@ -115,7 +115,7 @@ internal sealed partial class HostListReader
             return end;
         }
 
-        while (end < _lines.Length && end - first < MaximumLinesOfRow && Continues(row, _lines[end]))
+        while (end < _lines.Length && end - first < MaxLinesOfRow && Continues(row, _lines[end]))
         {
             row += $" {_lines[end++]}";
         }
@@ -147,10 +147,10 @@ internal sealed partial class HostListReader
 
             var entry = _header?.Read(row) ?? HostListEntry.Read(item, _isHostsFile);
             var hosts = entry.Hosts();
-            if (_hosts.Count + hosts.Count > HostList.MaximumHosts)
+            if (_hosts.Count + hosts.Count > HostList.MaxHosts)
             {
                 RemovePasswords(end, _lines.Length);
-                Refuse(first, _lines.Length, HostsMessages.HostListTooLong(HostList.MaximumHosts));
+                Refuse(first, _lines.Length, HostsMessages.HostListTooLong(HostList.MaxHosts));
                 return _lines.Length;
             }
 

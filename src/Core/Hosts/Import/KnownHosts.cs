@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Hosts;
 /// <summary>The host keys of a <c>known_hosts</c> file of OpenSSH, or of the output of <c>ssh-keyscan</c> (sshd(8)).</summary>
 public sealed class KnownHosts
 {
-    private const int MaximumLength = 1024 * 1024;
+    private const int MaxLength = 1024 * 1024;
 
     // In this order, because hosts usually have one key of each type.
     private static readonly string[] Algorithms =
@@ -30,9 +30,9 @@ public sealed class KnownHosts
     /// <exception cref="InvalidInputException">Field "knownHosts" has no host key, or is too long.</exception>
     public static KnownHosts Parse(string text)
     {
-        if (text.Length > MaximumLength)
+        if (text.Length > MaxLength)
         {
-            throw new InvalidInputException("knownHosts", HostsMessages.KnownHostsTooLong(MaximumLength));
+            throw new InvalidInputException("knownHosts", HostsMessages.KnownHostsTooLong(MaxLength));
         }
 
         var known = new KnownHosts();

@@ -24,9 +24,9 @@ internal static partial class NumberRange
         }
 
         var count = ranges.Sum(r => (long)Number(r[^1]) - Number(r[0]) + 1);
-        if (count > HostList.MaximumHosts)
+        if (count > HostList.MaxHosts)
         {
-            throw new MalformedException(HostsMessages.RangeHasTooManyNumbers(text, count, HostList.MaximumHosts));
+            throw new MalformedException(HostsMessages.RangeHasTooManyNumbers(text, count, HostList.MaxHosts));
         }
 
         // The first number of a range says how many digits all of them have.

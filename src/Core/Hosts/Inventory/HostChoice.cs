@@ -40,11 +40,11 @@ public static class HostChoice
             .Select(l => PasswordKeys.Remove(DocumentText.WithoutBullet(DocumentText.WithoutEmphasis(PastedText.Plain(l)))))
             .SelectMany(l => l.Split(Separators, StringSplitOptions.RemoveEmptyEntries))
             .SelectMany(Expand)
-            .Take(HostList.MaximumHosts + 1)
+            .Take(HostList.MaxHosts + 1)
             .ToList();
-        if (words.Count > HostList.MaximumHosts)
+        if (words.Count > HostList.MaxHosts)
         {
-            throw new InvalidInputException("addresses", HostsMessages.ChoiceTooLong(HostList.MaximumHosts));
+            throw new InvalidInputException("addresses", HostsMessages.ChoiceTooLong(HostList.MaxHosts));
         }
 
         foreach (var word in words.Distinct(StringComparer.OrdinalIgnoreCase))

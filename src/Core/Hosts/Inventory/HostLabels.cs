@@ -3,8 +3,8 @@ namespace ClusterPanel.Core.Hosts;
 /// <summary>Labels by which people group hosts, such as <c>rack1</c>. <see cref="Host.Labels"/> contains them as a text.</summary>
 public static class HostLabels
 {
-    private const int MaximumLength = 32;
-    private const int MaximumCount = 20;
+    private const int MaxLength = 32;
+    private const int MaxCount = 20;
     private const string Separator = ", ";
 
     /// <summary>The labels in a text.</summary>
@@ -20,9 +20,9 @@ public static class HostLabels
     internal static string Change(string labels, string? add, string? remove)
     {
         var added = Read(add ?? "");
-        if (added.FirstOrDefault(l => !InputText.IsName(l, MaximumLength)) is { } wrong)
+        if (added.FirstOrDefault(l => !InputText.IsName(l, MaxLength)) is { } wrong)
         {
-            throw new InvalidInputException("add", HostsMessages.LabelInvalid(wrong, MaximumLength));
+            throw new InvalidInputException("add", HostsMessages.LabelInvalid(wrong, MaxLength));
         }
 
         var changed = Read(labels)
@@ -30,8 +30,8 @@ public static class HostLabels
             .Except(Read(remove ?? ""), StringComparer.OrdinalIgnoreCase)
             .Order(StringComparer.OrdinalIgnoreCase)
             .ToList();
-        return changed.Count <= MaximumCount
+        return changed.Count <= MaxCount
             ? string.Join(Separator, changed)
-            : throw new InvalidInputException("add", HostsMessages.TooManyLabels(MaximumCount));
+            : throw new InvalidInputException("add", HostsMessages.TooManyLabels(MaxCount));
     }
 }

@@ -44,9 +44,9 @@ public sealed class HostService(
     )
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (hosts.Count is 0 or > HostList.MaximumHosts)
+        if (hosts.Count is 0 or > HostList.MaxHosts)
         {
-            throw new InvalidInputException("hosts", HostsMessages.HostCountInvalid(HostList.MaximumHosts));
+            throw new InvalidInputException("hosts", HostsMessages.HostCountInvalid(HostList.MaxHosts));
         }
 
         var inventory = await store.ListAsync(cancellationToken);

@@ -9,9 +9,9 @@ public sealed record CommandResult(int ExitCode, string Output, string Error)
     /// <summary>
     /// Limits the output from which the panel quotes lines, in characters. A command can print millions of lines, or one of many megabytes.
     /// </summary>
-    public const int MostShown = 64 * 1024;
+    public const int MaxShown = 64 * 1024;
 
-    private const int MaximumLineLength = 2000;
+    private const int MaxLineLength = 2000;
 
     /// <summary>Standard output without decoding, for protocols that count bytes.</summary>
     public ReadOnlyMemory<byte> RawOutput { get; init; }
@@ -44,13 +44,13 @@ public sealed record CommandResult(int ExitCode, string Output, string Error)
     /// <summary>The first lines of standard output without secrets.</summary>
     /// <param name="count">The maximum number of lines.</param>
     public IReadOnlyList<string> FirstLines(int count) =>
-        [.. Lines(Redactor.Clean(Output) is var clean && clean.Length > MostShown ? clean[..MostShown] : clean).Take(count)];
+        [.. Lines(Redactor.Clean(Output) is var clean && clean.Length > MaxShown ? clean[..MaxShown] : clean).Take(count)];
 
     private IEnumerable<string> BothStreams() => Lines(End(Redactor.Clean(Output)) + "\n" + End(Redactor.Clean(Error)));
 
-    private static string End(string text) => text.Length <= MostShown ? text : text[^MostShown..];
+    private static string End(string text) => text.Length <= MaxShown ? text : text[^MaxShown..];
 
     private static IEnumerable<string> Lines(string text) =>
         text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            .Select(l => l.Length <= MaximumLineLength ? l : l[..MaximumLineLength] + "…");
+            .Select(l => l.Length <= MaxLineLength ? l : l[..MaxLineLength] + "…");
 }

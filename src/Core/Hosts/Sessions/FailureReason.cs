@@ -6,14 +6,14 @@ namespace ClusterPanel.Core.Hosts;
 internal static partial class FailureReason
 {
     private const int LastLines = 20;
-    private const int MostErrors = 5;
+    private const int MaxErrors = 5;
 
     /// <summary>kubeadm's preflight errors, or else the first error, or else the last line. Null without output.</summary>
     public static string? Of(IReadOnlyList<string> lines)
     {
         var preflight = lines.Select(l => l.Trim()).Where(l => l.StartsWith("[ERROR ", StringComparison.Ordinal)).Distinct().ToList();
         return preflight.Count > 0
-            ? string.Join("; ", preflight.Take(MostErrors))
+            ? string.Join("; ", preflight.Take(MaxErrors))
             : lines.FirstOrDefault(l => Error().IsMatch(l))
                 ?? lines.LastOrDefault(l => !Advice().IsMatch(l))
                 ?? (lines.Count > 0 ? lines[^1] : null);
@@ -23,7 +23,7 @@ internal static partial class FailureReason
     public static IReadOnlyList<string> Shorten(IReadOnlyList<string> lines) =>
         lines.Count <= LastLines
             ? lines
-            : [.. lines.SkipLast(LastLines).Where(l => Error().IsMatch(l)).Take(MostErrors), .. lines.TakeLast(LastLines)];
+            : [.. lines.SkipLast(LastLines).Where(l => Error().IsMatch(l)).Take(MaxErrors), .. lines.TakeLast(LastLines)];
 
     // How kubeadm, kubectl, docker, ctr, tar, apt, systemctl and programs with logrus begin an error.
     [GeneratedRegex(

@@ -13,8 +13,8 @@ public static class HostAnswer
     public const int Longest = 1024 * 1024;
 
     // On a node that balances Services with IPVS, each Service adds an address and therefore a line.
-    private const int MaximumLines = 20_000;
-    private const int MaximumLineLength = 4096;
+    private const int MaxLines = 20_000;
+    private const int MaxLineLength = 4096;
 
     /// <summary>Parses an output.</summary>
     /// <param name="hostName">Name of the host in the inventory.</param>
@@ -50,17 +50,15 @@ public static class HostAnswer
     /// <exception cref="FormatException">There are too many lines, or one is too long.</exception>
     public static ILookup<string, string> Lines(string answer)
     {
-        if (answer.AsSpan().Count('\n') > MaximumLines)
+        if (answer.AsSpan().Count('\n') > MaxLines)
         {
-            throw new MalformedException(HostsMessages.AnswerHasTooManyLines(MaximumLines));
+            throw new MalformedException(HostsMessages.AnswerHasTooManyLines(MaxLines));
         }
 
         return answer
             .Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             .Select(l =>
-                l.Length <= MaximumLineLength
-                    ? l.Split(' ', 2)
-                    : throw new MalformedException(HostsMessages.AnswerLineTooLong(MaximumLineLength))
+                l.Length <= MaxLineLength ? l.Split(' ', 2) : throw new MalformedException(HostsMessages.AnswerLineTooLong(MaxLineLength))
             )
             .Where(p => p.Length == 2)
             .ToLookup(p => p[0], p => p[1].Trim());
@@ -73,42 +71,40 @@ public static class HostAnswer
     /// <summary>Checks a text that the panel shows to users.</summary>
     /// <param name="field">Name of the field, for the message.</param>
     /// <param name="value">The text.</param>
-    /// <param name="most">The maximum length.</param>
+    /// <param name="max">The maximum length.</param>
     /// <exception cref="FormatException">The text is too long or has hidden characters.</exception>
-    public static string Text(Message field, string value, int most) =>
-        value.Length > most ? throw new MalformedException(HostsMessages.FieldTooLong(field, most))
+    public static string Text(Message field, string value, int max) =>
+        value.Length > max ? throw new MalformedException(HostsMessages.FieldTooLong(field, max))
         : !InputText.IsPlain(value) ? throw new MalformedException(HostsMessages.FieldNotPlain(field))
         : value;
 
     /// <summary>Parses an integer.</summary>
     /// <param name="field">Name of the field, for the message.</param>
     /// <param name="value">The digits.</param>
-    /// <param name="least">The minimum.</param>
-    /// <param name="most">The maximum.</param>
+    /// <param name="min">The minimum.</param>
+    /// <param name="max">The maximum.</param>
     /// <exception cref="FormatException">The text is not an integer in this range.</exception>
-    public static long Number(Message field, string value, long least, long most) =>
-        long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-        && number >= least
-        && number <= most
+    public static long Number(Message field, string value, long min, long max) =>
+        long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
             ? number
-            : throw new MalformedException(HostsMessages.FieldOutOfRange(field, least, most));
+            : throw new MalformedException(HostsMessages.FieldOutOfRange(field, min, max));
 
     /// <summary>Parses an integer. Other text gives 0, because a missing program prints nothing or leaves the shell's error.</summary>
     /// <param name="field">Name of the field, for the message.</param>
     /// <param name="value">The digits.</param>
-    /// <param name="most">The maximum.</param>
+    /// <param name="max">The maximum.</param>
     /// <exception cref="FormatException">The number is too large.</exception>
-    public static long NumberOrZero(Message field, string value, long most) =>
-        value.Length == 0 || value.AsSpan().ContainsAnyExceptInRange('0', '9') ? 0 : Number(field, value, 0, most);
+    public static long NumberOrZero(Message field, string value, long max) =>
+        value.Length == 0 || value.AsSpan().ContainsAnyExceptInRange('0', '9') ? 0 : Number(field, value, 0, max);
 
     /// <summary>Reads a list of limited length.</summary>
     /// <param name="field">Name of the field, for the message.</param>
-    /// <param name="items">The items. At most one more than <paramref name="most"/> is enumerated.</param>
-    /// <param name="most">The maximum number of items.</param>
+    /// <param name="items">The items. At most one more than <paramref name="max"/> is enumerated.</param>
+    /// <param name="max">The maximum number of items.</param>
     /// <exception cref="FormatException">There are more items.</exception>
-    public static IReadOnlyList<T> List<T>(Message field, IEnumerable<T> items, int most)
+    public static IReadOnlyList<T> List<T>(Message field, IEnumerable<T> items, int max)
     {
-        var list = items.Take(most + 1).ToList();
-        return list.Count <= most ? list : throw new MalformedException(HostsMessages.FieldHasTooManyItems(field, most));
+        var list = items.Take(max + 1).ToList();
+        return list.Count <= max ? list : throw new MalformedException(HostsMessages.FieldHasTooManyItems(field, max));
     }
 }

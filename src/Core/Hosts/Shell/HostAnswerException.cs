@@ -9,11 +9,11 @@ public sealed class HostAnswerException(string hostName, Message what, Message w
     : HostException(hostName, HostsMessages.AnswerInvalid(what, hostName, Shorten(why)), inner)
 {
     // A library's message can contain the host's output.
-    private const int MaximumReasonLength = 300;
+    private const int MaxReasonLength = 300;
 
     /// <inheritdoc/>
     public override FailureKind Kind => FailureKind.Permanent;
 
     private static Message Shorten(Message why) =>
-        why.English.Length <= MaximumReasonLength ? why : why.WithText(why.English[..MaximumReasonLength] + "…");
+        why.English.Length <= MaxReasonLength ? why : why.WithText(why.English[..MaxReasonLength] + "…");
 }

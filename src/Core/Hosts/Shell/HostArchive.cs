@@ -7,20 +7,20 @@ namespace ClusterPanel.Core.Hosts;
 internal static class HostArchive
 {
     /// <summary>The maximum unpacked size. A host's record has copies of small files, and lists of the files in some folders.</summary>
-    public const int MostBytes = 64 * 1024 * 1024;
+    public const int MaxBytes = 64 * 1024 * 1024;
 
-    private const int MaximumEntries = 100_000,
+    private const int MaxEntries = 100_000,
         BlockSize = 512;
 
     // gzip compresses lists of paths to a thirtieth, but zeros to a thousandth.
-    private const int MaximumRatio = 200,
+    private const int MaxRatio = 200,
         SizeWithoutRatio = 1024 * 1024;
 
     /// <summary>Decompresses gzip.</summary>
     /// <exception cref="InvalidDataException">The data is not gzip, or too large. The message has no subject and no full stop.</exception>
     public static byte[] Unpack(ReadOnlyMemory<byte> packed)
     {
-        var limit = Math.Min(MostBytes, SizeWithoutRatio + (long)MaximumRatio * packed.Length);
+        var limit = Math.Min(MaxBytes, SizeWithoutRatio + (long)MaxRatio * packed.Length);
         using var input = new GZipStream(new MemoryStream(packed.ToArray()), CompressionMode.Decompress);
         using var output = new MemoryStream();
         var buffer = new byte[BlockSize * 128];
@@ -80,7 +80,7 @@ internal static class HostArchive
                 throw new InvalidDataException(HostsMessages.ArchiveSizeWrong.English);
             }
 
-            if (++entries > MaximumEntries)
+            if (++entries > MaxEntries)
             {
                 throw new InvalidDataException(HostsMessages.ArchiveHasTooManyEntries.English);
             }

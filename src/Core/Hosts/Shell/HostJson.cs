@@ -51,8 +51,8 @@ public readonly struct HostJson
     public HostJson Required() => IsThere ? this : throw new MalformedException(HostsMessages.FieldMissing(_name));
 
     /// <summary>The items of a list.</summary>
-    /// <exception cref="FormatException">The value is not a list, or has more than <paramref name="most"/> items.</exception>
-    public IEnumerable<HostJson> Items(int most)
+    /// <exception cref="FormatException">The value is not a list, or has more than <paramref name="max"/> items.</exception>
+    public IEnumerable<HostJson> Items(int max)
     {
         if (!IsThere)
         {
@@ -60,23 +60,23 @@ public readonly struct HostJson
         }
 
         var (list, name) = (Is(JsonValueKind.Array), _name);
-        return list.GetArrayLength() <= most
+        return list.GetArrayLength() <= max
             ? list.EnumerateArray().Select(e => new HostJson(e, HostsMessages.JsonItem(name)))
-            : throw new MalformedException(HostsMessages.FieldHasTooManyItems(name, most));
+            : throw new MalformedException(HostsMessages.FieldHasTooManyItems(name, max));
     }
 
     /// <summary>The value as text.</summary>
     /// <exception cref="FormatException">
-    /// The value is not text, has more than <paramref name="most"/> characters, or has hidden ones.
+    /// The value is not text, has more than <paramref name="max"/> characters, or has hidden ones.
     /// </exception>
-    public string Text(int most = 253) => IsThere ? HostAnswer.Text(_name, Is(JsonValueKind.String).GetString()!, most) : "";
+    public string Text(int max = 253) => IsThere ? HostAnswer.Text(_name, Is(JsonValueKind.String).GetString()!, max) : "";
 
     /// <summary>The value as an integer that is not negative.</summary>
-    /// <exception cref="FormatException">The value is not such an integer, or is greater than <paramref name="most"/>.</exception>
-    public ulong Number(ulong most = ulong.MaxValue) =>
+    /// <exception cref="FormatException">The value is not such an integer, or is greater than <paramref name="max"/>.</exception>
+    public ulong Number(ulong max = ulong.MaxValue) =>
         !IsThere ? 0
-        : _element.ValueKind == JsonValueKind.Number && _element.TryGetUInt64(out var number) && number <= most ? number
-        : throw new MalformedException(HostsMessages.FieldOutOfRange(_name, 0, most));
+        : _element.ValueKind == JsonValueKind.Number && _element.TryGetUInt64(out var number) && number <= max ? number
+        : throw new MalformedException(HostsMessages.FieldOutOfRange(_name, 0, max));
 
     /// <summary>The value as true or false.</summary>
     /// <exception cref="FormatException">The value has another type.</exception>

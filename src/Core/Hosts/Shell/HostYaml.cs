@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Hosts;
 public static class HostYaml
 {
     // Far more than kubeadm's files have.
-    private const int MaximumDepth = 32;
+    private const int MaxDepth = 32;
 
     /// <summary>The events in their order, parsed during enumeration.</summary>
     /// <param name="text">The YAML text. If it is invalid, YamlDotNet throws exceptions of several types.</param>
@@ -19,7 +19,7 @@ public static class HostYaml
         while (parser.MoveNext() && parser.Current is { } parsingEvent)
         {
             depth += parsingEvent.NestingIncrease;
-            if (depth > MaximumDepth)
+            if (depth > MaxDepth)
             {
                 throw new MalformedException(HostsMessages.YamlTooDeep);
             }

@@ -9,7 +9,7 @@ internal static class AuditSettings
     public const string LogFolder = "/var/log/kubernetes/audit";
 
     private const string Field = "auditLog";
-    private const int MaximumLength = 64 * 1024;
+    private const int MaxLength = 64 * 1024;
     private const int Most = 10_000;
 
     // Bodies only for roles: those of pods, ConfigMaps and custom resources have passwords, too. Clusters know the file by its hash.
@@ -72,13 +72,13 @@ internal static class AuditSettings
             yield return new(Field, FileMessages.AuditLimitInvalid(name, Most));
         }
 
-        if (audit.Policy is { Length: <= MaximumLength } text && text != stored?.Policy && PastedYaml.FirstFlaw(text) is { } flaw)
+        if (audit.Policy is { Length: <= MaxLength } text && text != stored?.Policy && PastedYaml.FirstFlaw(text) is { } flaw)
         {
             yield return new(Field, flaw);
         }
-        else if (Policy(audit).Length > MaximumLength || !IsPolicy(FileDocument.Read(Policy(audit))))
+        else if (Policy(audit).Length > MaxLength || !IsPolicy(FileDocument.Read(Policy(audit))))
         {
-            yield return new(Field, FileMessages.AuditPolicyInvalid(MaximumLength));
+            yield return new(Field, FileMessages.AuditPolicyInvalid(MaxLength));
         }
     }
 

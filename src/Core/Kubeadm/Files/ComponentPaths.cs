@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Kubeadm;
 /// <remarks>The settings' kubeadm configuration must have the form of <see cref="OwnConfiguration.Text"/>.</remarks>
 internal static partial class ComponentPaths
 {
-    private const int MostFollowed = 200;
+    private const int MaxFollowed = 200;
 
     private static readonly string[] Certificates =
     [
@@ -84,7 +84,7 @@ internal static partial class ComponentPaths
     public static IEnumerable<string> NamedInFilesOf(PodPaths pod, Func<string, string?> read)
     {
         List<string> paths = [.. Inputs(pod).Select(f => f.Path).Distinct()];
-        for (var i = 0; i < Math.Min(paths.Count, MostFollowed); i++)
+        for (var i = 0; i < Math.Min(paths.Count, MaxFollowed); i++)
         {
             var text = pod.OnHost(paths[i]) is { } path && !MasterFileRules.IsKubeadms(path) ? read(path) : null;
             var named =
@@ -95,7 +95,7 @@ internal static partial class ComponentPaths
             paths.AddRange([.. named.Except(paths)]);
         }
 
-        return paths.Take(MostFollowed).Select(pod.OnHost).OfType<string>();
+        return paths.Take(MaxFollowed).Select(pod.OnHost).OfType<string>();
     }
 
     /// <summary>The same, and the volumes that must exist.</summary>

@@ -12,7 +12,7 @@ internal static class FileMessages
 
     public static Message PathMissing(string master, string path) => Texts.Get([master, path]);
 
-    public static Message TooManyFiles(int most) => Texts.Get([most]);
+    public static Message TooManyFiles(int max) => Texts.Get([max]);
 
     public static Message FilePathInvalid(string path) => Texts.Get([path]);
 
@@ -20,11 +20,11 @@ internal static class FileMessages
 
     public static Message FilePathTwice(string path) => Texts.Get([path]);
 
-    public static Message FileTooLarge(string path, int most) => Texts.Get([path, most]);
+    public static Message FileTooLarge(string path, int max) => Texts.Get([path, max]);
 
-    public static Message AuditLimitInvalid(string name, int most) => Texts.Get([name, most]);
+    public static Message AuditLimitInvalid(string name, int max) => Texts.Get([name, max]);
 
-    public static Message AuditPolicyInvalid(int most) => Texts.Get([most]);
+    public static Message AuditPolicyInvalid(int max) => Texts.Get([max]);
 
     public static Message FlagOverridden(string flag) => Texts.Get([flag]);
 

@@ -7,8 +7,8 @@ namespace ClusterPanel.Core.Kubeadm;
 internal static partial class MasterFileRules
 {
     public const string Field = "files";
-    public const int MostFiles = 20;
-    public const int MaximumKiB = 256;
+    public const int MaxFiles = 20;
+    public const int MaxKiB = 256;
 
     private static readonly string[] Roots =
     [
@@ -69,7 +69,7 @@ internal static partial class MasterFileRules
     public static IEnumerable<FieldError> Check(ClusterSettings settings)
     {
         var files = settings.Files ?? [];
-        var errors = files.Count > MostFiles ? [FileMessages.TooManyFiles(MostFiles)] : files.Select((f, i) => WhyNot(f, files.Take(i)));
+        var errors = files.Count > MaxFiles ? [FileMessages.TooManyFiles(MaxFiles)] : files.Select((f, i) => WhyNot(f, files.Take(i)));
         return errors.OfType<Message>().Select(e => new FieldError(Field, e));
     }
 
@@ -77,7 +77,7 @@ internal static partial class MasterFileRules
         !PlainPath().IsMatch(file.Path) ? FileMessages.FilePathInvalid(InputText.Shown(file.Path))
         : !IsAllowed(file.Path) ? FileMessages.FilePathReserved(file.Path)
         : earlier.Any(e => PodPaths.IsIn(e.Path, file.Path) || PodPaths.IsIn(file.Path, e.Path)) ? FileMessages.FilePathTwice(file.Path)
-        : file.Content.Content?.Length > MaximumKiB * 1024 ? FileMessages.FileTooLarge(file.Path, MaximumKiB)
+        : file.Content.Content?.Length > MaxKiB * 1024 ? FileMessages.FileTooLarge(file.Path, MaxKiB)
         : null;
 
     // Scripts use it without quotation marks.

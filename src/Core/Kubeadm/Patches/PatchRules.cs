@@ -8,10 +8,10 @@ namespace ClusterPanel.Core.Kubeadm;
 internal static class PatchRules
 {
     private const string Field = "patches";
-    private const int MostPatches = 1000;
-    private const int MostErrors = 20;
-    private const int MaximumLength = 16 * 1024;
-    private const int MaximumTotalLength = 64 * 1024;
+    private const int MaxPatches = 1000;
+    private const int MaxErrors = 20;
+    private const int MaxLength = 16 * 1024;
+    private const int MaxTotalLength = 64 * 1024;
 
     // With other values, kubelet starts, but pods or the panel's steps fail.
     private static readonly string[] FixedForKubelet = ["cgroupDriver", "port", "staticPodPath"];
@@ -39,8 +39,8 @@ internal static class PatchRules
             !KubeadmPatches.Targets.Contains(patch.Target) ? PatchMessages.TargetUnknown(string.Join(", ", KubeadmPatches.Targets))
             : !Enum.IsDefined(patch.Type) ? PatchMessages.TypeUnknown
             : KubeadmPatches.StaticPods.Contains(patch.Target) && !version.IsAtLeast(1, 19) ? PatchMessages.VersionTooOld
-            : patch.Text.Length > MaximumLength || patch.Text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'))
-                ? PatchMessages.TextInvalid(MaximumLength)
+            : patch.Text.Length > MaxLength || patch.Text.Any(c => char.IsControl(c) && c is not ('\n' or '\r' or '\t'))
+                ? PatchMessages.TextInvalid(MaxLength)
             : null;
         if (error is not null)
         {
@@ -91,10 +91,10 @@ internal static class PatchRules
     {
         var patches = settings.Patches ?? [];
         var errors =
-            patches.Count > MostPatches || patches.Sum(p => (long)p.Text.Length) > MaximumTotalLength
-                ? [PatchMessages.TooMany(MostPatches, MaximumTotalLength)]
+            patches.Count > MaxPatches || patches.Sum(p => (long)p.Text.Length) > MaxTotalLength
+                ? [PatchMessages.TooMany(MaxPatches, MaxTotalLength)]
                 : patches.SelectMany((p, i) => check(p).Select(e => PatchMessages.InPatch(i + 1, e)));
-        return errors.Take(MostErrors).Select(e => new FieldError(Field, e));
+        return errors.Take(MaxErrors).Select(e => new FieldError(Field, e));
     }
 
     // A text that the cluster already has must not prevent other changes.

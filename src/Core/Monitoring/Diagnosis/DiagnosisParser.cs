@@ -31,7 +31,7 @@ internal sealed partial class DiagnosisParser(Redactor redactor, DateTimeOffset 
             Words("unit").ToDictionary(u => Clean(u[0]), u => Clean(u.ElementAtOrDefault(1) ?? "unknown"))
         );
 
-        long Number(string key, long most) => HostAnswer.Number(key, lines[key].FirstOrDefault(""), 0, most);
+        long Number(string key, long max) => HostAnswer.Number(key, lines[key].FirstOrDefault(""), 0, max);
         IEnumerable<string[]> Words(string key) => HostAnswer.List(key, lines[key], 16).Select(l => l.Split(' '));
         static long Size(string digits) => HostAnswer.NumberOrZero("df", digits, Largest);
         int? InodesPercent(string mount) =>
@@ -48,7 +48,7 @@ internal sealed partial class DiagnosisParser(Redactor redactor, DateTimeOffset 
 
     public IReadOnlyList<WarningEvent> Warnings(string output) =>
         [
-            .. Rows(output, DiagnosisScripts.MostEvents)
+            .. Rows(output, DiagnosisScripts.MaxEvents)
                 .Select(row => row.Split('|'))
                 .Select(f => new WarningEvent(Moment(f[0]), Integer(f[1]), Text(f[2]), Text(f[3]), Text(f[4]), Text(f[5]), Text(f[6])))
                 .OrderByDescending(e => e.LastSeen),
@@ -57,7 +57,7 @@ internal sealed partial class DiagnosisParser(Redactor redactor, DateTimeOffset 
     // A crash tells more than a pod that is not ready only because its node is not, and that more than one that was evicted long ago.
     public IReadOnlyList<PodState> Pods(string output) =>
         [
-            .. Rows(output, DiagnosisScripts.MostPods)
+            .. Rows(output, DiagnosisScripts.MaxPods)
                 .Select(row => (Pod: Pod(row), Phase: row.Split('|')[4]))
                 .OrderBy(p => (p.Phase == "Failed", !p.Pod.Failing, p.Pod.Container?.ExitCode is null or 0))
                 .Select(p => p.Pod),
@@ -69,7 +69,7 @@ internal sealed partial class DiagnosisParser(Redactor redactor, DateTimeOffset 
             .. redactor
                 .Clean(Hidden().Replace(output, ""))
                 .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                .TakeLast(DiagnosisScripts.MostLines)
+                .TakeLast(DiagnosisScripts.MaxLines)
                 .Select(line => Cut(line, LongestLine)),
         ];
 
@@ -113,16 +113,16 @@ internal sealed partial class DiagnosisParser(Redactor redactor, DateTimeOffset 
 
     private string Text(string encoded) => Clean(WebUtility.UrlDecode(encoded));
 
-    private static IReadOnlyList<string> Rows(string output, int most) =>
-        HostAnswer.List("items", output.Split('\n', StringSplitOptions.RemoveEmptyEntries), most);
+    private static IReadOnlyList<string> Rows(string output, int max) =>
+        HostAnswer.List("items", output.Split('\n', StringSplitOptions.RemoveEmptyEntries), max);
 
     private static int Integer(string text) => (int)HostAnswer.Number("count", text, int.MinValue, int.MaxValue);
 
     private static DateTimeOffset? Moment(string text) =>
         DateTimeOffset.TryParse(text, CultureInfo.InvariantCulture, out var moment) ? moment : null;
 
-    private static string Cut(string text, int most) =>
-        text.Length <= most ? text : text[..(char.IsLowSurrogate(text[most]) ? most - 1 : most)] + "…";
+    private static string Cut(string text, int max) =>
+        text.Length <= max ? text : text[..(char.IsLowSurrogate(text[max]) ? max - 1 : max)] + "…";
 
     // Colors, and characters that would control a terminal or reverse the text.
     [GeneratedRegex(@"\e\[[0-9;]{0,32}m|[\p{Cc}\p{Cf}-[\n\t]]", RegexOptions.CultureInvariant)]

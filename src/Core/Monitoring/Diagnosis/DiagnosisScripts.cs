@@ -11,9 +11,9 @@ namespace ClusterPanel.Core.Monitoring;
 /// <summary>The scripts of a diagnosis. They change nothing. <see cref="DiagnosisParser"/> reads their output.</summary>
 internal static class DiagnosisScripts
 {
-    public const int MostLines = 200;
-    public const int MostEvents = 100;
-    public const int MostPods = 1000;
+    public const int MaxLines = 200;
+    public const int MaxEvents = 100;
+    public const int MaxPods = 1000;
 
     /// <summary>Those of Kubernetes itself, of Flannel and of Calico.</summary>
     public static readonly string[] SystemNamespaces = ["kube-system", "kube-flannel", "calico-system", "tigera-operator"];
@@ -22,7 +22,7 @@ internal static class DiagnosisScripts
     private static readonly string[] StaticPods = ["etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"];
     private static readonly (string, object) Kubectl = ("KUBECTL", KubeadmText.Kubectl);
 
-    public static string Warnings => ShellScript.Text("list-warnings", Kubectl, ("COUNT", MostEvents));
+    public static string Warnings => ShellScript.Text("list-warnings", Kubectl, ("COUNT", MaxEvents));
 
     public static string SystemPods => Pods(string.Join(' ', SystemNamespaces.Select(n => $"--namespace={n}")), "");
 
@@ -48,8 +48,8 @@ internal static class DiagnosisScripts
 
     public static string NodeLog(ClusterMember node, string name) =>
         StaticPods.Contains(name)
-            ? ShellScript.Text("static-pod-log", ("NAME", name), ("NODE", ShellText.Quote(node.NodeName)), ("LINES", MostLines))
-            : ShellScript.Text("unit-journal", ("NAME", name), ("LINES", MostLines));
+            ? ShellScript.Text("static-pod-log", ("NAME", name), ("NODE", ShellText.Quote(node.NodeName)), ("LINES", MaxLines))
+            : ShellScript.Text("unit-journal", ("NAME", name), ("LINES", MaxLines));
 
     // Until a crashed container runs again, its log is still the current one.
     public static string PodLog(string space, string name, ContainerState container) =>
@@ -60,9 +60,9 @@ internal static class DiagnosisScripts
             ("POD", ShellText.Quote(name)),
             ("CONTAINER", ShellText.Quote(container.Name)),
             ("PREVIOUS", container is { Running: true, ExitCode: not null } ? "true" : "false"),
-            ("LINES", MostLines)
+            ("LINES", MaxLines)
         );
 
     private static string Pods(string scopes, string selector) =>
-        ShellScript.Text("list-pods", Kubectl, ("SCOPES", scopes), ("SELECTOR", ShellText.Quote(selector)), ("COUNT", MostPods));
+        ShellScript.Text("list-pods", Kubectl, ("SCOPES", scopes), ("SELECTOR", ShellText.Quote(selector)), ("COUNT", MaxPods));
 }

@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 public sealed class SharedReadings
 {
     // As many as one page asks for, so that a slow log does not hide the rest of it.
-    private const int MostAtOnce = 4;
+    private const int MaxAtOnce = 4;
 
     private readonly ConcurrentDictionary<(Guid Host, string Script), Lazy<Task<CommandResult>>> _running = new();
     private readonly ConcurrentDictionary<Guid, SemaphoreSlim> _turns = new();
@@ -22,7 +22,7 @@ public sealed class SharedReadings
 
         async Task<CommandResult> InTurnAsync()
         {
-            var turn = _turns.GetOrAdd(host, _ => new(MostAtOnce));
+            var turn = _turns.GetOrAdd(host, _ => new(MaxAtOnce));
             await turn.WaitAsync();
             try
             {

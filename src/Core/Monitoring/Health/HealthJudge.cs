@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 public static class HealthJudge
 {
     /// <summary>Older readings of masters and Nodes say nothing about the present.</summary>
-    public static readonly TimeSpan MaximumAge = TimeSpan.FromMinutes(3);
+    public static readonly TimeSpan MaxAge = TimeSpan.FromMinutes(3);
 
     private const string AccessKey = "access";
 
@@ -68,7 +68,7 @@ public static class HealthJudge
             );
 
     // The clock may have been set back.
-    private static bool IsOld(DateTimeOffset? readAt, DateTimeOffset now) => (now - readAt)?.Duration() > MaximumAge;
+    private static bool IsOld(DateTimeOffset? readAt, DateTimeOffset now) => (now - readAt)?.Duration() > MaxAge;
 
     // Null if a reading is still missing, so that the previous report stays.
     private static List<HealthFinding>? Find(Readings readings, ControlPlaneHealth masters)

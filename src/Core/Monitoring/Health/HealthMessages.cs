@@ -6,11 +6,11 @@ namespace ClusterPanel.Core.Monitoring;
 
 internal static class HealthMessages
 {
-    private const int MostNames = 5;
+    private const int MaxNames = 5;
 
     private static readonly MessageCatalog Texts = new(nameof(HealthMessages));
 
-    public static Message ReadingsOld => Texts.Get([HealthJudge.MaximumAge.TotalMinutes]);
+    public static Message ReadingsOld => Texts.Get([HealthJudge.MaxAge.TotalMinutes]);
 
     public static Message NoAccess(IEnumerable<ClusterMember> masters, bool serves, Message reason) =>
         Texts.Variant(serves ? "Serving" : "Unseen", [Names(masters), reason]);
@@ -85,7 +85,7 @@ internal static class HealthMessages
     public static Message Names(IEnumerable<ClusterMember> members) => Shortened([.. members.Select(m => m.NodeName).Distinct()]);
 
     private static Message Shortened(IReadOnlyList<string> names) =>
-        names.Count > MostNames ? Texts.Get([names.Take(MostNames), names.Count - MostNames]) : string.Join(", ", names);
+        names.Count > MaxNames ? Texts.Get([names.Take(MaxNames), names.Count - MaxNames]) : string.Join(", ", names);
 
     public static Message BackupFailed(Message reason) => Texts.Get([reason]);
 

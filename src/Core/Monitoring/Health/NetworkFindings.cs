@@ -55,7 +55,7 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
 
     /// <summary>A finding if the counts of the pods are too old to say that they work.</summary>
     public IEnumerable<HealthFinding> OfOldCounts(ClusterState state) =>
-        state.ReadAt - state.WorkloadsAt > HealthJudge.MaximumAge && readings.HasLasted(UnreadKey, readings.View.NodesBeganAt, UnreadDelay)
+        state.ReadAt - state.WorkloadsAt > HealthJudge.MaxAge && readings.HasLasted(UnreadKey, readings.View.NodesBeganAt, UnreadDelay)
             ? [new(UnreadKey, HealthLevel.Unknown, HealthMessages.PodsUnread)]
             : [];
 

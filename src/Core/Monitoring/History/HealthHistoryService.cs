@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <summary>Reads what happened to a cluster.</summary>
 public sealed class HealthHistoryService(IAccess access, IHealthHistoryStore store, IDeploymentStore deployments, TimeProvider time)
 {
-    private const int MostDeployments = 10_000;
+    private const int MaxDeployments = 10_000;
 
     /// <summary>The health of the last days, oldest first.</summary>
     public async Task<IReadOnlyList<HistoryEntry>> ReadHealthAsync(Cluster cluster, int days, CancellationToken cancellationToken)
@@ -26,7 +26,7 @@ public sealed class HealthHistoryService(IAccess access, IHealthHistoryStore sto
     {
         var health = await ReadHealthAsync(cluster, HealthPeriod.KeptDays, cancellationToken);
         var since = time.GetUtcNow().AddDays(-HealthPeriod.KeptDays);
-        var changes = (await deployments.ListAsync(cluster.Id, MostDeployments, cancellationToken)).Select(HistoryEntry.Of);
+        var changes = (await deployments.ListAsync(cluster.Id, MaxDeployments, cancellationToken)).Select(HistoryEntry.Of);
         return [.. health.Reverse().Concat(changes.Where(c => c.To is null || c.To >= since)).OrderByDescending(e => e.From)];
     }
 }

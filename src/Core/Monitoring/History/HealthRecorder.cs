@@ -109,7 +109,7 @@ public sealed class HealthRecorder(IHealthHistoryStore store, ClusterViews views
 
     // If the watch hangs, its last report must not stay green forever.
     private static bool IsCurrent(HealthReport report, DateTimeOffset now) =>
-        report.ReadAt is { } read && (report.Level == HealthLevel.Unknown || now - read <= HealthJudge.MaximumAge + HealthPeriod.Lapse);
+        report.ReadAt is { } read && (report.Level == HealthLevel.Unknown || now - read <= HealthJudge.MaxAge + HealthPeriod.Lapse);
 
     private static DateTimeOffset Later(DateTimeOffset one, DateTimeOffset other) => one > other ? one : other;
 }

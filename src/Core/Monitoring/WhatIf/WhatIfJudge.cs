@@ -7,8 +7,8 @@ namespace ClusterPanel.Core.Monitoring;
 internal static class WhatIfJudge
 {
     // More than one node has with kubelet's default of 110 pods.
-    private const int MostAffected = 250;
-    private const int MostNames = 5;
+    private const int MaxAffected = 250;
+    private const int MaxNames = 5;
 
     public static Message Premise(Absence absence)
     {
@@ -56,16 +56,12 @@ internal static class WhatIfJudge
             .ToList();
         return found.Count == 0
             ? new(WhatIfOutcome.Survives, none)
-            : new(WhatIfOutcome.AtRisk, some)
-            {
-                Affected = [.. found.Take(MostAffected)],
-                Omitted = Math.Max(0, found.Count - MostAffected),
-            };
+            : new(WhatIfOutcome.AtRisk, some) { Affected = [.. found.Take(MaxAffected)], Omitted = Math.Max(0, found.Count - MaxAffected) };
     }
 
     private static Message Some(IReadOnlyList<string> nodes)
     {
-        var first = Message.Join(", ", nodes.Order(StringComparer.Ordinal).Take(MostNames).Select(n => (Message)n));
-        return nodes.Count > MostNames ? WhatIfMessages.AndMore(first, nodes.Count - MostNames) : first;
+        var first = Message.Join(", ", nodes.Order(StringComparer.Ordinal).Take(MaxNames).Select(n => (Message)n));
+        return nodes.Count > MaxNames ? WhatIfMessages.AndMore(first, nodes.Count - MaxNames) : first;
     }
 }

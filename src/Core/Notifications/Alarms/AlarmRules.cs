@@ -10,8 +10,8 @@ public static class AlarmRules
 
     // So does the loss of a host, whose finding may have begun with something as mild as a full disk.
     private const string LostSuffix = " (lost)";
-    private const int MostPerHour = 15;
-    private const int MostLines = 20;
+    private const int MaxPerHour = 15;
+    private const int MaxLines = 20;
 
     private static readonly TimeSpan AlarmAfter = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan EndAfter = TimeSpan.FromSeconds(15);
@@ -86,7 +86,7 @@ public static class AlarmRules
             var isUntold = health.Level != HealthLevel.Healthy && state.Messages.All(at => at < ended);
             var pause =
                 cause.Flaps ? FlappingPause
-                : isUntold ? HealthJudge.MaximumAge
+                : isUntold ? HealthJudge.MaxAge
                 : EndAfter;
             // Until the end of an outage was reported, a relapse is no news.
             var isBelieved = IsOutage(state.Reported) || now - ended < pause;
@@ -128,7 +128,7 @@ public static class AlarmRules
 
     // Many nodes that flap in turn. An outage never waits for them.
     private static bool IsFlooding(AlarmState state, DateTimeOffset now) =>
-        state.Messages.Count(at => now - at < TimeSpan.FromHours(1)) >= MostPerHour
+        state.Messages.Count(at => now - at < TimeSpan.FromHours(1)) >= MaxPerHour
         && now - state.Messages[^1] < FlappingPause
         && !state.Causes.Any(c => c.Key == DownKey && IsUnreported(c));
 
@@ -139,7 +139,7 @@ public static class AlarmRules
             Reported = state.Level,
             IncidentSince = state.Reported == HealthLevel.Healthy ? state.LevelSince : state.IncidentSince,
             Causes = [.. state.Causes.Select(c => AfterReport(c, state.Level))],
-            Messages = [.. state.Messages.Append(now).TakeLast(MostPerHour)],
+            Messages = [.. state.Messages.Append(now).TakeLast(MaxPerHour)],
         };
         var title = NotificationMessages.HealthTitle(state.Level, cluster);
         if (state.Level == HealthLevel.Healthy)
@@ -148,10 +148,10 @@ public static class AlarmRules
         }
 
         var troubles = Troubles(health).ToList();
-        var lines = troubles.Take(MostLines).Select(f => f.Text).ToList();
-        if (troubles.Count > MostLines)
+        var lines = troubles.Take(MaxLines).Select(f => f.Text).ToList();
+        if (troubles.Count > MaxLines)
         {
-            lines.Add(NotificationMessages.MoreFindings(troubles.Count - MostLines));
+            lines.Add(NotificationMessages.MoreFindings(troubles.Count - MaxLines));
         }
 
         if (next.Causes.Any(c => c is { Flaps: true, EndedAt: null }))

@@ -6,8 +6,8 @@ namespace ClusterPanel.Core.Notifications;
 /// <summary>Mutes the notifications of a cluster. A mute always ends, so that nobody can forget it.</summary>
 public sealed class MuteService(IAccess access, IMuteStore store, IClusterStore clusters, TimeProvider time)
 {
-    private const int MostDays = 30;
-    private const int MostMinutes = MostDays * 24 * 60;
+    private const int MaxDays = 30;
+    private const int MaxMinutes = MaxDays * 24 * 60;
 
     /// <summary>When the mute ends, or null if there is none.</summary>
     public async Task<DateTimeOffset?> FindAsync(Guid clusterId, CancellationToken cancellationToken)
@@ -22,9 +22,9 @@ public sealed class MuteService(IAccess access, IMuteStore store, IClusterStore 
     public async Task<DateTimeOffset> MuteAsync(Guid clusterId, int minutes, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (minutes is < 1 or > MostMinutes)
+        if (minutes is < 1 or > MaxMinutes)
         {
-            throw new InvalidInputException("minutes", NotificationMessages.MinutesInvalid(MostMinutes, MostDays));
+            throw new InvalidInputException("minutes", NotificationMessages.MinutesInvalid(MaxMinutes, MaxDays));
         }
 
         var until = time.GetUtcNow().AddMinutes(minutes);

@@ -11,7 +11,7 @@ public static partial class ChannelRules
     public const int LongestName = 64;
 
     /// <summary>The maximum number of addresses of an e-mail.</summary>
-    public const int MostRecipients = 50;
+    public const int MaxRecipients = 50;
 
     /// <summary>The minimum length of a signing secret.</summary>
     public const int ShortestKey = 16;
@@ -116,9 +116,9 @@ public static partial class ChannelRules
         errors.Require(mail.EffectivePort is > 0 and <= ushort.MaxValue, "mail.port", NotificationMessages.PortInvalid);
         errors.Require(Address().IsMatch(mail.From), "mail.from", NotificationMessages.SenderInvalid);
         errors.Require(
-            mail.To.Count is > 0 and <= MostRecipients && mail.To.All(Address().IsMatch),
+            mail.To.Count is > 0 and <= MaxRecipients && mail.To.All(Address().IsMatch),
             "mail.to",
-            NotificationMessages.RecipientsInvalid(MostRecipients)
+            NotificationMessages.RecipientsInvalid(MaxRecipients)
         );
         if (mail.User != "" || secrets.Password is not null)
         {

@@ -13,7 +13,7 @@ namespace ClusterPanel.Core.Plans;
 public static class RestorePlan
 {
     // Every node runs the pod network, so more would have no other images.
-    private const int MostSources = 5;
+    private const int MaxSources = 5;
 
     /// <summary>Computes the plan.</summary>
     /// <param name="input">The cluster after the restore. Kept masters come first.</param>
@@ -93,7 +93,7 @@ public static class RestorePlan
             plan.Then().Renew(nodes.Cleaned, renewed);
         }
 
-        plan.Then().CopyImages([first, .. nodes.Kept.Union(renewed).Except([first]).Take(MostSources)], bare);
+        plan.Then().CopyImages([first, .. nodes.Kept.Union(renewed).Except([first]).Take(MaxSources)], bare);
         plan.Then().JoinMasters(joining.Masters());
         plan.Then().Run(new RegisterNode()).On(built);
         // Their Nodes have the taints of the backup again.

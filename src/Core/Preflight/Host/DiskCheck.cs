@@ -45,14 +45,14 @@ internal sealed record DiskCheck() : PreflightCheck("disk")
             return Found(PreflightMessages.InodesFree(inodes), found.Limit).Fails(PreflightMessages.InodesMissing(Pods, LeastInodes));
         }
 
-        foreach (var (path, least) in new[] { (Pods, LeastForPods), (runtime.Data, LeastForImages) })
+        foreach (var (path, min) in new[] { (Pods, LeastForPods), (runtime.Data, LeastForImages) })
         {
             var disk = DiskOf(path);
             var left = disk.Free - locations.Where(l => DiskOf(l.Path) == disk).Sum(l => l.Needed);
-            if (disk.Size > 0 && left * 100 < disk.Size * least)
+            if (disk.Size > 0 && left * 100 < disk.Size * min)
             {
                 return Found(PreflightMessages.DiskLeft(Math.Max(0, left * 100 / disk.Size)), found.Limit)
-                    .Fails(PreflightMessages.DiskWouldBeFull(Shown(path), least));
+                    .Fails(PreflightMessages.DiskWouldBeFull(Shown(path), min));
             }
         }
 

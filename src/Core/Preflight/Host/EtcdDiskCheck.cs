@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Preflight;
 internal sealed record EtcdDiskCheck() : PreflightCheck("etcd-disk")
 {
     // The limit of etcd's documentation for the 99th percentile: https://etcd.io/docs/v3.5/faq/
-    private const double MostMilliseconds = 10;
+    private const double MaxMilliseconds = 10;
 
     public override Finding Judge(PreflightSubject subject)
     {
@@ -16,13 +16,13 @@ internal sealed record EtcdDiskCheck() : PreflightCheck("etcd-disk")
             return Skipped(PreflightMessages.NotNeeded);
         }
 
-        var limit = PreflightMessages.Milliseconds(MostMilliseconds);
+        var limit = PreflightMessages.Milliseconds(MaxMilliseconds);
         if (subject.EtcdDiskSync is not { } sync)
         {
             return Skipped(PreflightMessages.NotMeasured) with { Limit = limit };
         }
 
         var found = Found(PreflightMessages.Milliseconds(sync.TotalMilliseconds), limit);
-        return sync.TotalMilliseconds <= MostMilliseconds ? found : found.Warns(PreflightMessages.EtcdDiskSlow);
+        return sync.TotalMilliseconds <= MaxMilliseconds ? found : found.Warns(PreflightMessages.EtcdDiskSlow);
     }
 }

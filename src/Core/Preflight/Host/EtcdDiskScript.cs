@@ -11,7 +11,7 @@ internal static class EtcdDiskScript
 {
     // The 99th percentile then tolerates one write that something else has delayed.
     private const int Writes = 100;
-    private const int MostSeconds = 60;
+    private const int MaxSeconds = 60;
 
     /// <summary>The command that prints the duration of each write.</summary>
     /// <param name="dataDirectory">The cluster's data directory, or null.</param>
@@ -33,7 +33,7 @@ internal static class EtcdDiskScript
 
     // dd prints short durations with an exponent.
     private static decimal Seconds(string text) =>
-        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0 and <= MostSeconds
+        decimal.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var seconds) && seconds is >= 0 and <= MaxSeconds
             ? seconds
-            : throw new MalformedException(HostsMessages.FieldOutOfRange("sync", 0, MostSeconds));
+            : throw new MalformedException(HostsMessages.FieldOutOfRange("sync", 0, MaxSeconds));
 }

@@ -8,8 +8,8 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>Reads how a host's network suits the requested cluster, with one script that changes nothing.</summary>
 internal static class NetworkScript
 {
-    private const int MaximumItems = 100;
-    private const int MaximumTextLength = 256;
+    private const int MaxItems = 100;
+    private const int MaxTextLength = 256;
 
     // Nothing listens there, and the kernel says so. Otherwise the host cannot try ports.
     private const string Control = "127.0.0.1:1";
@@ -63,7 +63,7 @@ internal static class NetworkScript
     private static NetworkReading? Parse(ILookup<string, string> lines, Redactor redactor)
     {
         IEnumerable<string> All(string key) =>
-            lines[key].Take(MaximumItems).Select(v => redactor.Clean(HostAnswer.Text(key, v, MaximumTextLength)));
+            lines[key].Take(MaxItems).Select(v => redactor.Clean(HostAnswer.Text(key, v, MaxTextLength)));
         return lines.Contains("end")
             ? new NetworkReading
             {

@@ -10,7 +10,7 @@ namespace ClusterPanel.Core.Preflight;
 /// <param name="Program">Name of its program.</param>
 internal sealed record PortListener(int Port, int ProcessId, string? Unit, string Program)
 {
-    private const int MaximumLineLength = 300;
+    private const int MaxLineLength = 300;
 
     /// <summary>The command that finds them. It searches all open files, so it only runs for ports that are taken.</summary>
     public static HostCommand Command(IEnumerable<int> ports) =>
@@ -27,7 +27,7 @@ internal sealed record PortListener(int Port, int ProcessId, string? Unit, strin
                 .Redactor.Clean(result.Output)
                 .Split('\n')
                 .Take(HostFactsScript.Ports.Count)
-                .Where(line => line.Length <= MaximumLineLength)
+                .Where(line => line.Length <= MaxLineLength)
                 .Select(line =>
                     line.Split(' ', 5) is ["listener", var port, var id, var unit, var program]
                     && int.TryParse(port, CultureInfo.InvariantCulture, out var number)

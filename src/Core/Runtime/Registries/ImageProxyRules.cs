@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Runtime;
 /// <summary>Checks the proxy of a cluster's settings. Errors do not quote the URL, which can have a password.</summary>
 internal static partial class ImageProxyRules
 {
-    private const int MostExceptions = 50;
+    private const int MaxExceptions = 50;
     private const int LongestLogin = 256;
 
     public static IEnumerable<FieldError> Check(ImageProxy? proxy) =>
@@ -27,9 +27,9 @@ internal static partial class ImageProxyRules
             yield return RegistryMessages.ProxyLoginInvalid(LongestLogin);
         }
 
-        if (proxy.NoProxy.Count > MostExceptions || !proxy.NoProxy.All(ExceptionPattern().IsMatch))
+        if (proxy.NoProxy.Count > MaxExceptions || !proxy.NoProxy.All(ExceptionPattern().IsMatch))
         {
-            yield return RegistryMessages.NoProxyInvalid(MostExceptions);
+            yield return RegistryMessages.NoProxyInvalid(MaxExceptions);
         }
     }
 

@@ -16,7 +16,7 @@ internal static class RegistryMessages
 
     public static Message LoginWithoutTls(string host) => Texts.Get([host]);
 
-    public static Message CaInvalid(string host, int most) => Texts.Get([host, most]);
+    public static Message CaInvalid(string host, int max) => Texts.Get([host, max]);
 
     public static Message LoginInvalid(string host, int user, int password) => Texts.Get([host, user, password]);
 
@@ -42,7 +42,7 @@ internal static class RegistryMessages
 
     public static Message ProxyLoginInvalid(int longest) => Texts.Get([longest]);
 
-    public static Message NoProxyInvalid(int most) => Texts.Get([most]);
+    public static Message NoProxyInvalid(int max) => Texts.Get([max]);
 
     public static Message ConfigureProxyTitle => Texts.Get();
 

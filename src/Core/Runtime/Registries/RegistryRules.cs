@@ -8,8 +8,8 @@ namespace ClusterPanel.Core.Runtime;
 /// <summary>Checks the registries of a cluster's settings.</summary>
 internal static partial class RegistryRules
 {
-    private const int MostRegistries = 20,
-        MostMirrors = 5,
+    private const int MaxRegistries = 20,
+        MaxMirrors = 5,
         LongestUser = 256,
         LongestText = 16 * 1024;
 
@@ -20,8 +20,8 @@ internal static partial class RegistryRules
     public static IEnumerable<FieldError> Check(IReadOnlyList<Registry> all, IRegistryConfiguration runtime)
     {
         List<Message> errors =
-            all.Count > MostRegistries || all.Any(r => r.Mirrors.Count > MostMirrors)
-                ? [RegistryMessages.TooMany(MostRegistries, MostMirrors)]
+            all.Count > MaxRegistries || all.Any(r => r.Mirrors.Count > MaxMirrors)
+                ? [RegistryMessages.TooMany(MaxRegistries, MaxMirrors)]
                 : [.. all.SelectMany(r => Check(r, all)).Distinct()];
         return (errors.Count > 0 ? errors : runtime.Check(all)).Select(e => new FieldError("registries", e));
     }

@@ -17,7 +17,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
 {
     private const string Name = "backup";
     private const string Snapshot = $"{HostDirectories.Root}/snapshots/{Name}.db";
-    private const int MostRounds = 5;
+    private const int MaxRounds = 5;
     private const long LargestSnapshot = 64L << 30;
 
     private static readonly ChangeCommand Save = new("snapshot");
@@ -125,7 +125,7 @@ internal sealed class SaveBackup : IStep<BackupRequest>
             var tar = (await context.FetchAsync(ReadFiles, input: Encoding.UTF8.GetBytes(string.Join('\n', paths) + "\n"))).RawOutput;
             var files = HostAnswer.Read(context.Target.HostName, "/etc/kubernetes", () => Unpack(tar));
             var more = new MasterInBackup(files).Wanted(spec, context.Target).Except(paths).ToList();
-            if (more.Count == 0 || round == MostRounds)
+            if (more.Count == 0 || round == MaxRounds)
             {
                 return files;
             }

@@ -11,7 +11,7 @@ namespace ClusterPanel.Core.Steps;
 internal sealed class VerifyBackup : IStep
 {
     private const string Work = HostDirectories.Root + "/verify-backup";
-    private const int MostKinds = 5000;
+    private const int MaxKinds = 5000;
 
     private static readonly BackgroundCommand Verify = new("verify");
     private static readonly ReadCommand ReadObjects = new("objects");
@@ -62,11 +62,7 @@ internal sealed class VerifyBackup : IStep
     /// <summary>Parses lines such as <c>pods 12</c>.</summary>
     public static Dictionary<string, int> ParseObjects(string output) =>
         HostAnswer
-            .List(
-                BackupStepMessages.Objects,
-                output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.Split(' ')),
-                MostKinds
-            )
+            .List(BackupStepMessages.Objects, output.Split('\n', StringSplitOptions.RemoveEmptyEntries).Select(l => l.Split(' ')), MaxKinds)
             .DistinctBy(words => words[0])
             .ToDictionary(
                 words => HostAnswer.Text(BackupStepMessages.Objects, words[0], 330),

@@ -158,7 +158,7 @@ internal sealed class CleanHost(params IReadOnlyList<ClusterMember> leaving) : I
             throw new CommandFailedException(context.Target.HostName, HostStepMessages.HostNotCleanYet, 1, remains);
         }
 
-        foreach (var line in (await context.FetchAsync(ListDifferences)).FirstLines(HostRestore.MostLines))
+        foreach (var line in (await context.FetchAsync(ListDifferences)).FirstLines(HostRestore.MaxLines))
         {
             await context.SayAsync(HostStepMessages.DifferenceFound(line));
         }

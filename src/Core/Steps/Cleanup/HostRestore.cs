@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Steps;
 internal static class HostRestore
 {
     /// <summary>The maximum number of remains or differences that users see.</summary>
-    public const int MostLines = 100;
+    public const int MaxLines = 100;
 
     /// <summary>The functions that every script needs which changes the host.</summary>
     public static string Functions { get; } =
@@ -81,7 +81,7 @@ internal static class HostRestore
 
     /// <summary>Parses the output of <see cref="Left"/>. Empty if the host is clean.</summary>
     public static IReadOnlyList<string> ParseLeft(CommandResult result) =>
-        result.FirstLines(MostLines) is var lines && lines is ["clean"] ? [] : lines;
+        result.FirstLines(MaxLines) is var lines && lines is ["clean"] ? [] : lines;
 
     private static string Scripts(params string[] names) => string.Join('\n', names.Select(n => ShellScript.Text(n)));
 

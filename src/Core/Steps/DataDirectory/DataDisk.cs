@@ -10,14 +10,14 @@ namespace ClusterPanel.Core.Steps;
 internal sealed record DataDisk(IReadOnlyList<Message> Obstacles, Message? Warning, long FreeMiB, long SizeMiB)
 {
     private const int LongestText = 300;
-    private const long MostKiB = 1L << 50;
+    private const long MaxKiB = 1L << 50;
 
     /// <exception cref="HostAnswerException">A value is impossible.</exception>
     public static DataDisk Parse(string hostName, string directory, string output) => HostAnswer.Read(hostName, directory, output, text =>
         {
             var lines = HostAnswer.Lines(text);
             IEnumerable<string> Texts(string key) => lines[key].Take(5).Select(l => HostAnswer.Text(key, l, LongestText));
-            long MiB(string key) => HostAnswer.NumberOrZero(key, lines[key].FirstOrDefault() ?? "", MostKiB) / 1024;
+            long MiB(string key) => HostAnswer.NumberOrZero(key, lines[key].FirstOrDefault() ?? "", MaxKiB) / 1024;
             return new DataDisk(
                 [
                     .. Texts("missing").Select(_ => DataDirectoryMessages.Missing(directory)),

@@ -13,7 +13,7 @@ internal sealed class CheckEdits : IStep<KnownEdits>
 {
     public const string Name = "check-edits";
 
-    private const int MostNamed = 20;
+    private const int MaxNamed = 20;
 
     private static readonly ReadCommand RenderWanted = new("render-wanted");
     private static readonly Wait ForObjects = new(EditMessages.ToBeReadable, TimeSpan.FromMinutes(3), EditMessages.ApiSilent);
@@ -57,7 +57,7 @@ internal sealed class CheckEdits : IStep<KnownEdits>
         edits.AddRange(await FindInFilesAsync(context, known, files));
         if (edits.Count > 0)
         {
-            var named = Message.Join("; ", edits.Take(MostNamed).Select(d => ShownValues.Describe([d]).Text));
+            var named = Message.Join("; ", edits.Take(MaxNamed).Select(d => ShownValues.Describe([d]).Text));
             throw context.Failure(Title, EditMessages.EditedAfterPlanning(named), FailureKind.Configuration);
         }
     }

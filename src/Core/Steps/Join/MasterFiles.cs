@@ -17,7 +17,7 @@ internal static class MasterFiles
     private const string Folder = "pki/";
 
     // 50 additional names of the user, and the addresses of all previous masters.
-    private const int MaximumSans = 200;
+    private const int MaxSans = 200;
 
     // The first of three masters needs 16, and the others 12 each.
     private const int KeysOfMaster = 14;
@@ -58,7 +58,7 @@ internal static class MasterFiles
     {
         var names = output.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         var why =
-            names.Length > MaximumSans ? HostStepMessages.TooManySans(names.Length)
+            names.Length > MaxSans ? HostStepMessages.TooManySans(names.Length)
             : names.FirstOrDefault(n => !MasterCertificates.IsSan(n)) is { } wrong ? HostStepMessages.InvalidSan(wrong)
             : null;
         return why is null

@@ -6,8 +6,8 @@ namespace ClusterPanel.Core.Steps;
 public sealed record CommandOptions(string Text, int Minutes = 30)
 {
     /// <summary>The maximum length of a command. The plan contains it once for each host.</summary>
-    public const int MostCharacters = 4000;
+    public const int MaxCharacters = 4000;
 
     /// <summary>The longest time limit, in minutes.</summary>
-    public const int MostMinutes = 720;
+    public const int MaxMinutes = 720;
 }

@@ -13,7 +13,7 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal sealed class RestartHost : IStep<RestartOptions>
 {
-    private const int MaximumStateLength = 500;
+    private const int MaxStateLength = 500;
 
     private static readonly ReadCommand<(RestartState Is, string Text)> State = new("restart-state", Parse);
     private static readonly ChangeCommand Restart = new("restart");
@@ -97,8 +97,5 @@ internal sealed class RestartHost : IStep<RestartOptions>
 
     // A reason follows the colon.
     public static (RestartState Is, string Text) Parse(string line) =>
-        (
-            HostAnswer.Word<RestartState>(line.Split(':')[0]),
-            HostAnswer.Text(MaintenanceStepMessages.RestartReason, line, MaximumStateLength)
-        );
+        (HostAnswer.Word<RestartState>(line.Split(':')[0]), HostAnswer.Text(MaintenanceStepMessages.RestartReason, line, MaxStateLength));
 }

@@ -17,7 +17,7 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal sealed partial class CopyImages : IStep
 {
-    private const int MostImages = 10_000;
+    private const int MaxImages = 10_000;
     private const long LargestArchive = 16L << 30;
 
     private static readonly ReadCommand ReadNeeded = new("needed");
@@ -134,7 +134,7 @@ internal sealed partial class CopyImages : IStep
 
     private static async Task<IReadOnlyList<string>> ListAsync(StepContext context, ClusterMember host) =>
         HostAnswer.Read(host.HostName, TakeOverMessages.Images, (await context.FetchAsync(List, host)).Output, output =>
-            HostAnswer.List(TakeOverMessages.Images, output.Split('\n').Where(line => Name().IsMatch(line)), MostImages)
+            HostAnswer.List(TakeOverMessages.Images, output.Split('\n').Where(line => Name().IsMatch(line)), MaxImages)
         );
 
     [GeneratedRegex(@"\A[a-z0-9][A-Za-z0-9./:@_-]{0,511}\z", RegexOptions.CultureInvariant)]

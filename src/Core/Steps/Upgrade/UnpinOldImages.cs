@@ -14,8 +14,8 @@ namespace ClusterPanel.Core.Steps;
 /// </summary>
 internal sealed class UnpinOldImages : IStep
 {
-    private const int MaximumImages = 100_000;
-    private const int MaximumLength = 1024;
+    private const int MaxImages = 100_000;
+    private const int MaxLength = 1024;
 
     private static readonly ReadCommand ListPins = new("pins");
     private static readonly ReadCommand ListUsed = new("used");
@@ -68,9 +68,9 @@ internal sealed class UnpinOldImages : IStep
         [
             .. output
                 .Split([' ', '\n'], StringSplitOptions.RemoveEmptyEntries)
-                .Where(name => name.Length <= MaximumLength && !name.Any(char.IsControl))
+                .Where(name => name.Length <= MaxLength && !name.Any(char.IsControl))
                 .Distinct()
-                .Take(MaximumImages)
+                .Take(MaxImages)
                 .Select(ImageName.Full),
         ];
 }

@@ -16,7 +16,7 @@ namespace ClusterPanel.Core.Steps;
 internal sealed class UpgradeNode : IStep<DrainOptions>
 {
     // Version numbers of builds can have long suffixes.
-    private const int MaximumWordLength = 128;
+    private const int MaxWordLength = 128;
 
     private static readonly ReadCommand ReadKubeletVersion = new("version");
     private static readonly BackgroundCommand Configure = new("configure");
@@ -246,8 +246,8 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
     {
         var words = output.Trim().Split(' ', 2);
         return (
-            HostAnswer.Text(UpgradeStepMessages.NodeVersionWord, words[0], MaximumWordLength),
-            HostAnswer.Text(UpgradeStepMessages.NodeVersionWord, words.ElementAtOrDefault(1) ?? "", MaximumWordLength)
+            HostAnswer.Text(UpgradeStepMessages.NodeVersionWord, words[0], MaxWordLength),
+            HostAnswer.Text(UpgradeStepMessages.NodeVersionWord, words.ElementAtOrDefault(1) ?? "", MaxWordLength)
         );
     }
 

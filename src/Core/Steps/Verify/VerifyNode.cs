@@ -17,7 +17,7 @@ namespace ClusterPanel.Core.Steps;
 internal sealed class VerifyNode : IStep
 {
     // A time has 27 characters.
-    private const int MaximumWordLength = 64;
+    private const int MaxWordLength = 64;
 
     private static readonly ReadCommand ReadNode = new("node");
     private static readonly ReadCommand<(Outcome, string)> OwnEtcd = new("etcd", Parse);
@@ -152,8 +152,8 @@ internal sealed class VerifyNode : IStep
         output.Trim().Split(' ', 3) is [var ready, var renewal]
             ?
             [
-                HostAnswer.Text(NodeStepMessages.ReadyCondition, ready, MaximumWordLength),
-                HostAnswer.Text(NodeStepMessages.LeaseTime, renewal, MaximumWordLength),
+                HostAnswer.Text(NodeStepMessages.ReadyCondition, ready, MaxWordLength),
+                HostAnswer.Text(NodeStepMessages.LeaseTime, renewal, MaxWordLength),
             ]
             : [];
 

@@ -4,7 +4,7 @@ namespace ClusterPanel.Core.Upgrades;
 internal sealed record DisruptionBudget(string Name, long Healthy, long Required, long Expected, string Selector)
 {
     // Each refused pod is compared with each budget of its namespace.
-    private const int MostInANamespace = 500;
+    private const int MaxInANamespace = 500;
 
     private readonly Lazy<Predicate<IReadOnlyList<string>>> _selects = new(() => PodLabels.Selector(Selector));
 
@@ -35,6 +35,6 @@ internal sealed record DisruptionBudget(string Name, long Healthy, long Required
     ) =>
         refusal.Contains("the pod's disruption budget", StringComparison.Ordinal)
         || refusal.Contains("more than one PodDisruptionBudget", StringComparison.Ordinal)
-            ? [.. all[pod.Split('/')[0]].Take(MostInANamespace).Where(b => b._selects.Value(labels)).Take(10)]
+            ? [.. all[pod.Split('/')[0]].Take(MaxInANamespace).Where(b => b._selects.Value(labels)).Take(10)]
             : [];
 }

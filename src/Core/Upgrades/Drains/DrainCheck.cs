@@ -13,7 +13,7 @@ internal static class DrainCheck
     public const string NewPod = "new-pod:";
 
     private const int ShownItems = 100;
-    private const int MostOfAKind = 1000;
+    private const int MaxOfAKind = 1000;
 
     public static readonly ReadCommand Read = new("pods");
 
@@ -76,12 +76,12 @@ internal static class DrainCheck
             .. Named("local").Select(pod => new Obstacle(UpgradesMessages.PodLocal(pod), DrainMessages.EmptyDirIsLost)),
         ];
 
-        IEnumerable<string> Named(string kind) => DrainText.Lines(output, kind, 1).Take(MostOfAKind).Select(f => DrainText.Shown(f[0]));
+        IEnumerable<string> Named(string kind) => DrainText.Lines(output, kind, 1).Take(MaxOfAKind).Select(f => DrainText.Shown(f[0]));
 
         IEnumerable<Refusal> Refusals(string kind) =>
             DrainText
                 .Lines(output, kind, 4)
-                .Take(MostOfAKind)
+                .Take(MaxOfAKind)
                 .Select(f => new Refusal(DrainText.Shown(f[0]), DrainText.Shown(f[1]), f[2], DrainText.Shown(f[3])));
     }
 

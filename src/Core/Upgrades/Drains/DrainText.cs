@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Upgrades;
 /// <summary>What the scripts of drains and of their checks share.</summary>
 internal static class DrainText
 {
-    private const int MostLines = 20_000;
+    private const int MaxLines = 20_000;
     private const int LongestLine = 32 * 1024;
 
     // Created once, and not for each line of a long answer.
@@ -26,7 +26,7 @@ internal static class DrainText
                 .Order(StringComparer.Ordinal)
                 .Select(l => HostAnswer.Text(Word, l[(kind.Length + 1)..], LongestLine).Trim().Split('|', fields))
                 .Where(f => f.Length == fields),
-            MostLines
+            MaxLines
         );
 
     /// <summary>A field that users see, shortened.</summary>

@@ -13,7 +13,7 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
     private const int PageSize = 250;
 
     // Kubernetes supports 150,000 pods.
-    private const int MostPages = 600;
+    private const int MaxPages = 600;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
@@ -39,7 +39,7 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
     private async Task ListAsync<T>(string resource, Action<T> add, CancellationToken cancellationToken)
     {
         var next = "";
-        for (var number = 0; number < MostPages; number++)
+        for (var number = 0; number < MaxPages; number++)
         {
             var path = $"/api/v1/{resource}?limit={PageSize}&continue={Uri.EscapeDataString(next)}";
             var (master, page, refusal) = await api.RequestAsync(

@@ -20,10 +20,10 @@ public sealed class ClusterWatch(
     internal static readonly TimeSpan Tick = TimeSpan.FromSeconds(1);
 
     // With more nodes, only connections to masters and to the nodes that pages show stay open. Each has a thread and buffers.
-    private const int MostConnectedNodes = 200;
+    private const int MaxConnectedNodes = 200;
 
     // On a busy machine, more of them would pile up, and the probes would wait behind their logins.
-    private const int MostRoutineReadings = 4;
+    private const int MaxRoutineReadings = 4;
 
     // A large deployment has thousands of attempts.
     private const int AttemptsPerTick = 500;
@@ -92,7 +92,7 @@ public sealed class ClusterWatch(
             }
         }
 
-        var hasRoom = _keepsWorkers || _watched.Values.Count(w => w.Hosts.IsRunning || w.Edits.IsRunning) < MostRoutineReadings;
+        var hasRoom = _keepsWorkers || _watched.Values.Count(w => w.Hosts.IsRunning || w.Edits.IsRunning) < MaxRoutineReadings;
         foreach (var watched in _watched.Values.OrderBy(w => w.Hosts.Began))
         {
             BeginHosts(watched, hasRoom || watched.IsShown(now) ? Hosts : TimeSpan.MaxValue, now, cancellationToken);
@@ -101,7 +101,7 @@ public sealed class ClusterWatch(
 
     // With hundreds of clusters, health would become unknown before a reading has its turn.
     private static ReadingPace? UnlessOverdue(PeriodicReading reading, ReadingPace pace, DateTimeOffset now) =>
-        reading.Began != default && now - reading.Began > HealthJudge.MaximumAge / 2 ? null : pace;
+        reading.Began != default && now - reading.Began > HealthJudge.MaxAge / 2 ? null : pace;
 
     private Attention AttentionFor(WatchedCluster watched, DateTimeOffset now) =>
         watched.IsShown(now) ? _shown
@@ -125,8 +125,8 @@ public sealed class ClusterWatch(
         }
 
         var atStart = _watched.Count == 0;
-        _keepsWorkers = _listed.Sum(c => c.Cluster.Spec.Members.Count) <= MostConnectedNodes;
-        var keepsShown = _watched.Values.Where(w => w.IsShown(now)).Sum(w => w.Cluster.Spec.Members.Count) <= MostConnectedNodes;
+        _keepsWorkers = _listed.Sum(c => c.Cluster.Spec.Members.Count) <= MaxConnectedNodes;
+        var keepsShown = _watched.Values.Where(w => w.IsShown(now)).Sum(w => w.Cluster.Spec.Members.Count) <= MaxConnectedNodes;
         foreach (var (cluster, activity) in _listed)
         {
             if (!_watched.TryGetValue(cluster.Id, out var watched))

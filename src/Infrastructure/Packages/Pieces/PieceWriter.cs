@@ -12,7 +12,7 @@ internal sealed class PieceWriter(string folder, PieceCompression compression, C
 {
     // Higher levels save a few percent, in several times as long.
     private const int Level = 3;
-    private const int MostThreads = 4;
+    private const int MaxThreads = 4;
 
     public string Folder => folder;
 
@@ -66,7 +66,7 @@ internal sealed class PieceWriter(string folder, PieceCompression compression, C
         }
 
         var zstd = new CompressionStream(file, Level, leaveOpen: true);
-        zstd.SetParameter(ZSTD_cParameter.ZSTD_c_nbWorkers, Math.Min(Environment.ProcessorCount, MostThreads));
+        zstd.SetParameter(ZSTD_cParameter.ZSTD_c_nbWorkers, Math.Min(Environment.ProcessorCount, MaxThreads));
         return zstd;
     }
 }

@@ -42,9 +42,9 @@ internal sealed class OutputStart(string line, BytesReceiver next)
 
             _before.ResetWrittenCount();
         }
-        else if (_before.WrittenCount > CommandResult.MostShown)
+        else if (_before.WrittenCount > CommandResult.MaxShown)
         {
-            var kept = before[^(CommandResult.MostShown / 2)..].ToArray();
+            var kept = before[^(CommandResult.MaxShown / 2)..].ToArray();
             _before.ResetWrittenCount();
             _before.Write(kept);
         }

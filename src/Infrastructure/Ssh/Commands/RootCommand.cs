@@ -7,7 +7,7 @@ namespace ClusterPanel.Infrastructure.Ssh;
 /// <summary>Runs scripts as root on a host.</summary>
 internal sealed class RootCommand(SshLink link, TimeProvider time)
 {
-    private const int MostTries = 4;
+    private const int MaxTries = 4;
 
     /// <summary>Connects if necessary, and verifies that the user can become root, unless a command has shown it.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
@@ -54,7 +54,7 @@ internal sealed class RootCommand(SshLink link, TimeProvider time)
                     lease.Connection.Retire();
                 }
 
-                if (++tries == MostTries)
+                if (++tries == MaxTries)
                 {
                     throw new HostUnreachableException(
                         link.Login.HostName,

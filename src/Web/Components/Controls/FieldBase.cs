@@ -6,13 +6,13 @@ namespace ClusterPanel.Web.Components.Controls;
 public abstract class FieldBase : ComponentBase
 {
     /// <summary>The maximum length of a field's text. <c>fields.js</c> keeps the browser from inserting more.</summary>
-    public const int MaximumLength = 500_000;
+    public const int MaxLength = 500_000;
 
     /// <summary>
     /// The longest message from a page. It contains the text twice, because Blazor adds the field's value to every event, and JSON needs up
     /// to six bytes for a character. A longer message ends the connection, and what was typed would be lost.
     /// </summary>
-    public const int MaximumMessageSize = (12 * MaximumLength) + (32 * 1024);
+    public const int MaxMessageSize = (12 * MaxLength) + (32 * 1024);
 
     [Parameter, EditorRequired]
     public string Label { get; set; } = "";

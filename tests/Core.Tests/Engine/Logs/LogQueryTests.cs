@@ -7,7 +7,7 @@ public sealed class LogQueryTests
     [Fact]
     public void Check_WidestQuery_IsAccepted() =>
         Assert.Empty(
-            new LogQuery(long.MaxValue, LogQuery.MostLines)
+            new LogQuery(long.MaxValue, LogQuery.MaxLines)
             {
                 Host = "h1",
                 Stage = "claim-host",
@@ -18,7 +18,7 @@ public sealed class LogQueryTests
     [Theory]
     [InlineData(-1, 1, "x", "after")]
     [InlineData(0, 0, "x", "take")]
-    [InlineData(0, LogQuery.MostLines + 1, "x", "take")]
+    [InlineData(0, LogQuery.MaxLines + 1, "x", "take")]
     [InlineData(0, 1, "a\0b", "host stage search")]
     [InlineData(0, 1, "a\u202eb", "host stage search")]
     public void Check_InvalidPart_IsNamed(long after, int take, string text, string fields) =>

@@ -141,7 +141,7 @@ public sealed class CredentialServiceTests
                 "lab",
                 "root",
                 CredentialKind.Password,
-                new string('p', CredentialService.MaximumSecretLength + 1),
+                new string('p', CredentialService.MaxSecretLength + 1),
                 null,
                 null,
                 null
@@ -154,7 +154,7 @@ public sealed class CredentialServiceTests
                 "p",
                 null,
                 null,
-                new string('p', CredentialService.MaximumSecretLength + 1)
+                new string('p', CredentialService.MaxSecretLength + 1)
             },
             {
                 "privateKey",
@@ -162,7 +162,7 @@ public sealed class CredentialServiceTests
                 "root",
                 CredentialKind.PrivateKey,
                 null,
-                new string('k', CredentialService.MaximumSecretLength + 1),
+                new string('k', CredentialService.MaxSecretLength + 1),
                 null,
                 null
             },

@@ -180,11 +180,11 @@ public sealed class HostListFormsTests
     [Fact]
     public void Separate_MoreHostsThanTheLimit_KeepsTheOthersForTheNextTime()
     {
-        var lines = Enumerable.Range(0, HostList.MaximumHosts + 3).Select(i => $"h{i} 10.1.{i / 250}.{i % 250 + 1}").ToList();
+        var lines = Enumerable.Range(0, HostList.MaxHosts + 3).Select(i => $"h{i} 10.1.{i / 250}.{i % 250 + 1}").ToList();
 
         var (hosts, rest) = HostList.Separate(string.Join('\n', lines), []);
 
-        Assert.Equal(HostList.MaximumHosts, hosts.Count);
+        Assert.Equal(HostList.MaxHosts, hosts.Count);
         Assert.Equal(lines.TakeLast(3), HostList.Parse(rest).Select(h => $"{h.Name} {h.Address}"));
     }
 

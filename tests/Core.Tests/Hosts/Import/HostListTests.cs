@@ -114,11 +114,8 @@ public sealed class HostListTests
     {
         static string List(int count) => string.Join('\n', Enumerable.Range(0, count).Select(i => $"h{i} 10.1.{i / 250}.{i % 250 + 1}"));
 
-        Assert.Equal(HostList.MaximumHosts, HostList.Parse(List(HostList.MaximumHosts)).Count);
-        Assert.Contains(
-            "at most 2000",
-            Assert.Throws<InvalidInputException>(() => HostList.Parse(List(HostList.MaximumHosts + 1))).Message
-        );
+        Assert.Equal(HostList.MaxHosts, HostList.Parse(List(HostList.MaxHosts)).Count);
+        Assert.Contains("at most 2000", Assert.Throws<InvalidInputException>(() => HostList.Parse(List(HostList.MaxHosts + 1))).Message);
     }
 
     [Fact]

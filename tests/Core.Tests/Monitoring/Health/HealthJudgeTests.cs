@@ -109,7 +109,7 @@ public sealed class HealthJudgeTests
     public void Judge_ReadingsStop_IsUnknown()
     {
         var last = _cluster.Now;
-        _cluster.Now += HealthJudge.MaximumAge + TimeSpan.FromSeconds(1);
+        _cluster.Now += HealthJudge.MaxAge + TimeSpan.FromSeconds(1);
         _cluster.Is(Unknown, "The panel has not been able to read the cluster for more than 3 minutes.");
         Assert.Equal(last, _cluster.View.Report.ReadAt);
     }

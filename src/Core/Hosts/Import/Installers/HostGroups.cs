@@ -6,7 +6,7 @@ internal sealed class HostGroups
     public const string All = "all";
 
     // A short line can stand for thousands of entries.
-    private const int MaximumEntries = 50_000;
+    private const int MaxEntries = 50_000;
 
     private readonly OrderedDictionary<string, (int Line, HashSet<string> Groups, HostVariables Own)> _hosts = [];
     private readonly Dictionary<string, HostVariables> _variables = [];
@@ -78,7 +78,7 @@ internal sealed class HostGroups
     private Dictionary<string, int> Depths()
     {
         var depths = new Dictionary<string, int> { [All] = -1 };
-        foreach (var (parent, child) in Enumerable.Repeat(_children, YamlInput.MaximumDepth).SelectMany(c => c))
+        foreach (var (parent, child) in Enumerable.Repeat(_children, YamlInput.MaxDepth).SelectMany(c => c))
         {
             depths[child] = Math.Max(depths.GetValueOrDefault(child), depths.GetValueOrDefault(parent) + 1);
         }
@@ -100,9 +100,9 @@ internal sealed class HostGroups
 
     private void Count(int line)
     {
-        if (++_entries > MaximumEntries || Math.Max(_hosts.Count, _children.Count) > HostList.MaximumHosts)
+        if (++_entries > MaxEntries || Math.Max(_hosts.Count, _children.Count) > HostList.MaxHosts)
         {
-            throw HostListTable.Refusal(line, ImportMessages.InventoryTooLarge(HostList.MaximumHosts, MaximumEntries));
+            throw HostListTable.Refusal(line, ImportMessages.InventoryTooLarge(HostList.MaxHosts, MaxEntries));
         }
     }
 }

@@ -8,7 +8,7 @@ namespace ClusterPanel.Web.Components.Pages.Home;
 
 public sealed partial class HomePage
 {
-    private const int MostTroubled = 5;
+    private const int MaxTroubled = 5;
 
     private bool _showsAll;
     private IReadOnlyList<Deployment> _running = [];

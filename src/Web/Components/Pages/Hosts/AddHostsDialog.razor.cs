@@ -122,7 +122,7 @@ public sealed partial class AddHostsDialog
     {
         var text = string.IsNullOrWhiteSpace(_text) ? lines : $"{HostList.WithoutPasswords(_text).TrimEnd()}\n{lines}";
         _text =
-            text.Length <= FieldBase.MaximumLength
+            text.Length <= FieldBase.MaxLength
                 ? text
                 : throw new InvalidInputException(source, T("The list would be too long. Add the hosts in several steps."));
     }

@@ -9,14 +9,14 @@ namespace ClusterPanel.Web.Components.Pages.Hosts;
 internal static class HostListFile
 {
     // In UTF-16, each character has two bytes.
-    private const int MaximumSize = 2 * FieldBase.MaximumLength;
+    private const int MaxSize = 2 * FieldBase.MaxLength;
 
     /// <summary>Reads the file's text.</summary>
     /// <param name="file">The file.</param>
     /// <param name="advice">What to do if the file is too large.</param>
     /// <param name="maximumSize">In bytes. The default suits a text that goes into a field.</param>
     /// <exception cref="InvalidInputException">Field "file": it is too large, not a text, or no longer there.</exception>
-    public static async Task<string> ReadAsync(IBrowserFile file, string? advice = null, int maximumSize = MaximumSize)
+    public static async Task<string> ReadAsync(IBrowserFile file, string? advice = null, int maximumSize = MaxSize)
     {
         // The first bytes of .xlsx and .ods, and of .xls.
         var bytes = await ChosenFile.ReadAsync(file, advice ?? T("Choose one that has only the hosts."), maximumSize);

@@ -10,7 +10,7 @@ namespace ClusterPanel.Web.Components.Pages.Hosts;
 
 public sealed partial class HostsPage
 {
-    private const int MostReasons = 3;
+    private const int MaxReasons = 3;
     private readonly HashSet<Guid> _refreshing = [];
     private readonly HostView _view = new();
     private IReadOnlyList<Host>? _hosts;
@@ -209,8 +209,8 @@ public sealed partial class HostsPage
 
         if (refused.Count > 0)
         {
-            var others = refused.Count > MostReasons ? " " + T("{0} more hosts were not deleted.", refused.Count - MostReasons) : "";
-            throw new Core.ConflictException(string.Join(" ", refused.Take(MostReasons)) + others);
+            var others = refused.Count > MaxReasons ? " " + T("{0} more hosts were not deleted.", refused.Count - MaxReasons) : "";
+            throw new Core.ConflictException(string.Join(" ", refused.Take(MaxReasons)) + others);
         }
     }
 }

@@ -96,7 +96,7 @@ public sealed class VipPictureTests
     {
         var picture = Draw(100, [.. Enumerable.Repeat(AllIn, 10)]);
 
-        Assert.Equal(VipPicture.MostWorkers, picture.Workers.Count);
+        Assert.Equal(VipPicture.MaxWorkers, picture.Workers.Count);
         Assert.Equal(
             ("93 more workers", "83 unhealthy", Severity.Error),
             (picture.Workers[^1].Name, picture.Workers[^1].State, picture.Workers[^1].Severity)

@@ -96,7 +96,7 @@ public sealed class SettingsFieldsTests : WebTestContext
         var step = Open("Files on masters", new() { Files = [new("/a", new(""))] });
 
         step.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary([0xff, 0]));
-        step.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(new byte[FieldBase.MaximumLength + 1]));
+        step.FindComponent<InputFile>().UploadFiles(InputFileContent.CreateFromBinary(new byte[FieldBase.MaxLength + 1]));
 
         await UntilAsync(() => Assert.Single(step.FindAll(".field-error")));
         Assert.Equal([0xff, 0], Settings.Files![0].Content.Content);

@@ -9,8 +9,8 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class CertificatesPage
 {
-    private const int MostNodes = 10;
-    private const int MostUnreachable = 3;
+    private const int MaxNodes = 10;
+    private const int MaxUnreachable = 3;
 
     private bool _showsAll;
     private ClusterCertificates? _certificates;

@@ -16,7 +16,7 @@ namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 public sealed class CreateClusterModel
 {
     // In a large inventory, nearly all hosts are in other clusters.
-    private const int MostUnavailable = 10;
+    private const int MaxUnavailable = 10;
 
     private static readonly IReadOnlyList<string[]> FieldsOfStep = [BasicsStep.Fields, NodesStep.Fields, NetworkStep.Fields];
 
@@ -77,7 +77,7 @@ public sealed class CreateClusterModel
     internal IReadOnlyList<Host> Eligible => [.. Hosts.Where(IsEligible)];
 
     /// <summary>The eligible hosts, and the first of the others.</summary>
-    internal IReadOnlyList<Host> Offered => [.. Hosts.Take(Eligible.Count + MostUnavailable)];
+    internal IReadOnlyList<Host> Offered => [.. Hosts.Take(Eligible.Count + MaxUnavailable)];
 
     /// <summary>The eligible hosts, except bastions and those that have failed.</summary>
     internal IReadOnlyList<Host> Free =>
@@ -181,10 +181,10 @@ public sealed class CreateClusterModel
     }
 
     /// <summary>Selects all free hosts if there are at most so many, or asks for new ones if there are none.</summary>
-    internal void OfferHosts(int most)
+    internal void OfferHosts(int max)
     {
         Intake ??= Eligible.Count == 0 ? new() : null;
-        if (!Chosen.Any() && Free.Count <= most)
+        if (!Chosen.Any() && Free.Count <= max)
         {
             Propose(Free);
             IsProposal = true;

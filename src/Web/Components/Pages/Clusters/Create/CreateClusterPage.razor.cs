@@ -22,7 +22,7 @@ public sealed partial class CreateClusterPage
     private const int PlanIndex = 4;
 
     // More free hosts are a stock for several clusters.
-    private const int MostProposed = 10;
+    private const int MaxProposed = 10;
 
     private static readonly string?[] StepNames = [null, "nodes", "network", "preflight", "plan"];
     private CreateClusterModel _model = new();
@@ -114,7 +114,7 @@ public sealed partial class CreateClusterPage
             (await drafts.ReadAsync())?.Restore(_model);
         }
 
-        _model.OfferHosts(MostProposed);
+        _model.OfferHosts(MaxProposed);
         _drafts = drafts;
     }
 
@@ -157,7 +157,7 @@ public sealed partial class CreateClusterPage
         if (await Dialogs.ConfirmAsync(T("Discard the draft?"), T("Discard"), () => _drafts!.DiscardAsync(_model), null, effect))
         {
             _model = await NewModelAsync();
-            _model.OfferHosts(MostProposed);
+            _model.OfferHosts(MaxProposed);
             await MoveAsync(0);
         }
     }

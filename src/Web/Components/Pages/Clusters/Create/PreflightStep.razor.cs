@@ -10,7 +10,7 @@ namespace ClusterPanel.Web.Components.Pages.Clusters.Create;
 public sealed partial class PreflightStep
 {
     // More columns with measured values do not fit on a screen.
-    private const int MostColumns = 6;
+    private const int MaxColumns = 6;
 
     // A table of hundreds of hosts takes a while to draw.
     private static readonly TimeSpan RefreshPause = TimeSpan.FromMilliseconds(200);

@@ -21,7 +21,7 @@ public sealed partial class MaintainNodesPage
         T(
             "Runs as root with /bin/sh, once on each host. The plan and the audit log show it, so it must not contain secrets. "
                 + "At most {0} characters.",
-            CommandOptions.MostCharacters
+            CommandOptions.MaxCharacters
         );
 
     private static string RestartHint =>

@@ -35,7 +35,7 @@ public sealed partial class AddNodesPage
     protected override async Task OnLoadedAsync()
     {
         _model.BeginFor(Cluster, await Clusters.ListAsync(Leaving), await Hosts.ListAsync(Leaving));
-        _model.OfferHosts(most: 1);
+        _model.OfferHosts(max: 1);
     }
 
     private void Leave() => Navigation.NavigateTo($"/clusters/{Id}");

@@ -10,7 +10,7 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 public sealed partial class ClusterPage
 {
-    private const int MostDeployments = 5;
+    private const int MaxDeployments = 5;
 
     private bool _showsAll;
     private IReadOnlyList<Deployment> _deployments = [];

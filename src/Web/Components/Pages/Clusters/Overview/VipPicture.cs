@@ -8,7 +8,7 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnlyList<VipPicture.Box> Masters)
 {
     /// <summary>If there are more workers, the diagram shows unhealthy ones and one box for all others.</summary>
-    public const int MostWorkers = 8;
+    public const int MaxWorkers = 8;
 
     public const int RowHeight = 58;
     public const int BoxHeight = 46;
@@ -25,9 +25,9 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
     public static VipPicture Of(ClusterSpec spec, HostsHealth health)
     {
         var workers = spec.Workers.Select(w => Worker(w, health)).ToList();
-        if (workers.Count > MostWorkers)
+        if (workers.Count > MaxWorkers)
         {
-            var unhealthy = workers.Where(w => w.Severity != Severity.Success).Take(MostWorkers - 1).ToList();
+            var unhealthy = workers.Where(w => w.Severity != Severity.Success).Take(MaxWorkers - 1).ToList();
             var others = workers.Except(unhealthy).ToList();
             var rest = others.Count(w => w.Severity != Severity.Success);
             workers =

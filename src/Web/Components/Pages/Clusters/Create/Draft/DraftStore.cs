@@ -11,7 +11,7 @@ internal sealed class DraftStore(ProtectedSessionStorage storage, string? user)
     private const string Key = "cluster-draft";
 
     // A draft that does not fit into one message would end the connection at every visit.
-    private const int MaximumLength = 2_000_000;
+    private const int MaxLength = 2_000_000;
 
     private string? _saved;
     private CreateClusterModel? _discarded;
@@ -54,7 +54,7 @@ internal sealed class DraftStore(ProtectedSessionStorage storage, string? user)
         _saved = json;
         try
         {
-            await (json is { Length: <= MaximumLength } ? storage.SetAsync(Purpose, Key, json) : storage.DeleteAsync(Key));
+            await (json is { Length: <= MaxLength } ? storage.SetAsync(Purpose, Key, json) : storage.DeleteAsync(Key));
         }
         catch (Exception e) when (IsOfBrowser(e))
         {
