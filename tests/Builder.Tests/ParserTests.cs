@@ -56,7 +56,7 @@ public sealed class ParserTests
         "https://github.com/=https://p.example/https://github.com"
     )]
     public void OfFile_Rule_ReplacesTheBeginning(string upstream, string url, string rule) =>
-        Assert.Equal(url, new Mirrors([rule]).OfFile(upstream)!.AbsoluteUri);
+        Assert.Equal(url, new Mirrors([rule]).FindForFile(upstream)!.AbsoluteUri);
 
     [Theory]
     [InlineData("secret")]

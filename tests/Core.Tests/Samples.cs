@@ -282,7 +282,7 @@ internal static class Samples
             .Concat(
                 new IStep[]
                 {
-                    new TakeOverNode(),
+                    new ClaimFromOtherPanel(),
                     new PrepareRestoredData(),
                     new StopForRestore(),
                     new ResetNode(),

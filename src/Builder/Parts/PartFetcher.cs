@@ -16,7 +16,7 @@ internal sealed class PartFetcher(Mirrors mirrors, Downloader downloader, Cache 
 
     private async Task<Part> FetchFileAsync(Part part, CancellationToken cancellationToken)
     {
-        var mirror = part.IsDownload ? mirrors.OfFile(part.Source) : null;
+        var mirror = part.IsDownload ? mirrors.FindForFile(part.Source) : null;
         var address = mirror ?? new Uri(part.Source);
         var name = $"{part.Name} {part.Version}".TrimEnd();
         if (part.Sha256 is null)

@@ -48,12 +48,12 @@ public sealed partial class Mirrors
     public IEnumerable<string> Folders => _targets.Values.Where(t => t.IsFile).Select(t => t.LocalPath);
 
     /// <summary>Where a mirror has the file at this HTTPS URL, or null.</summary>
-    internal Uri? OfFile(string url) => Find(url["https://".Length..], AllFiles);
+    internal Uri? FindForFile(string url) => Find(url["https://".Length..], AllFiles);
 
-    internal Uri AddressOf(string url) => OfFile(url) ?? new Uri(url);
+    internal Uri AddressOf(string url) => FindForFile(url) ?? new Uri(url);
 
     /// <summary>Where a mirror has a repository such as <c>registry.k8s.io/etcd</c>, or null.</summary>
-    internal Uri? OfRepository(string repository) => Find(repository, AllImages);
+    internal Uri? FindForRepository(string repository) => Find(repository, AllImages);
 
     /// <summary>The server or folder of an address, for people.</summary>
     internal static string NameOf(Uri address) => address.IsFile ? Path.GetDirectoryName(address.LocalPath)! : address.Authority;

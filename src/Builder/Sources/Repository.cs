@@ -13,7 +13,7 @@ internal sealed class Repository
     public Repository(string image, Mirrors mirrors)
     {
         var name = image[..image.LastIndexOf(':')];
-        var mirror = mirrors.OfRepository(name);
+        var mirror = mirrors.FindForRepository(name);
         var address = mirror ?? new Uri($"https://{name}");
         _address = address.Host == "docker.io" ? new UriBuilder(address) { Host = DockerHub }.Uri : address;
         _tag = image[(name.Length + 1)..];

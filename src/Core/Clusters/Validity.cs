@@ -20,7 +20,7 @@ public static class Validity
     private static readonly TimeSpan Tolerance = TimeSpan.FromDays(30);
 
     /// <summary>Validity of the CAs of a cluster, in years. Its certificates are valid for <paramref name="years"/>.</summary>
-    public static int OfCa(int years) => Math.Max(years, MinimumCaYears);
+    public static int CaYears(int years) => Math.Max(years, MinimumCaYears);
 
     /// <summary>The end of a validity in years of 365.25 days.</summary>
     public static DateTimeOffset End(DateTimeOffset from, int years) => from.AddHours((double)years * HoursPerYear);

@@ -27,7 +27,7 @@ public sealed partial record EtcdAlarm(string Name, string MemberId)
     /// alarms after the member has responded to a read that needs a quorum. Empty for every other error.
     /// </summary>
     /// <param name="error">The error message.</param>
-    internal static IReadOnlyList<EtcdAlarm> OfHealth(string error) =>
+    internal static IReadOnlyList<EtcdAlarm> ParseHealthError(string error) =>
         error.StartsWith(HealthErrorPrefix, StringComparison.Ordinal)
             ?
             [
@@ -40,7 +40,7 @@ public sealed partial record EtcdAlarm(string Name, string MemberId)
 
     /// <summary>The alarms in the <c>errors</c> of a member's status, or in the output of <c>etcdctl alarm list</c>.</summary>
     /// <param name="lines">Lines such as "memberID:171 alarm:NOSPACE". Others are ignored.</param>
-    internal static IReadOnlyList<EtcdAlarm> OfLines(IEnumerable<string> lines) =>
+    internal static IReadOnlyList<EtcdAlarm> ParseLines(IEnumerable<string> lines) =>
         [
             .. lines
                 .Select(l => Line().Match(l))

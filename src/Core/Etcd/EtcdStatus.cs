@@ -44,7 +44,7 @@ public sealed record EtcdStatus(
             Size(status["dbSizeInUse"]),
             Size(status["dbSizeQuota"]),
             status["version"].Text(),
-            EtcdAlarm.OfLines(status["errors"].Items(MaxItems).Select(e => e.Text(EtcdAlarm.LongestError)))
+            EtcdAlarm.ParseLines(status["errors"].Items(MaxItems).Select(e => e.Text(EtcdAlarm.LongestError)))
         );
     }
 

@@ -84,5 +84,5 @@ public static class InitConfiguration
 
     private static string Periods(ClusterSpec spec) =>
         $"certificateValidityPeriod: \"{Validity.Hours(spec.CertificateYears)}\"\n"
-        + $"caCertificateValidityPeriod: \"{Validity.Hours(Validity.OfCa(spec.CertificateYears))}\"\n";
+        + $"caCertificateValidityPeriod: \"{Validity.Hours(Validity.CaYears(spec.CertificateYears))}\"\n";
 }

@@ -114,7 +114,7 @@ internal sealed class EditReader(Guid clusterId, MemberReader reader, SettingSec
     )
     {
         var objects = ObjectsOf(node);
-        var result = await NodeComparison.OfAsync(
+        var result = await NodeComparison.CreateAsync(
             spec,
             _files[node].WithRepositoryOf(_objects?.Result.Output),
             objects is { Succeeded: true } ? objects.Output : null,

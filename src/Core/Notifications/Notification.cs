@@ -23,7 +23,7 @@ public sealed record Notification(string Type, DateTimeOffset At, Message Title,
     public Guid? DeploymentId { get; init; }
 
     /// <summary>Reports how a deployment ended. Null if it only waits or a user stopped it, and for backups: see the health.</summary>
-    public static Notification? OfEnd(Deployment deployment) =>
+    public static Notification? AboutEnd(Deployment deployment) =>
         deployment.Status switch
         {
             _ when deployment.Kind == DeploymentKind.BackUp => null,
@@ -33,7 +33,7 @@ public sealed record Notification(string Type, DateTimeOffset At, Message Title,
         };
 
     /// <summary>Reports why the panel's own backup has failed.</summary>
-    public static Notification OfPanelBackup(Message reason, DateTimeOffset at) =>
+    public static Notification AboutPanelBackup(Message reason, DateTimeOffset at) =>
         new(EventTypes.PanelBackupFailed, at, EventTypes.Title(EventTypes.PanelBackupFailed), [reason]);
 
     /// <summary>Reports an event of a deployment.</summary>

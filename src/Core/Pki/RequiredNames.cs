@@ -15,7 +15,7 @@ internal static class RequiredNames
     public static IEnumerable<string> Of(ClusterSpec spec, ClusterMember node, string file) =>
         (node.Role == NodeRole.ControlPlane ? RenewableCertificate.NameOf(file, inMemory: false) : null) switch
         {
-            "apiserver" => OfEndpoint(spec).Concat(OfService(spec)).Append(node.Address).Distinct(StringComparer.Ordinal),
+            "apiserver" => EndpointNames(spec).Concat(ServiceNames(spec)).Append(node.Address).Distinct(StringComparer.Ordinal),
             "etcd-server" => ["127.0.0.1", node.Address],
             "etcd-peer" => [node.Address],
             _ => [],
@@ -32,14 +32,14 @@ internal static class RequiredNames
             : DnsName.Covers(certified.ToLowerInvariant(), name.ToLowerInvariant());
 
     // The endpoint of an adopted cluster comes from one master's kubeconfig, and may lead only to that master.
-    private static IEnumerable<string> OfEndpoint(ClusterSpec spec) =>
+    private static IEnumerable<string> EndpointNames(ClusterSpec spec) =>
         spec.Adopted is { } adopted
             ? spec
                 .ExtraSans.Prepend(adopted.Endpoint.Split(':')[0])
                 .Where(n => n is not ("localhost" or "127.0.0.1") && !spec.ControlPlane.Any(m => n == m.Address || n == m.NodeName))
             : [spec.ApiServerName, spec.VirtualIp, .. spec.OutsideNames()];
 
-    private static IEnumerable<string> OfService(ClusterSpec spec)
+    private static IEnumerable<string> ServiceNames(ClusterSpec spec)
     {
         string[] names =
         [

@@ -32,7 +32,7 @@ internal static partial class Questions
     ];
 
     /// <summary>For the documents that all nodes share. If they are no YAML, exceptions have several types.</summary>
-    public static IReadOnlyList<Question> OfCluster(string configuration, ClusterMember master)
+    public static IReadOnlyList<Question> AboutCluster(string configuration, ClusterMember master)
     {
         var documents = ConfigurationText.Read(configuration);
         var cluster = Document(ConfigurationFields.Cluster);
@@ -58,19 +58,19 @@ internal static partial class Questions
 
         ConfigurationNode? Document(string kind) => documents.Find(d => d.Find("kind")?.Value == kind);
 
-        Question OfGates(string program, string kind) => OfGatesIn(Document(kind), program, kind);
+        Question OfGates(string program, string kind) => AboutGatesIn(Document(kind), program, kind);
     }
 
     /// <summary>For the feature gates that patches give a node's kubelet.</summary>
-    public static IReadOnlyList<Question> OfPatches(ClusterSpec spec, ClusterMember node) =>
+    public static IReadOnlyList<Question> AboutPatches(ClusterSpec spec, ClusterMember node) =>
         WithFlags([
             .. KubeadmPatches
                 .For(KubeadmPatches.Kubelet, spec, node)
-                .Select(p => OfGatesIn(PatchRules.Values(ConfigurationText.Read(p.Text)[0]), Question.Kubelet, "patches")),
+                .Select(p => AboutGatesIn(PatchRules.Values(ConfigurationText.Read(p.Text)[0]), Question.Kubelet, "patches")),
         ]);
 
     /// <summary>For the flags that kubelet gets on a new node.</summary>
-    public static IReadOnlyList<Question> OfNewNode(ClusterSpec spec, ClusterMember node)
+    public static IReadOnlyList<Question> AboutNewNode(ClusterSpec spec, ClusterMember node)
     {
         const string Field = "nodeRegistration.kubeletExtraArgs";
         var kind = node.Role == NodeRole.ControlPlane ? ConfigurationFields.Init : ConfigurationFields.Join;
@@ -81,7 +81,7 @@ internal static partial class Questions
     /// <summary>For the flags that kubelet keeps in an upgrade, from the output of <c>kubelet-arguments.sh</c>.</summary>
     /// <remarks>The upgrade deletes flags that it knows as removed from kubeadm's file, so nothing is asked about those.</remarks>
     /// <exception cref="FormatException">There are too many, or a file's name is impossible.</exception>
-    public static IReadOnlyList<Question> OfKubeletFiles(KubernetesVersion version, string output) =>
+    public static IReadOnlyList<Question> AboutKubeletFiles(KubernetesVersion version, string output) =>
         HostAnswer.List(
             ProgramsMessages.Flags,
             from file in HostAnswer.Lines(output)
@@ -94,7 +94,7 @@ internal static partial class Questions
             MaxFlags
         );
 
-    private static Question OfGatesIn(ConfigurationNode? document, string program, string source)
+    private static Question AboutGatesIn(ConfigurationNode? document, string program, string source)
     {
         var set = document?.Find("featureGates")?.Fields?.Where(g => !g.Value.IsNull) ?? [];
         var gates = string.Join(',', set.Select(g => $"{g.Key}={IsOn(g.Value.Value ?? "")}"));

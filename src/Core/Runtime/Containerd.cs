@@ -121,7 +121,7 @@ internal sealed class Containerd : IContainerRuntime
         ShellScript.Text(
             "install-containerd",
             [
-                .. OfBundle(input),
+                .. BundleArguments(input),
                 ("MARK", this.Mark()),
                 ("PAUSE", PackageImages.Pause(input.Package.Manifest)),
                 ("SYSTEMD_CGROUP", SystemdCgroup(input.Spec.CgroupDriver)),
@@ -129,7 +129,7 @@ internal sealed class Containerd : IContainerRuntime
         );
 
     /// <summary>For scripts that unpack the package's archive, and include <c>check-containerd-function.sh</c>.</summary>
-    public static (string, object)[] OfBundle(PlanInput input)
+    public static (string, object)[] BundleArguments(PlanInput input)
     {
         var (kube, release) = (HostDirectories.Unpacked(input.Package), input.Spec.Version.Release);
         var (oldest, newest) = Usable(release);

@@ -108,7 +108,7 @@ public static class AllSteps
             new UncordonNode(),
             new SaveBackup(),
             new VerifyBackup(),
-            new TakeOverNode(),
+            new ClaimFromOtherPanel(),
             new PrepareRestoredData(),
             new StopForRestore(),
             new WriteFilesOfBackup(),

@@ -84,24 +84,24 @@ internal static class ClusterChecks
         var configuration = await ReadTextAsync(ReadConfiguration, UpgradesMessages.ClusterConfiguration, output =>
             ConfigurationChecks.Of(spec.Version, output)
         );
-        var pods = await ReadTextAsync(DrainCheck.Read, UpgradesMessages.PodList, output => PodChecks.OfPods(spec, output));
+        var pods = await ReadTextAsync(DrainCheck.Read, UpgradesMessages.PodList, output => PodChecks.CheckPods(spec, output));
         var objects = commands.Any(c => c.Key == FindObjects.Key)
-            ? await ReadTextAsync(FindObjects, UpgradesMessages.ObjectList, output => PodChecks.OfObjects(spec.Version, output))
+            ? await ReadTextAsync(FindObjects, UpgradesMessages.ObjectList, output => PodChecks.CheckObjects(spec.Version, output))
             : UpgradeChecks.Objects.Found(UpgradesMessages.None);
         var wasRestored = (await ReadAsync(CheckRestored)).Output.Trim() == "yes";
-        var network = PodChecks.OfNetwork(input, await ReadTextAsync(ReadNetwork, PodNetworkMessages.Running, RunningPodNetwork.Parse));
+        var network = PodChecks.CheckNetwork(input, await ReadTextAsync(ReadNetwork, PodNetworkMessages.Running, RunningPodNetwork.Parse));
         return
         [
-            OfPackage(input.Package),
-            OfNodes(members, nodes),
-            OfVersions(spec.Version, nodes),
-            EtcdChecks.OfMembers(spec, etcd),
-            EtcdChecks.OfAlarms(etcd),
-            EtcdChecks.OfVersion(spec, etcd, wasRestored, update),
+            CheckPackage(input.Package),
+            CheckNodes(members, nodes),
+            CheckVersions(spec.Version, nodes),
+            EtcdChecks.CheckMembers(spec, etcd),
+            EtcdChecks.CheckAlarms(etcd),
+            EtcdChecks.CheckVersion(spec, etcd, wasRestored, update),
             .. configuration,
             objects,
             pods,
-            await ReadTextAsync(ReadCorefile, UpgradesMessages.ObjectList, PodChecks.OfCorefile),
+            await ReadTextAsync(ReadCorefile, UpgradesMessages.ObjectList, PodChecks.CheckCorefile),
             network,
         ];
 
@@ -122,7 +122,7 @@ internal static class ClusterChecks
             HostAnswer.Read(master.HostName, what, (await ReadAsync(command)).Output, parse);
     }
 
-    private static Finding OfPackage(OfflinePackage package)
+    private static Finding CheckPackage(OfflinePackage package)
     {
         var manifest = package.Manifest;
         var missing = PackageImages.Missing(manifest.Version, manifest.Images, manifest.IsSimulator);
@@ -133,7 +133,7 @@ internal static class ClusterChecks
     }
 
     // A worker that is down can be skipped while the deployment runs.
-    private static Finding OfNodes(IReadOnlyList<ClusterMember> members, IReadOnlyList<NodeVersion> nodes)
+    private static Finding CheckNodes(IReadOnlyList<ClusterMember> members, IReadOnlyList<NodeVersion> nodes)
     {
         var notReady = members.Where(m => !nodes.Any(n => n.Name == m.NodeName && n.Ready)).ToList();
         var found = UpgradeChecks.Nodes.Found(UpgradesMessages.NodesReady(members.Count - notReady.Count, members.Count));
@@ -145,7 +145,7 @@ internal static class ClusterChecks
     }
 
     // Also nodes that were skipped, because kubeadm checks all.
-    private static Finding OfVersions(KubernetesVersion version, IReadOnlyList<NodeVersion> nodes)
+    private static Finding CheckVersions(KubernetesVersion version, IReadOnlyList<NodeVersion> nodes)
     {
         var oldest = version.Minor - (version.IsAtLeast(1, MinorOfWiderSkew) ? 3 : 1);
         var known = nodes.Where(n => n.Version is not null).ToList();

@@ -30,11 +30,11 @@ internal static class ConfigurationChecks
         var documents = ConfigurationText.Read(
             output.Length <= MaxLength ? output : throw new MalformedException(HostsMessages.AnswerTooLong(MaxLength))
         );
-        return [OfApi(version, documents), OfSettings(version, documents)];
+        return [CheckApi(version, documents), CheckSettings(version, documents)];
     }
 
     /// <summary>The new kubeadm can read the version of the configuration.</summary>
-    public static Finding OfApi(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
+    public static Finding CheckApi(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
     {
         var api = Find(documents, ConfigurationFields.Cluster)?.Find("apiVersion")?.Value;
         HostAnswer.Text("apiVersion", api ?? "", MaxNameLength);
@@ -43,7 +43,7 @@ internal static class ConfigurationChecks
     }
 
     /// <summary>The configurations have no flag, feature gate or plugin with which a component of the new version does not start.</summary>
-    public static Finding OfSettings(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
+    public static Finding CheckSettings(KubernetesVersion version, IReadOnlyList<ConfigurationNode> documents)
     {
         var cluster = Find(documents, ConfigurationFields.Cluster);
         List<string> removed =

@@ -21,7 +21,7 @@ internal static class EtcdChecks
     public static readonly Version RecommendedBefore37 = new(3, 6, 11);
 
     /// <summary>All members have started, vote, are healthy and belong to a master.</summary>
-    public static Finding OfMembers(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
+    public static Finding CheckMembers(ClusterSpec spec, IReadOnlyList<EtcdMemberState> members)
     {
         List<Message> wrong =
         [
@@ -33,7 +33,7 @@ internal static class EtcdChecks
     }
 
     /// <summary>No alarm is active.</summary>
-    public static Finding OfAlarms(IReadOnlyList<EtcdMemberState> members)
+    public static Finding CheckAlarms(IReadOnlyList<EtcdMemberState> members)
     {
         List<string> alarms = [.. members.SelectMany(m => m.Member.Alarms).Select(a => a.Name).Distinct()];
         return alarms.Count == 0
@@ -46,7 +46,7 @@ internal static class EtcdChecks
     /// <param name="members">The members.</param>
     /// <param name="wasRestored">True if etcd is known to have been restored.</param>
     /// <param name="update">The patch that the upgrade installs first, or null.</param>
-    public static Finding OfVersion(
+    public static Finding CheckVersion(
         ClusterSpec spec,
         IReadOnlyList<EtcdMemberState> members,
         bool wasRestored = false,

@@ -57,19 +57,19 @@ internal static class HostChecks
         var used = (await read(ReadUsedDisk)).Output;
         return
         [
-            .. OfKernel(input.Spec.Version, facts),
-            OfCgroup(input.Spec, facts),
-            OfRuntime(input, facts, lines["runtime"].Contains("ours")),
-            HostAnswer.Read(member.HostName, UpgradesMessages.KubeletFlags, () => OfFlags(input.Spec.Version, lines["flag"])),
+            .. CheckKernel(input.Spec.Version, facts),
+            CheckCgroup(input.Spec, facts),
+            CheckRuntime(input, facts, lines["runtime"].Contains("ours")),
+            HostAnswer.Read(member.HostName, UpgradesMessages.KubeletFlags, () => CheckFlags(input.Spec.Version, lines["flag"])),
             HostAnswer.Read(member.HostName, UpgradesMessages.UsedDisk, used, output =>
                 DiskSpaceCheck.Of(input, facts, HostAnswer.Lines(output))
             ),
-            OfCertificates(certificates, now),
+            CheckCertificates(certificates, now),
         ];
     }
 
     // Only a warning, because no other way leads to the versions that accept the kernel again.
-    private static IEnumerable<Finding> OfKernel(KubernetesVersion version, HostFacts facts)
+    private static IEnumerable<Finding> CheckKernel(KubernetesVersion version, HostFacts facts)
     {
         if (version.Release.OldestKernel is { } oldest)
         {
@@ -80,7 +80,7 @@ internal static class HostChecks
         }
     }
 
-    private static Finding OfCgroup(ClusterSpec spec, HostFacts facts)
+    private static Finding CheckCgroup(ClusterSpec spec, HostFacts facts)
     {
         var version = spec.Version;
         var needsV2 = version.Release.Cgroups is CgroupSupport.V1IfAllowed or CgroupSupport.OnlyV2;
@@ -89,7 +89,7 @@ internal static class HostChecks
         return facts.CgroupVersion == 2 ? found : NodeRules.CgroupV1(found, version, spec.AllowsCgroupV1, advice);
     }
 
-    private static Finding OfRuntime(PlanInput input, HostFacts facts, bool isOurs)
+    private static Finding CheckRuntime(PlanInput input, HostFacts facts, bool isOurs)
     {
         var (spec, release) = (input.Spec, input.Spec.Version.Release);
         var runtime = ContainerRuntimes.Of(spec);
@@ -127,7 +127,7 @@ internal static class HostChecks
 
     /// <summary>The new kubelet has all flags and feature gates that somebody has added. Each flag follows the name of its file.</summary>
     /// <exception cref="FormatException">A flag is impossible.</exception>
-    internal static Finding OfFlags(KubernetesVersion version, IEnumerable<string> flags)
+    internal static Finding CheckFlags(KubernetesVersion version, IEnumerable<string> flags)
     {
         var removed = flags
             .Select(line => HostAnswer.Text(UpgradesMessages.KubeletFlag, line, MaxFlagLength).Split(' ', 2))
@@ -141,7 +141,7 @@ internal static class HostChecks
                 .Affects(removed.Distinct().Take(ShownItems));
     }
 
-    private static Finding OfCertificates(IReadOnlyList<NodeCertificate> certificates, DateTimeOffset now)
+    private static Finding CheckCertificates(IReadOnlyList<NodeCertificate> certificates, DateTimeOffset now)
     {
         var nearest = certificates.MinBy(c => c.Ends);
         if (nearest is null)

@@ -35,7 +35,7 @@ internal static class PodChecks
 
     /// <summary>Drains can move all pods, and the API server admits new ones.</summary>
     /// <exception cref="FormatException">A value is impossible.</exception>
-    public static Finding OfPods(ClusterSpec spec, string output) =>
+    public static Finding CheckPods(ClusterSpec spec, string output) =>
         DrainCheck.Of(output) is var found
         && (spec.Members.Count > 1 || found.Risks.Any(r => r.Name.StartsWith(DrainCheck.NewPod, StringComparison.Ordinal)))
             ? found
@@ -43,14 +43,14 @@ internal static class PodChecks
 
     /// <summary>Names the plugins that somebody has added to the Corefile. Parses lines <c>plugin NAME</c>.</summary>
     /// <exception cref="FormatException">A name is impossible.</exception>
-    public static Finding OfCorefile(string output) =>
+    public static Finding CheckCorefile(string output) =>
         Lines(output).Where(w => w is ["plugin", _]).Select(w => w[1]).Except(UsualPlugins).Take(ShownItems).ToList() is [_, ..] own
             ? UpgradeChecks.Corefile.Found(string.Join(", ", own)).Warns(UpgradesMessages.CheckPlugins)
             : UpgradeChecks.Corefile.Found(UpgradesMessages.None);
 
     /// <summary>No client uses an object with an API version that the upgrade removes. Parses lines <c>API KIND NAME</c>.</summary>
     /// <exception cref="FormatException">A name is impossible.</exception>
-    public static Finding OfObjects(KubernetesVersion version, string output)
+    public static Finding CheckObjects(KubernetesVersion version, string output)
     {
         var objects = Lines(output).Where(w => w.Length == 3).ToList();
         var policies = objects.Count(w => w[1] == ConfigurationChecks.PodSecurityPolicy);
@@ -63,7 +63,7 @@ internal static class PodChecks
     }
 
     /// <summary>The pod network keeps working, also on new nodes. Missing images are only a warning: hosts may have a registry.</summary>
-    public static Finding OfNetwork(PlanInput input, RunningPodNetwork network)
+    public static Finding CheckNetwork(PlanInput input, RunningPodNetwork network)
     {
         var (version, missing, support) = (input.Spec.Version, network.MissingIn(input), NetworkSupport.Of(network.Images));
         var failure = support?.WhyItFailsOn(version);

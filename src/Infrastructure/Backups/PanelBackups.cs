@@ -42,7 +42,7 @@ internal sealed class PanelBackups(BackupStore store, BackupVault vault, Databas
             );
             if (due.Problem is null)
             {
-                await store.NotifyAsync(Notification.OfPanelBackup(e.Message, now), cancellationToken);
+                await store.NotifyAsync(Notification.AboutPanelBackup(e.Message, now), cancellationToken);
             }
         }
     }

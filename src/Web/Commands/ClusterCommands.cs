@@ -49,7 +49,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
                     _flags.Cluster,
                     _flags.Force,
                     .. _flags.OfChanges,
-                    .. Flags.OfSealos(),
+                    .. Flags.SealosOptions(),
                 ],
                 UpgradeAsync,
                 "upgrade --version 1.34",

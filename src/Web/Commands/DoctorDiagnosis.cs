@@ -14,7 +14,7 @@ internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> ge
     /// <summary>Reads all sources at once. One that fails, or needs another role, gives its reason instead.</summary>
     public async Task<IReadOnlyList<string>> ReadAsync(HealthFinding finding, ClusterMember? node)
     {
-        var parts = await Task.WhenAll(node is null ? OfCluster() : OfNode(node, ProgramOf(finding)));
+        var parts = await Task.WhenAll(node is null ? ReadClusterParts() : ReadNodeParts(node, ProgramOf(finding)));
         List<string> lines =
         [
             // Without the cluster's API, several parts have the same reason.
@@ -64,13 +64,13 @@ internal sealed partial class DoctorDiagnosis(Func<string, Task<JsonElement>> ge
         }
     }
 
-    private Task<Part>[] OfCluster() =>
+    private Task<Part>[] ReadClusterParts() =>
         [
             PartAsync("Failing system pods", async () => Describe(await GetAsync<PodAnswer[]>("failing-pods"))),
             PartAsync("Warning events", async () => Describe(await GetAsync<EventAnswer[]>("warnings"))),
         ];
 
-    private Task<Part>[] OfNode(ClusterMember node, string program)
+    private Task<Part>[] ReadNodeParts(ClusterMember node, string program)
     {
         var route = $"nodes/{node.HostId}";
         var pods = GetAsync<PodAnswer[]>($"{route}/pods");

@@ -100,7 +100,10 @@ public sealed class NodeComparisonTests
     private static string Keys(NodeComparison node) => string.Join(' ', node.Differences.Select(d => d.Key)) + node.Problem?.English;
 
     private static Task<NodeComparison> CompareAsync(string host, string kubeadm, string objects = "items: []") =>
-        NodeComparison.OfAsync(Samples.Spec(), NodeFiles.Parse(Samples.Spec().Members[0], FakeSessions.Ok(Files(host)))!, objects, (_, _) =>
-            Task.FromResult(FakeSessions.Ok(kubeadm))
+        NodeComparison.CreateAsync(
+            Samples.Spec(),
+            NodeFiles.Parse(Samples.Spec().Members[0], FakeSessions.Ok(Files(host)))!,
+            objects,
+            (_, _) => Task.FromResult(FakeSessions.Ok(kubeadm))
         );
 }

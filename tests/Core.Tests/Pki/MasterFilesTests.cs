@@ -186,7 +186,9 @@ public sealed partial class MasterFilesTests : IDisposable
     [InlineData(100)]
     public async Task Issue_ValidForAtLeastTenYears_CaIsValidForTheSameTime(int years)
     {
-        using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Now, Validity.OfCa(years), Samples.Keys));
+        using var authority = CertificateAuthority.Open(
+            CertificateAuthority.Create("kubernetes", Now, Validity.CaYears(years), Samples.Keys)
+        );
         _folder.Write("ca.crt", authority.Certificate);
         _folder.Write(
             "leaf.crt",

@@ -34,7 +34,10 @@ public sealed class RunningPodNetworkTests
     {
         var package = Samples.OtherPackage(version, m => m with { Images = ["docker.io/calico/node:v3.19.1"] });
 
-        var found = PodChecks.OfNetwork(new PlanInput(Samples.ClusterId, Samples.Spec(version), package), RunningPodNetwork.Parse(output));
+        var found = PodChecks.CheckNetwork(
+            new PlanInput(Samples.ClusterId, Samples.Spec(version), package),
+            RunningPodNetwork.Parse(output)
+        );
 
         Assert.Equal((false, fix), (found.Blocks, found.Fix?.Code));
     }
@@ -52,7 +55,7 @@ public sealed class RunningPodNetworkTests
     {
         var spec = Samples.Spec(version) with { CniManifest = ClusterSpec.OwnNetwork };
 
-        var found = PodChecks.OfNetwork(new(Samples.ClusterId, spec, Samples.Package(version)), new([image], KeepsFirstToken: false));
+        var found = PodChecks.CheckNetwork(new(Samples.ClusterId, spec, Samples.Package(version)), new([image], KeepsFirstToken: false));
 
         Assert.Equal((risk is not null, risk), (found.Blocks, found.Risks.SingleOrDefault()?.Name));
         Assert.Matches(fix, found.Fix?.English ?? "");

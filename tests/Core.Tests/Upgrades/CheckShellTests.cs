@@ -123,7 +123,7 @@ public sealed class CheckShellTests : IDisposable
             }
             """;
 
-        var found = PodChecks.OfCorefile(await RunAsync("corefile", "coredns", Corefile));
+        var found = PodChecks.CheckCorefile(await RunAsync("corefile", "coredns", Corefile));
 
         Assert.Equal((false, "template, file"), (found.Blocks, found.Measured.English));
     }

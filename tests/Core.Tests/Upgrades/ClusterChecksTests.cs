@@ -91,7 +91,7 @@ public sealed class ClusterChecksTests
     {
         var spec = Samples.Spec(version) with { HasKeptMasters = kept };
 
-        var found = EtcdChecks.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })], restored);
+        var found = EtcdChecks.CheckVersion(spec, [.. Members().Select(m => m with { Version = etcd })], restored);
 
         Assert.Equal((blocks, hasFix), (found.Blocks, found.Fix is not null));
     }
@@ -151,7 +151,7 @@ public sealed class ClusterChecksTests
     {
         var spec = Samples.Spec(version) with { HasKeptMasters = keptMasters };
 
-        var found = EtcdChecks.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })]);
+        var found = EtcdChecks.CheckVersion(spec, [.. Members().Select(m => m with { Version = etcd })]);
 
         Assert.Equal((etcd, blocks, hasFix), (found.Measured, found.Blocks, found.Fix is not null));
     }
@@ -163,7 +163,7 @@ public sealed class ClusterChecksTests
     {
         var spec = Samples.Spec("v1.34.0") with { HasKeptMasters = true };
 
-        Assert.Equal(limit, EtcdChecks.OfVersion(spec, [.. Members().Select(m => m with { Version = etcd })]).Limit);
+        Assert.Equal(limit, EtcdChecks.CheckVersion(spec, [.. Members().Select(m => m with { Version = etcd })]).Limit);
     }
 
     [Fact]
@@ -172,7 +172,7 @@ public sealed class ClusterChecksTests
         var members = Members();
         members[1] = members[1] with { Version = "3.5.29" };
 
-        Assert.Equal(["h1 3.5.30", "h2 3.5.29", "h3 3.5.30"], EtcdChecks.OfVersion(Samples.Spec("v1.34.0"), members).Items);
+        Assert.Equal(["h1 3.5.30", "h2 3.5.29", "h3 3.5.30"], EtcdChecks.CheckVersion(Samples.Spec("v1.34.0"), members).Items);
     }
 
     // Somebody starts a stopped upgrade again.
@@ -184,7 +184,7 @@ public sealed class ClusterChecksTests
     {
         var members = Members().Select((m, i) => m with { Version = i == 0 ? next : old });
 
-        Assert.Equal(blocks, EtcdChecks.OfVersion(Samples.Spec(version), [.. members]).Blocks);
+        Assert.Equal(blocks, EtcdChecks.CheckVersion(Samples.Spec(version), [.. members]).Blocks);
     }
 
     [Fact]
@@ -196,7 +196,7 @@ public sealed class ClusterChecksTests
         members[2] = members[2] with { Member = members[2].Member with { PeerUrl = "https://10.0.0.99:2380" } };
         members.Add(members[0] with { Member = new EtcdMember("9a", "", "https://10.0.0.98:2380", false) });
 
-        var found = EtcdChecks.OfMembers(Spec, members);
+        var found = EtcdChecks.CheckMembers(Spec, members);
 
         Assert.True(found.Blocks);
         Assert.Equal(
@@ -216,8 +216,8 @@ public sealed class ClusterChecksTests
     {
         var full = Samples.Etcd(Spec.Members[0], false, new EtcdAlarm(EtcdAlarm.NoSpace, ""));
 
-        Assert.Equal(["NOSPACE"], EtcdChecks.OfAlarms([full, .. Members().Skip(1)]).Items);
-        Assert.False(EtcdChecks.OfAlarms(Members()).Blocks);
+        Assert.Equal(["NOSPACE"], EtcdChecks.CheckAlarms([full, .. Members().Skip(1)]).Items);
+        Assert.False(EtcdChecks.CheckAlarms(Members()).Blocks);
     }
 
     [Theory]
@@ -228,7 +228,7 @@ public sealed class ClusterChecksTests
     public void Configuration_FormatThatKubeadmNoLongerReads_IsRefused(string version, string api, bool blocks) =>
         Assert.Equal(
             blocks,
-            ConfigurationChecks.OfApi(KubernetesVersion.Parse(version), Read($"apiVersion: {api}\nkind: ClusterConfiguration\n")).Blocks
+            ConfigurationChecks.CheckApi(KubernetesVersion.Parse(version), Read($"apiVersion: {api}\nkind: ClusterConfiguration\n")).Blocks
         );
 
     // The old name of cluster-signing-duration is replaced during the upgrade.
@@ -262,9 +262,9 @@ public sealed class ClusterChecksTests
                 "ClusterConfiguration: featureGates.IPv6DualStack",
                 "KubeletConfiguration: featureGates.RuntimeClass",
             ],
-            ConfigurationChecks.OfSettings(KubernetesVersion.Parse("v1.25.0"), Read(Text)).Items
+            ConfigurationChecks.CheckSettings(KubernetesVersion.Parse("v1.25.0"), Read(Text)).Items
         );
-        Assert.Empty(ConfigurationChecks.OfSettings(KubernetesVersion.Parse("v1.23.0"), Read(Text)).Items);
+        Assert.Empty(ConfigurationChecks.CheckSettings(KubernetesVersion.Parse("v1.23.0"), Read(Text)).Items);
     }
 
     // From v1beta4 on, arguments are a list.
@@ -283,7 +283,7 @@ public sealed class ClusterChecksTests
             kind: ClusterConfiguration
             """;
 
-        Assert.Equal(blocks, ConfigurationChecks.OfSettings(KubernetesVersion.Parse(version), Read(Text)).Blocks);
+        Assert.Equal(blocks, ConfigurationChecks.CheckSettings(KubernetesVersion.Parse(version), Read(Text)).Blocks);
     }
 
     [Theory]
@@ -292,7 +292,7 @@ public sealed class ClusterChecksTests
     [InlineData("alone default/shell\n", true, 1)]
     public void Pods_ThatADrainCannotMove_AreRefused(string output, bool blocks, int items)
     {
-        var found = PodChecks.OfPods(Spec, output);
+        var found = PodChecks.CheckPods(Spec, output);
 
         Assert.Equal((blocks, items), (found.Blocks, found.Items.Count));
         Assert.Equal(items > 0, found.Fix is not null);
@@ -300,12 +300,12 @@ public sealed class ClusterChecksTests
 
     [Fact]
     public void Pods_OfTheOnlyNode_DoNotMatter() =>
-        Assert.Null(PodChecks.OfPods(Samples.Spec(masters: 1, workers: 0), "alone default/shell\n").Fix);
+        Assert.Null(PodChecks.CheckPods(Samples.Spec(masters: 1, workers: 0), "alone default/shell\n").Fix);
 
     [Fact]
     public void Objects_AppliedWithARemovedApi_AreAWarning()
     {
-        var found = PodChecks.OfObjects(KubernetesVersion.Parse("v1.25.0"), "batch/v1beta1 CronJob default/report\n");
+        var found = PodChecks.CheckObjects(KubernetesVersion.Parse("v1.25.0"), "batch/v1beta1 CronJob default/report\n");
 
         Assert.False(found.Blocks);
         Assert.Equal(["CronJob default/report (batch/v1beta1)"], found.Items);
@@ -317,7 +317,7 @@ public sealed class ClusterChecksTests
     [InlineData("batch/v1beta1 CronJob default/report\npolicy/v1beta1 PodSecurityPolicy /restricted\n", true, true)]
     public void Objects_OfAKindThatEnds_GetAdviceOfTheirOwn(string output, bool hasOldVersions, bool hasPolicies)
     {
-        var fix = PodChecks.OfObjects(KubernetesVersion.Parse("v1.25.0"), output).Fix!;
+        var fix = PodChecks.CheckObjects(KubernetesVersion.Parse("v1.25.0"), output).Fix!;
 
         Assert.Equal(hasOldVersions, fix.English.Contains("Change apiVersion", StringComparison.Ordinal));
         Assert.Equal(hasPolicies, fix.English.Contains("Pod Security admission", StringComparison.Ordinal));

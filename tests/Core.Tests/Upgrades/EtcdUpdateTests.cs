@@ -30,7 +30,7 @@ public sealed class EtcdUpdateTests
         var update = EtcdUpdate.For(spec.Version)!;
         var members = spec.ControlPlane.Select((m, i) => Samples.Etcd(m) with { Version = i == 0 ? first : others });
 
-        var found = EtcdChecks.OfVersion(spec, [.. members], wasRestored: true, update);
+        var found = EtcdChecks.CheckVersion(spec, [.. members], wasRestored: true, update);
 
         Assert.Equal((blocks, blocks), (found.Blocks, found.Fix is not null));
         Assert.Equal(names, found.Measured.English.Contains(update.Image, StringComparison.Ordinal));
@@ -43,7 +43,7 @@ public sealed class EtcdUpdateTests
 
         Assert.Contains(
             "etcd:3.5.32-0",
-            EtcdChecks.OfVersion(spec, [Samples.Etcd(spec.Members[0]) with { Version = "3.5.21" }]).Fix?.English
+            EtcdChecks.CheckVersion(spec, [Samples.Etcd(spec.Members[0]) with { Version = "3.5.21" }]).Fix?.English
         );
     }
 }

@@ -14,7 +14,7 @@ public sealed class NetworkUpdateTests
         Assert.Empty(update.Conflicts);
         Assert.Equal(["ServiceAccount kube-system/plugin"], update.Added.Select(o => o.Title));
         Assert.Equal(["example.org/net:2.0"], update.DaemonSet.After.Images);
-        Assert.Equal(["install"], update.DaemonSet.After.OfPod("initContainers").Select(c => c.Find("name")!.Value));
+        Assert.Equal(["install"], update.DaemonSet.After.PodItems("initContainers").Select(c => c.Find("name")!.Value));
         Assert.Matches(@"(?s)^ # DaemonSet kube-system/net\n.*\n-[^\n]*net:1.0.*\n\+[^\n]*net:2.0", update.Difference());
         Assert.DoesNotContain("ConfigMap", update.Difference(), StringComparison.Ordinal);
     }
@@ -38,7 +38,7 @@ public sealed class NetworkUpdateTests
         var update = Update(With(Live, "value: info", "value: debug"), With(New, "value: info", "value: warning"));
 
         Assert.Equal("spec.template.spec.containers.net.env.LEVEL.value", Assert.Single(update.Conflicts).Path);
-        Assert.Equal([("LEVEL", "warning")], update.DaemonSet.After.OfPod("containers")[0].Find("env")!.Pairs);
+        Assert.Equal([("LEVEL", "warning")], update.DaemonSet.After.PodItems("containers")[0].Find("env")!.Pairs);
     }
 
     [Fact]

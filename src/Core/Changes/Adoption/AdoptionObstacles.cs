@@ -14,14 +14,14 @@ internal static class AdoptionObstacles
 
     public static IEnumerable<Message> Of(FoundCluster cluster) =>
         cluster.NamesWhere(n => n.Makers.Contains("ClusterPanel")) is [_, ..] managed
-            ? OfLayout(cluster).Prepend(AdoptionMessages.ManagedByPanel(managed))
-            : OfLayout(cluster);
+            ? FindInLayout(cluster).Prepend(AdoptionMessages.ManagedByPanel(managed))
+            : FindInLayout(cluster);
 
     /// <summary>Those that can also arise after the adoption.</summary>
-    public static IEnumerable<Message> OfLayout(FoundCluster cluster) =>
-        OfNodes(cluster).Where(o => o.Nodes.Count > 0).Select(o => o.Text(o.Nodes)).Concat(OfWhole(cluster));
+    public static IEnumerable<Message> FindInLayout(FoundCluster cluster) =>
+        FindOnNodes(cluster).Where(o => o.Nodes.Count > 0).Select(o => o.Text(o.Nodes)).Concat(FindInCluster(cluster));
 
-    private static IEnumerable<(IReadOnlyList<string> Nodes, Func<IReadOnlyList<string>, Message> Text)> OfNodes(FoundCluster cluster)
+    private static IEnumerable<(IReadOnlyList<string> Nodes, Func<IReadOnlyList<string>, Message> Text)> FindOnNodes(FoundCluster cluster)
     {
         yield return (cluster.NamesWhere(n => n.IsMaster && !n.HasEtcd), AdoptionMessages.EtcdNotStacked);
         yield return (cluster.NamesWhere(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
@@ -45,7 +45,7 @@ internal static class AdoptionObstacles
         );
     }
 
-    private static IEnumerable<Message> OfWhole(FoundCluster cluster)
+    private static IEnumerable<Message> FindInCluster(FoundCluster cluster)
     {
         var first = cluster.First;
         if (cluster.Missing.Intersect(cluster.All(n => n.MasterPeers)).ToList() is [_, ..] masters)

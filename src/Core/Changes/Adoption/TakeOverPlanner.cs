@@ -107,7 +107,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         var found = await services.Found.ReadAsync(members.Select(m => m.HostId), cluster.Id, cancellationToken);
         ThrowIfAny([.. nodes.Select(n => n.Name).Except(found.Names)], TakeOverMessages.NodesWithoutHost);
         ThrowIfAny(found.NamesWhere(n => !n.HasPrograms), TakeOverMessages.ProgramsMissing);
-        return AdoptionObstacles.OfLayout(found).ToList() is [_, ..] obstacles
+        return AdoptionObstacles.FindInLayout(found).ToList() is [_, ..] obstacles
             ? throw new ConflictException(Message.Join(" ", obstacles))
             : found;
 

@@ -85,7 +85,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var input = await InputAsync(change, spec, nodes, cancellationToken);
         if (input.Spec.Runtime != spec.Runtime && nodes.Kept.Count > 0)
         {
-            AcceptedRisks.Require([new(PackagedRuntime, RestoreWarnings.OfRuntime(spec, input.Spec))], change);
+            AcceptedRisks.Require([new(PackagedRuntime, RestoreWarnings.AboutRuntime(spec, input.Spec))], change);
             return await PlanAsync(cluster, change, keepsNodes: false, cancellationToken);
         }
 
@@ -108,7 +108,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             Warning = ChangesMessages.Together(
                 RestoreWarnings.Of(backup, present, input.Spec, nodes, lost, EtcdRecovery.Warning(health)),
                 builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MaxNamed)) : null,
-                input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.OfRuntime(spec, input.Spec),
+                input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.AboutRuntime(spec, input.Spec),
                 images.Count > 0 ? ImageMessages.NotRestored(images.Select(i => i.Name)) : null,
                 unread
             ),

@@ -39,7 +39,7 @@ internal static class RestoreWarnings
             unconfirmed
         );
 
-    public static Message OfRuntime(ClusterSpec before, ClusterSpec after) =>
+    public static Message AboutRuntime(ClusterSpec before, ClusterSpec after) =>
         BackupChangeMessages.RuntimeOfPackage(ContainerRuntimes.Of(before).Name, ContainerRuntimes.Of(after).Name);
 
     private static Message? About(IEnumerable<ClusterMember> nodes, Func<Message, Message> sentence) =>

@@ -49,7 +49,7 @@ internal static partial class ExpectedDifferences
             Difference.ProxyMap => IsZero(d),
             // Earlier versions of kubeadm store this default when they write the manifest.
             Difference.ClusterMap when d is { Key: "--authorization-mode", Expected: null } => d.ActualMeaning == "[Node,RBAC]",
-            Difference.ClusterMap => OfOtherChanges().IsMatch(d.Field) || d is { Key: "encryptionAlgorithm", Actual: null },
+            Difference.ClusterMap => OtherChangesPattern().IsMatch(d.Field) || d is { Key: "encryptionAlgorithm", Actual: null },
             ChangedComponents.Etcd => IsUsualForEtcd(d, files),
             // kubeadm mounts the folders of certificates that the host has at the time.
             _ => d.Path is [ObjectShape.Volumes, _] && (d.Expected is null || d.Actual is null) && CertificateVolume().IsMatch(d.Key),
@@ -111,7 +111,7 @@ internal static partial class ExpectedDifferences
         @"^(?:kubernetesVersion|\w+ValidityPeriod|apiServer\.(?:certSANs|timeoutForControlPlane)|dns\.type|(?:dns|proxy)\.disabled)\z",
         RegexOptions.CultureInvariant
     )]
-    private static partial Regex OfOtherChanges();
+    private static partial Regex OtherChangesPattern();
 
     [GeneratedRegex(
         @"^\[name=(?:etc-pki(?:-ca-trust|-tls-certs)?|(?:etc|usr(?:-local)?-share)-ca-certificates)]",

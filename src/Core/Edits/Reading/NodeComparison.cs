@@ -25,7 +25,7 @@ internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Differen
     /// <param name="objects">The output of <see cref="EditCommands.Objects"/>, or null to skip the cluster's objects.</param>
     /// <param name="run">Runs commands on the node.</param>
     /// <exception cref="HostException">The node does not respond, or its output is invalid.</exception>
-    public static async Task<NodeComparison> OfAsync(ClusterSpec spec, NodeFiles files, string? objects, EditCommands.Runner run)
+    public static async Task<NodeComparison> CreateAsync(ClusterSpec spec, NodeFiles files, string? objects, EditCommands.Runner run)
     {
         files = files.WithRepositoryOf(objects);
         var node = files.Node;

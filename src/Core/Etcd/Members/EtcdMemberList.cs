@@ -71,7 +71,7 @@ internal static class EtcdMemberList
                     (
                         Endpoint: e["endpoint"].Text(),
                         IsHealthy: e["health"].Flag(),
-                        Alarms: EtcdAlarm.OfHealth(e["error"].Text(EtcdAlarm.LongestError))
+                        Alarms: EtcdAlarm.ParseHealthError(e["error"].Text(EtcdAlarm.LongestError))
                     )
                 )
                 .Where(e => e.IsHealthy || e.Alarms.Count > 0)

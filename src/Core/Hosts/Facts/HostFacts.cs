@@ -131,9 +131,9 @@ public sealed record HostFacts
             Kernel = redactor.Clean(Kernel),
             Architecture = redactor.Clean(Architecture),
             MissingCpuFlags = [.. MissingCpuFlags.Intersect(HostFactsScript.CpuFlags)],
-            FreeMiB = OfMeasuredPaths(FreeMiB),
-            SizeMiB = OfMeasuredPaths(SizeMiB),
-            FreeInodes = OfMeasuredPaths(FreeInodes),
+            FreeMiB = KeepMeasuredPaths(FreeMiB),
+            SizeMiB = KeepMeasuredPaths(SizeMiB),
+            FreeInodes = KeepMeasuredPaths(FreeInodes),
             MachineId = redactor.Clean(MachineId),
             BootId = redactor.Clean(BootId),
             Addresses = [.. Addresses.Select(redactor.Clean)],
@@ -151,6 +151,6 @@ public sealed record HostFacts
             Owner = Owner is null ? null : redactor.Clean(Owner),
         };
 
-    private static Dictionary<string, long> OfMeasuredPaths(IReadOnlyDictionary<string, long> values) =>
+    private static Dictionary<string, long> KeepMeasuredPaths(IReadOnlyDictionary<string, long> values) =>
         values.Where(v => HostFactsScript.MeasuredPaths.Contains(v.Key)).ToDictionary();
 }

@@ -34,7 +34,7 @@ internal static partial class ComponentPaths
         var volumes = (own?.Find("extraVolumes")?.Items ?? []).Select(v =>
             (v.Find("hostPath")?.Value ?? "", v.Find("mountPath")?.Value ?? "")
         );
-        var pod = new PodPaths([.. own?.Find("extraArgs")?.Pairs ?? []], [.. OfKubeadm(component).Select(p => (p, p)), .. volumes]);
+        var pod = new PodPaths([.. own?.Find("extraArgs")?.Pairs ?? []], [.. KubeadmPaths(component).Select(p => (p, p)), .. volumes]);
         return (settings.Patches ?? [])
             .Where(p => p.Target == component && (master is null || p.AppliesTo(master)))
             .Aggregate(pod, (patched, patch) => patched.With(FileDocument.Read(patch.Text)));
@@ -45,7 +45,7 @@ internal static partial class ComponentPaths
     {
         var pods = Components.Select(c => (Name: c, Pod: Of(settings, c))).ToList();
         var naming = pods.FindAll(c => Named(c.Pod).Any(f => (c.Pod.OnHost(f.Path) ?? f.Path) == path));
-        var mounting = pods.FindAll(c => c.Pod.Sees(path) && !OfKubeadm(c.Name).Any(m => PodPaths.IsIn(path, m)));
+        var mounting = pods.FindAll(c => c.Pod.Sees(path) && !KubeadmPaths(c.Name).Any(m => PodPaths.IsIn(path, m)));
         return (naming.Count > 0 ? naming : mounting).Select(c => c.Name).DefaultIfEmpty(ChangedComponents.ApiServer);
     }
 
@@ -112,7 +112,7 @@ internal static partial class ComponentPaths
         MasterFileRules.IsKubeadms(path) || settings.Files?.Any(f => PodPaths.IsIn(f.Path, path)) == true;
 
     // From cmd/kubeadm/app/phases/controlplane/volumes.go. Preflight runs before hosts have a kubeadm to ask.
-    private static string[] OfKubeadm(string component) =>
+    private static string[] KubeadmPaths(string component) =>
         component switch
         {
             ChangedComponents.Etcd => ["/etc/kubernetes/pki/etcd", "/var/lib/etcd"],

@@ -10,7 +10,8 @@ internal static class SettingFiles
     /// <summary>The panel's files never change. Other content has another name, so a manifest that goes back finds its own.</summary>
     public const string Folder = "/etc/kubernetes/clusterpanel";
 
-    public static IReadOnlyList<string> Paths(ClusterSpec spec) => [.. OfPanel(spec, "").Keys, .. (spec.Files ?? []).Select(f => f.Path)];
+    public static IReadOnlyList<string> Paths(ClusterSpec spec) =>
+        [.. PanelFiles(spec, "").Keys, .. (spec.Files ?? []).Select(f => f.Path)];
 
     /// <summary>The paths of the owner's files that are new, or get other content.</summary>
     public static IEnumerable<string> Changed(SettingsChange change) =>
@@ -22,7 +23,7 @@ internal static class SettingFiles
     public static async Task<Dictionary<string, byte[]>> OpenAsync(ClusterSpec spec, Func<ClusterSecret, Task<byte[]>> open)
     {
         var key = spec.EncryptionKey is null ? [] : await open(spec.EncryptionKey);
-        var files = OfPanel(spec, Encoding.UTF8.GetString(key)).ToDictionary(f => f.Key, f => Encoding.UTF8.GetBytes(f.Value));
+        var files = PanelFiles(spec, Encoding.UTF8.GetString(key)).ToDictionary(f => f.Key, f => Encoding.UTF8.GetBytes(f.Value));
         foreach (var file in spec.Files ?? [])
         {
             files[file.Path] = await open(file.Content);
@@ -34,7 +35,7 @@ internal static class SettingFiles
     /// <summary>A short name for a text that is no secret.</summary>
     public static string NameOf(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)), 0, 5);
 
-    private static Dictionary<string, string> OfPanel(ClusterSpec spec, string key)
+    private static Dictionary<string, string> PanelFiles(ClusterSpec spec, string key)
     {
         Dictionary<string, string> files = [];
         if (spec.AuditLog is { } audit)

@@ -33,13 +33,13 @@ internal static class BackupFindings
         };
 
     /// <summary>A note, because hardening encrypts Secrets for owners who may not know what that means for copies of etcd.</summary>
-    public static HealthFinding? OfEncryptionKey(ClusterSpec spec, BackupState? state) =>
+    public static HealthFinding? JudgeEncryptionKey(ClusterSpec spec, BackupState? state) =>
         spec is { Hardening: not null, EncryptsSecrets: true } && (state?.VerifiedAt is null || state.VerifiedAt < state.SecretsRewrittenAt)
             ? new($"{Key}/encryption-key", HealthLevel.Healthy, HardeningMessages.KeyWithoutBackup) { Remedy = Remedy.Backups }
             : null;
 
     /// <summary>A note while the loss of one node would take the cluster's backups with it.</summary>
-    public static HealthFinding? OfPanelNode(ClusterView view) =>
+    public static HealthFinding? JudgePanelNode(ClusterView view) =>
         view.PanelNode is { } node && (view.Backups is null || view.Backups.Schedule.TargetId == BackupTarget.Disk.Id)
             ? new($"{Key}/panel-node", HealthLevel.Healthy, HealthMessages.BackupsOnPanelNode(node)) { Remedy = Remedy.Backups }
             : null;

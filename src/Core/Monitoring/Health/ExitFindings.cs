@@ -21,7 +21,7 @@ internal sealed class ExitFindings(Readings readings)
     public ProgramExit? Of(ClusterMember member) => readings.View.Health?.Exits.FirstOrDefault(e => e.Node.HostId == member.HostId);
 
     /// <summary>The same for a member that seems to work, unless a deployment explains it or it may be starting.</summary>
-    public ProgramExit? OfWorking(ClusterMember member) =>
+    public ProgramExit? FindExitOnWorking(ClusterMember member) =>
         Of(member) is { IsStaticPod: true } exit
         && !readings.IsFromDeployment(Readings.KeyOf(member), readings.HostsSeenAt - PlannedWork.Recovery)
         && (readings.HasLasted($"exit/{member.HostId}", readings.HostsSeenAt, Delay) || readings.IsAlarm(Readings.KeyOf(member)))

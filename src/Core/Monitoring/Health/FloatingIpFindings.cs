@@ -8,7 +8,7 @@ internal static class FloatingIpFindings
     // The nodes are read at different moments, so a move can look like either.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(10);
 
-    public static IEnumerable<HealthFinding> OfApi(Readings readings, IReadOnlyList<MasterProbe> probes)
+    public static IEnumerable<HealthFinding> JudgeApi(Readings readings, IReadOnlyList<MasterProbe> probes)
     {
         var (key, holders) = (SharedIp.Api.Name, readings.View.FloatingIpHolders);
 
@@ -35,7 +35,7 @@ internal static class FloatingIpFindings
         ];
     }
 
-    public static IEnumerable<HealthFinding> OfGateway(Readings readings)
+    public static IEnumerable<HealthFinding> JudgeGateway(Readings readings)
     {
         if (readings is not { Spec.GatewayIp: { } address, View.Health: { GatewayIpHolders: var holders } health })
         {

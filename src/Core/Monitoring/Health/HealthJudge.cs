@@ -21,7 +21,7 @@ public static class HealthJudge
     /// <param name="now">The current time.</param>
     public static HealthReport Judge(Cluster cluster, ClusterView view, CertificateLimits limits, DateTimeOffset now)
     {
-        var returned = UpkeepFindings.OfReturnedHosts(cluster.Spec, view);
+        var returned = UpkeepFindings.JudgeReturnedHosts(cluster.Spec, view);
         if (cluster.Status != ClusterStatus.Ready)
         {
             return HealthReport.NotRead with { Findings = [.. returned] };
@@ -96,8 +96,8 @@ public static class HealthJudge
     private static List<HealthFinding>? WhileServing(Readings readings, ControlPlaneHealth masters)
     {
         var view = readings.View;
-        var blind = Blindness(readings, masters);
-        List<HealthFinding> found = [.. EtcdFindings.Of(readings), .. OfNodes(readings, masters, blind is null ? view.State : null)];
+        var blind = JudgeUnreadCluster(readings, masters);
+        List<HealthFinding> found = [.. EtcdFindings.Of(readings), .. JudgeNodes(readings, masters, blind is null ? view.State : null)];
         if (blind is not null)
         {
             found.Add(blind);
@@ -127,7 +127,7 @@ public static class HealthJudge
         return isComplete || found.Any(f => f.Level != HealthLevel.Healthy) ? found : null;
     }
 
-    private static HealthFinding? Blindness(Readings readings, ControlPlaneHealth masters)
+    private static HealthFinding? JudgeUnreadCluster(Readings readings, ControlPlaneHealth masters)
     {
         var view = readings.View;
         if (masters.Probes.Where(p => p is { Api: ApiServerState.Unknown, Error: not null }).ToList() is [_, ..] unseen)
@@ -148,7 +148,7 @@ public static class HealthJudge
         return IsOld(view.State?.ReadAt, readings.Now) ? Unknown(HealthMessages.ReadingsOld) : null;
     }
 
-    private static List<HealthFinding> OfNodes(Readings readings, ControlPlaneHealth masters, ClusterState? state)
+    private static List<HealthFinding> JudgeNodes(Readings readings, ControlPlaneHealth masters, ClusterState? state)
     {
         var spec = readings.Spec;
         List<HealthFinding> found = [];
@@ -171,10 +171,10 @@ public static class HealthJudge
         var (network, pods) = (new NetworkFindings(readings, explained), new PodFindings(readings, explained));
         found.AddRange([
             .. state is null ? [] : pods.All(),
-            .. state is null ? [] : network.OfPods(state).Concat(network.OfOldCounts(state)),
-            .. network.OfBalancers(masters.Probes),
-            .. FloatingIpFindings.OfApi(readings, masters.Probes),
-            .. FloatingIpFindings.OfGateway(readings),
+            .. state is null ? [] : network.JudgePods(state).Concat(network.JudgeOldCounts(state)),
+            .. network.JudgeBalancers(masters.Probes),
+            .. FloatingIpFindings.JudgeApi(readings, masters.Probes),
+            .. FloatingIpFindings.JudgeGateway(readings),
             .. state is null ? [] : WorkFindings.Of(readings, explained.Count > 0, pods.HasLostTraffic),
         ]);
         return nodes.Restarting.Count == 0

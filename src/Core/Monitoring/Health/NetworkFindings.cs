@@ -25,7 +25,7 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
 
     public static string KeyOf(SystemWorkloadKind kind) => $"pods/{kind}";
 
-    public IEnumerable<HealthFinding> OfBalancers(IReadOnlyList<MasterProbe> probes)
+    public IEnumerable<HealthFinding> JudgeBalancers(IReadOnlyList<MasterProbe> probes)
     {
         var seenAt = readings.HostsSeenAt;
         var balancers = (readings.View.Health?.Balancers ?? []).Where(b => !failed.Contains(b.Worker.NodeName)).ToList();
@@ -54,18 +54,18 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
     }
 
     /// <summary>A finding if the counts of the pods are too old to say that they work.</summary>
-    public IEnumerable<HealthFinding> OfOldCounts(ClusterState state) =>
+    public IEnumerable<HealthFinding> JudgeOldCounts(ClusterState state) =>
         state.ReadAt - state.WorkloadsAt > HealthJudge.MaxAge && readings.HasLasted(UnreadKey, readings.View.NodesBeganAt, UnreadDelay)
             ? [new(UnreadKey, HealthLevel.Unknown, HealthMessages.PodsUnread)]
             : [];
 
     /// <summary>While the pods cannot be read, earlier findings stay.</summary>
-    public IEnumerable<HealthFinding> OfPods(ClusterState state) =>
+    public IEnumerable<HealthFinding> JudgePods(ClusterState state) =>
         state.Workloads is { } workloads
-            ? OfPods(workloads)
+            ? JudgePods(workloads)
             : readings.View.Report.Findings.IntersectBy(Enum.GetValues<SystemWorkloadKind>().Select(KeyOf), f => f.Key);
 
-    private IEnumerable<HealthFinding> OfPods(IReadOnlyList<SystemWorkload> workloads)
+    private IEnumerable<HealthFinding> JudgePods(IReadOnlyList<SystemWorkload> workloads)
     {
         var seenAt = readings.View.NodesBeganAt;
         foreach (var workload in workloads.Where(w => IsShort(w) && (readings.IsAlarm(KeyOf(w.Kind)) || !IsExplained(w))))

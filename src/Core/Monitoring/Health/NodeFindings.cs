@@ -33,7 +33,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
         if (failed is null && node is not { Ready: not true })
         {
-            return OfWorking(member, node) ?? (noAccess is null ? null : OfUnreachable(member, probe, node, noAccess));
+            return JudgeWorking(member, node) ?? (noAccess is null ? null : JudgeUnreachable(member, probe, node, noAccess));
         }
 
         var isDead = probe is null ? hosts?.MayBeOff.Contains(member.HostId) == true : probe.IsDead;
@@ -45,7 +45,9 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             return null;
         }
 
-        var finding = isDead ? Degraded(member, HealthMessages.HostDead(member), WayOut(member)) : OfFailed(member, failed, node, noAccess);
+        var finding = isDead
+            ? Degraded(member, HealthMessages.HostDead(member), WayOut(member))
+            : JudgeFailed(member, failed, node, noAccess);
         return finding with
         {
             Text = Message.Join(" ", [finding.Text, .. Consequences(member, failed)]),
@@ -87,7 +89,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     private static HealthFinding Degraded(ClusterMember member, Message text, Remedy remedy) =>
         new(Readings.KeyOf(member), HealthLevel.Degraded, text) { Remedy = remedy, HostId = member.HostId };
 
-    private HealthFinding OfFailed(ClusterMember member, MasterProbe? failed, NodeState? node, Message? noAccess)
+    private HealthFinding JudgeFailed(ClusterMember member, MasterProbe? failed, NodeState? node, Message? noAccess)
     {
         var text =
             failed is null ? HealthMessages.NodeNotReady(member)
@@ -100,7 +102,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
         if (failed is not null && _exits.IsEtcdSilent(failed) && Drift(member) is null && _exits.Of(member) is not { IsStaticPod: false })
         {
-            return OfSilentEtcd(member, node);
+            return JudgeSilentEtcd(member, node);
         }
 
         if (Drift(member) is not null || _exits.Of(member) is not null || node is not { WhyNotReady.Length: > 0 })
@@ -117,7 +119,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     }
 
     // The exit of its API server and its Node's condition follow from it. On a full disk, etcd cannot even log why it fails.
-    private HealthFinding OfSilentEtcd(ClusterMember master, NodeState? node)
+    private HealthFinding JudgeSilentEtcd(ClusterMember master, NodeState? node)
     {
         var exit = _exits.Of(master) is { Program: ChangedComponents.Etcd } own ? own : new(master, ChangedComponents.Etcd, "");
         var isShort = node is not null && (node.Troubles & ~NodeTroubles.NetworkUnavailable) != NodeTroubles.None;
@@ -149,7 +151,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         }
     }
 
-    private HealthFinding? OfWorking(ClusterMember member, NodeState? node)
+    private HealthFinding? JudgeWorking(ClusterMember member, NodeState? node)
     {
         var troubles = node?.Troubles ?? NodeTroubles.None;
         // Calico sets this condition while its pod is replaced.
@@ -165,7 +167,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
         if (Drift(member) is not { } drift)
         {
-            return _exits.OfWorking(member) is { } exit
+            return _exits.FindExitOnWorking(member) is { } exit
                 ? Degraded(member, HealthMessages.NodeDrifted(new(member, [_exits.Describe(exit)])), RemedyOf(exit))
                 : null;
         }
@@ -182,7 +184,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     }
 
     // Nothing says that the node has failed. If nobody can see a master, that is a finding about the whole cluster.
-    private HealthFinding? OfUnreachable(ClusterMember member, MasterProbe? probe, NodeState? node, Message reason) =>
+    private HealthFinding? JudgeUnreachable(ClusterMember member, MasterProbe? probe, NodeState? node, Message reason) =>
         probe?.Api == ApiServerState.Unknown
         || readings.WorkOn(member, Readings.KeyOf(member), probe?.BeganAt ?? readings.HostsSeenAt, TimeSpan.Zero) is { MayBeOff: true }
             ? null

@@ -38,12 +38,12 @@ internal static class UpkeepFindings
             yield return backups;
         }
 
-        if (BackupFindings.OfEncryptionKey(spec, view.Backups) is { } key)
+        if (BackupFindings.JudgeEncryptionKey(spec, view.Backups) is { } key)
         {
             yield return key;
         }
 
-        if (BackupFindings.OfPanelNode(view) is { } onNode)
+        if (BackupFindings.JudgePanelNode(view) is { } onNode)
         {
             yield return onNode;
         }
@@ -65,7 +65,7 @@ internal static class UpkeepFindings
         }
     }
 
-    public static IEnumerable<HealthFinding> OfReturnedHosts(ClusterSpec spec, ClusterView view) =>
+    public static IEnumerable<HealthFinding> JudgeReturnedHosts(ClusterSpec spec, ClusterView view) =>
         spec
             .NotCleaned.Where(m => view.IsBack(spec, m))
             .Select(m => new HealthFinding($"not-cleaned/{m.HostId}", HealthLevel.Healthy, MonitoringMessages.NotCleanedHostIsBack(m))

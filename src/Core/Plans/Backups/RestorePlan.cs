@@ -32,7 +32,7 @@ public static class RestorePlan
         var source = new RestoreSource(backup.Id, PrepareRestoredData.PeersOf(starting));
 
         var plan = new PlanBuilder(input);
-        plan.Run(new TakeOverNode()).On(nodes.Foreign);
+        plan.Run(new ClaimFromOtherPanel()).On(nodes.Foreign);
         plan.Run(new ClaimHost()).On(nodes.Added).Named("claim-new-hosts");
         var fresh = nodes.Added.ExceptBy(nodes.Cleaned.Select(m => m.HostId), m => m.HostId).ToList();
         var renewed = bare.Except(fresh).ToList();

@@ -91,7 +91,7 @@ internal sealed class CheckEdits : IStep<KnownEdits>
             : edits;
 
         Task<NodeComparison> CompareAsync(ClusterSpec settings, ReadCommand render) =>
-            NodeComparison.OfAsync(settings, files, objects, (_, input) =>
+            NodeComparison.CreateAsync(settings, files, objects, (_, input) =>
                 context.TryReadAsync(render, input: Encoding.UTF8.GetBytes(input))
             );
     }

@@ -25,7 +25,7 @@ internal static class EtcdCommands
     /// <summary>The active alarms, as a master's etcd reports them.</summary>
     /// <exception cref="CommandFailedException">etcd does not respond.</exception>
     public static async Task<IReadOnlyList<EtcdAlarm>> AlarmsAsync(StepContext context, ClusterMember master) =>
-        EtcdAlarm.OfLines((await context.FetchAsync(ReadAlarms, master)).Output.Split('\n'));
+        EtcdAlarm.ParseLines((await context.FetchAsync(ReadAlarms, master)).Output.Split('\n'));
 
     /// <summary>The active alarms, for steps that disarm them.</summary>
     /// <exception cref="CommandFailedException">
@@ -42,7 +42,7 @@ internal static class EtcdCommands
 
     /// <summary>True if an alarm is active. False if the target's etcd does not respond.</summary>
     public static async Task<bool> HasAlarmAsync(StepContext context) =>
-        EtcdAlarm.OfLines((await context.TryReadAsync(ReadAlarms)).Output.Split('\n')).Count > 0;
+        EtcdAlarm.ParseLines((await context.TryReadAsync(ReadAlarms)).Output.Split('\n')).Count > 0;
 
     /// <summary>Saves a verified snapshot under this name.</summary>
     public static PlannedCommand PlanSnapshot(Message sentence, string name) =>

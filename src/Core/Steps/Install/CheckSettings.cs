@@ -65,13 +65,17 @@ internal sealed class CheckSettings : IStep<SettingsCheck>
     public async Task RunAsync(StepContext context)
     {
         var check = context.Arguments<SettingsCheck>();
-        List<Question> questions = [.. await KubeletQuestionsAsync(context, check), .. Questions.OfPatches(context.Spec, context.Target)];
+        List<Question> questions =
+        [
+            .. await KubeletQuestionsAsync(context, check),
+            .. Questions.AboutPatches(context.Spec, context.Target),
+        ];
         var images = new NeededImages([], []);
         if (context.Target.Role == NodeRole.ControlPlane)
         {
             var (from, text) = await ConfigurationAsync(context, check);
             questions.AddRange(
-                HostAnswer.Read(from.HostName, UpgradesMessages.ClusterConfiguration, text, t => Questions.OfCluster(t, context.Target))
+                HostAnswer.Read(from.HostName, UpgradesMessages.ClusterConfiguration, text, t => Questions.AboutCluster(t, context.Target))
             );
             images = await ImagesAsync(context, check, text);
         }
@@ -99,13 +103,13 @@ internal sealed class CheckSettings : IStep<SettingsCheck>
         {
             var files = (await context.FetchAsync(ReadKubeletFlags)).Output;
             return HostAnswer.Read(context.Target.HostName, UpgradesMessages.KubeletFlags, files, output =>
-                Questions.OfKubeletFiles(context.Spec.Version, output)
+                Questions.AboutKubeletFiles(context.Spec.Version, output)
             );
         }
 
         // The first master also asks for the workers, even if they are only added later.
         ClusterMember[] nodes = check.ClusterExists ? [context.Target] : [context.Target, context.Target with { Role = NodeRole.Worker }];
-        return nodes.SelectMany(n => Questions.OfNewNode(context.Spec, n));
+        return nodes.SelectMany(n => Questions.AboutNewNode(context.Spec, n));
     }
 
     private static async Task<(ClusterMember From, string Text)> ConfigurationAsync(StepContext context, SettingsCheck check)

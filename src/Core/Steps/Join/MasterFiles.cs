@@ -72,7 +72,7 @@ internal static class MasterFiles
         var files = new FileArchive();
         foreach (var (name, commonName) in MasterCertificates.Authorities)
         {
-            files.Add(Folder + name, CertificateAuthority.Create(commonName, now, Validity.OfCa(spec.CertificateYears), keys));
+            files.Add(Folder + name, CertificateAuthority.Create(commonName, now, Validity.CaYears(spec.CertificateYears), keys));
         }
 
         (files[Folder + "sa.key"], files[Folder + "sa.pub"]) = CertificateAuthority.CreateServiceAccountKey(keys);

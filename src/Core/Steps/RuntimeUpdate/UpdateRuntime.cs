@@ -29,7 +29,7 @@ internal sealed class UpdateRuntime : IStep<RuntimeUpdateOptions>
     {
         var change = $"runtime-{input.Package.Sha256[..16]}";
         var kubelet = ConfigureKubelet.Arguments(target, change);
-        var rollBack = ShellScript.Text("roll-back-runtime", [.. kubelet, .. OfEveryScript(input)]);
+        var rollBack = ShellScript.Text("roll-back-runtime", [.. kubelet, .. CommonArguments(input)]);
         return
         [
             .. target.Role == NodeRole.ControlPlane ? [EtcdCommands.PlanMembers] : Array.Empty<PlannedCommand>(),
@@ -74,9 +74,9 @@ internal sealed class UpdateRuntime : IStep<RuntimeUpdateOptions>
 
     /// <summary>For scripts that include <c>runtime-update-functions.sh</c>.</summary>
     public static (string, object)[] Arguments(PlanInput input, RuntimeUpdateOptions options) =>
-        [.. Containerd.OfBundle(input), .. OfEveryScript(input), ("DOWNGRADES", options.AllowsDowngrade ? "true" : "false")];
+        [.. Containerd.BundleArguments(input), .. CommonArguments(input), ("DOWNGRADES", options.AllowsDowngrade ? "true" : "false")];
 
-    private static (string, object)[] OfEveryScript(PlanInput input) =>
+    private static (string, object)[] CommonArguments(PlanInput input) =>
         [("MARK", new Containerd().Mark()), ("PAUSE", PackageImages.Pause(input.Package.Manifest))];
 
     private static async Task UntilMasterServesAsync(StepContext context)

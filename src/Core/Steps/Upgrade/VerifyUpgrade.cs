@@ -107,7 +107,7 @@ internal sealed class VerifyUpgrade : IStep
         }
 
         var members = HostAnswer.Read(context.Target.HostName, EtcdStepMessages.MemberList, result.Output, EtcdHealthScript.Parse);
-        var found = EtcdChecks.OfMembers(context.Spec, members);
+        var found = EtcdChecks.CheckMembers(context.Spec, members);
         return found.Blocks ? Message.Join(", ", found.Items)
             : members.Select(m => m.Version).Distinct().Count() > 1
                 ? UpgradeStepMessages.EtcdVersionsDiffer(members.Select(m => $"{m.Member.Name} {m.Version}"))

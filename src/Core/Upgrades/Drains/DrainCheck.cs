@@ -61,7 +61,7 @@ internal static class DrainCheck
         return
         [
             .. Named("alone").Select(pod => new Obstacle(UpgradesMessages.PodAlone(pod), DrainMessages.DeleteAlone, RiskOfAlone(pod))),
-            .. Refusals("evict").Select(r => OfEviction(r, budgets)),
+            .. Refusals("evict").Select(r => ExplainEviction(r, budgets)),
             // Scripts of earlier plans ask for no eviction, and print "budget NAME ALLOWED DESIRED EXPECTED".
             .. Named("budget")
                 .Select(l => l.Split(' '))
@@ -93,7 +93,7 @@ internal static class DrainCheck
         && needed >= pods;
 
     // Pods get other names when they move, so risks have those of budgets and controllers.
-    private static Obstacle OfEviction(Refusal refusal, ILookup<string, DisruptionBudget> budgets) =>
+    private static Obstacle ExplainEviction(Refusal refusal, ILookup<string, DisruptionBudget> budgets) =>
         DisruptionBudget.Behind(refusal.Answer, refusal.Pod, PodLabels.Of(refusal.Labels), budgets) switch
         {
             [] => new(DrainMessages.Refused(refusal.Pod, refusal.Answer), DrainMessages.FixAdmission, $"eviction:{refusal.Owner}"),

@@ -25,9 +25,9 @@ internal sealed partial record NetworkObject(string ApiVersion, string Kind, str
     /// <summary>True for the DaemonSet that writes the network's configuration to the hosts.</summary>
     public bool IsOnNodes =>
         Kind == "DaemonSet"
-        && OfPod("volumes").Any(v => v.Find("hostPath.path")?.Value?.Contains("cni/net.d", StringComparison.Ordinal) == true);
+        && PodItems("volumes").Any(v => v.Find("hostPath.path")?.Value?.Contains("cni/net.d", StringComparison.Ordinal) == true);
 
-    public IEnumerable<string> Images => OfPod("containers").Select(c => c.Find("image")?.Value).OfType<string>();
+    public IEnumerable<string> Images => PodItems("containers").Select(c => c.Find("image")?.Value).OfType<string>();
 
     /// <summary>The documents of a manifest. CRDs are too large to compare, and Secrets must not reach a plan, so both stay text.</summary>
     /// <exception cref="FormatException">A document is no object.</exception>
@@ -43,7 +43,7 @@ internal sealed partial record NetworkObject(string ApiVersion, string Kind, str
     public static List<NetworkObject> Read(string text) =>
         [.. ConfigurationText.Read(text).SelectMany(d => d.Find("items")?.Items ?? [d]).Select(d => Of(ConfigurationText.Quoted(d)))];
 
-    public List<ConfigurationNode> OfPod(string list) => Content.Find($"spec.template.spec.{list}")?.Items ?? [];
+    public List<ConfigurationNode> PodItems(string list) => Content.Find($"spec.template.spec.{list}")?.Items ?? [];
 
     /// <summary>The document with which kubectl finds or creates it.</summary>
     public ConfigurationNode Document(bool withContent)

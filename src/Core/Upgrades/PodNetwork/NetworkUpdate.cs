@@ -122,7 +122,9 @@ internal sealed partial class NetworkUpdate
     // Nodes with different values could not reach each other's pods.
     private static Dictionary<string, string> Encapsulation(IEnumerable<NetworkObject> objects) =>
         objects
-            .SelectMany(o => o.OfPod("containers").SelectMany(c => c.Find("env")?.Pairs ?? []).Concat(o.Content.Find("data")?.Pairs ?? []))
+            .SelectMany(o =>
+                o.PodItems("containers").SelectMany(c => c.Find("env")?.Pairs ?? []).Concat(o.Content.Find("data")?.Pairs ?? [])
+            )
             .Where(p => p.Name is "CALICO_IPV4POOL_IPIP" or "CALICO_IPV4POOL_VXLAN" or "calico_backend" or "net-conf.json")
             .DistinctBy(p => p.Name)
             .ToDictionary(p => p.Name, p => p.Name == "net-conf.json" ? FlannelBackend().Match(p.Value).Groups[1].Value : p.Value);

@@ -181,7 +181,7 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
         if (await db.Channels.AnyAsync(cancellationToken))
         {
             var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
-            await db.NotifyAsync(Notification.OfEnd(deployment), time, cancellationToken);
+            await db.NotifyAsync(Notification.AboutEnd(deployment), time, cancellationToken);
             await db.SaveChangesAsync(cancellationToken);
         }
 

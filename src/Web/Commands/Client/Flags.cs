@@ -40,7 +40,7 @@ internal sealed class Flags
     public Option[] OfChanges => [Yes, DryRun, Detach, Accept, Verbosity];
 
     /// <summary>Those that every command of Sealos has.</summary>
-    public static Option[] OfSealos()
+    public static Option[] SealosOptions()
     {
         var config = new Option<string>("--config") { Hidden = true };
         config.Validators.Add(r =>

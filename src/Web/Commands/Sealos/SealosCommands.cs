@@ -23,7 +23,7 @@ internal sealed class SealosCommands(ClientCommands commands)
 
     public IEnumerable<Command> Create()
     {
-        Option[] common = [_flags.Cluster, .. _flags.OfChanges, .. Flags.OfSealos()];
+        Option[] common = [_flags.Cluster, .. _flags.OfChanges, .. Flags.SealosOptions()];
         return
         [
             commands.New(

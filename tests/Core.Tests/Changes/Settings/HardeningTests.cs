@@ -110,7 +110,7 @@ public sealed class HardeningTests
     {
         var state = new Core.Backups.BackupState(new(Samples.ClusterId), Day(backedUp), null, true) { SecretsRewrittenAt = Day(encrypted) };
 
-        Assert.Equal(warns, BackupFindings.OfEncryptionKey(Hardened("v1.34.3", HardeningLevel.Standard), state) is not null);
+        Assert.Equal(warns, BackupFindings.JudgeEncryptionKey(Hardened("v1.34.3", HardeningLevel.Standard), state) is not null);
 
         static DateTimeOffset? Day(int? day) => day is null ? null : DateTimeOffset.UnixEpoch.AddDays(day.Value);
     }

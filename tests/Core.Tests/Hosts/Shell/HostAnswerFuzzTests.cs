@@ -276,10 +276,10 @@ public sealed class HostAnswerFuzzTests
             ],
             answer => new
             {
-                Pods = HostAnswer.Read("h1", "The list of pods", answer, output => PodChecks.OfPods(Spec, output)),
+                Pods = HostAnswer.Read("h1", "The list of pods", answer, output => PodChecks.CheckPods(Spec, output)),
                 Drained = HostAnswer.Read("h1", "The list of pods", answer, DrainedPod.Parse),
-                Plugins = HostAnswer.Read("h1", "The list of objects", answer, PodChecks.OfCorefile),
-                Objects = HostAnswer.Read("h1", "The list of objects", answer, output => PodChecks.OfObjects(Spec.Version, output)),
+                Plugins = HostAnswer.Read("h1", "The list of objects", answer, PodChecks.CheckCorefile),
+                Objects = HostAnswer.Read("h1", "The list of objects", answer, output => PodChecks.CheckObjects(Spec.Version, output)),
             }
         );
 
@@ -307,7 +307,7 @@ public sealed class HostAnswerFuzzTests
                 HostAnswer.Read("h1", "The list", answer, output => new
                 {
                     Images = Programs.NeededImages.Parse(output, Samples.Package().Manifest),
-                    Flags = Programs.Questions.OfKubeletFiles(Spec.Version, output).Select(q => new { q.Source, q.Flags }).ToList(),
+                    Flags = Programs.Questions.AboutKubeletFiles(Spec.Version, output).Select(q => new { q.Source, q.Flags }).ToList(),
                 })
         );
 
@@ -320,7 +320,7 @@ public sealed class HostAnswerFuzzTests
             ],
             answer =>
                 HostAnswer.Read("h1", "The list of flags", answer, output =>
-                    HostChecks.OfFlags(new(1, 37, 0), HostAnswer.Lines(output)["flag"])
+                    HostChecks.CheckFlags(new(1, 37, 0), HostAnswer.Lines(output)["flag"])
                 )
         );
 

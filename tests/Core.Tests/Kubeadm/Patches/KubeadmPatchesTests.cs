@@ -57,7 +57,7 @@ public sealed class KubeadmPatchesTests
     {
         var spec = Samples.Spec() with { Patches = [new(KubeadmPatches.Kubelet, "featureGates: {A: true, B: null}") { Nodes = ["h1"] }] };
 
-        Assert.Equal(["--feature-gates=A=true"], Assert.Single(Questions.OfPatches(spec, spec.Members[0])).Flags);
-        Assert.Empty(Questions.OfPatches(spec, spec.Members[1]));
+        Assert.Equal(["--feature-gates=A=true"], Assert.Single(Questions.AboutPatches(spec, spec.Members[0])).Flags);
+        Assert.Empty(Questions.AboutPatches(spec, spec.Members[1]));
     }
 }

@@ -146,7 +146,7 @@ public sealed class CheckSettingsTests
 
         Assert.Equal(
             ["--v=", "--node-labels=", "--feature-gates=A=true,B=false", "--max-pods="],
-            Questions.OfKubeletFiles(new(1, 24, 0), box.Globalize(result.Output)).SelectMany(q => q.Flags)
+            Questions.AboutKubeletFiles(new(1, 24, 0), box.Globalize(result.Output)).SelectMany(q => q.Flags)
         );
     }
 

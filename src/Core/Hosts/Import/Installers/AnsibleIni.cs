@@ -27,13 +27,13 @@ internal static partial class AnsibleIni
             {
                 var match = VariablePattern().Match(line);
                 var (name, variable) = (match.Groups["key"].Value, Variables(number, match));
-                groups.AddVariables(group, HostVariables.OfAnsible(variable));
+                groups.AddVariables(group, HostVariables.FromAnsible(variable));
                 table.AddIfNetwork(number, name, variable(name));
             }
             else
             {
                 var host = HostPattern().Match(line);
-                groups.AddHosts(number, group, host.Groups["host"].Value, HostVariables.OfAnsible(Variables(number, host)));
+                groups.AddHosts(number, group, host.Groups["host"].Value, HostVariables.FromAnsible(Variables(number, host)));
             }
         }
 

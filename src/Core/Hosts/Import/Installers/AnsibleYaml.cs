@@ -22,7 +22,7 @@ internal static class AnsibleYaml
                 groups.AddChild(key.Line(), parent, name);
             }
 
-            groups.AddVariables(name, HostVariables.OfAnsible(variables.Text));
+            groups.AddVariables(name, HostVariables.FromAnsible(variables.Text));
             foreach (var (variable, value) in variables.Fields())
             {
                 table.AddIfNetwork(value.Line(), $"{variable}", value.Text());
@@ -30,7 +30,7 @@ internal static class AnsibleYaml
 
             foreach (var (host, own) in Map(group.At("hosts")).Fields())
             {
-                groups.AddHosts(host.Line(), name, $"{host}", HostVariables.OfAnsible(Map(own).Text));
+                groups.AddHosts(host.Line(), name, $"{host}", HostVariables.FromAnsible(Map(own).Text));
             }
 
             ReadGroups(group.At("children"), name, groups, table);

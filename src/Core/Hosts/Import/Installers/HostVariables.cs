@@ -12,7 +12,7 @@ internal sealed record HostVariables(string? Address = null, string? Port = null
     public string? Connection { get; init; }
 
     /// <summary>Reads Ansible's variables, also by their older names.</summary>
-    public static HostVariables OfAnsible(Func<string, string?> variable)
+    public static HostVariables FromAnsible(Func<string, string?> variable)
     {
         string? Either(string name) => variable($"ansible_ssh_{name}") ?? variable($"ansible_{name}");
         return new(Either("host"), Either("port"), Either("user"))

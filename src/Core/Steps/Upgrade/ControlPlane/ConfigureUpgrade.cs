@@ -29,7 +29,7 @@ internal sealed class ConfigureUpgrade : IStep
             ("KUBECTL", KubeadmText.Kubectl),
             ("REPOSITORY", ShellText.Quote(PackageImages.Repository(input.Package.Manifest))),
             ("VALIDITY", InGo(input.Spec.CertificateYears)),
-            ("VALIDITY_OF_AUTHORITY", InGo(Validity.OfCa(input.Spec.CertificateYears))),
+            ("VALIDITY_OF_AUTHORITY", InGo(Validity.CaYears(input.Spec.CertificateYears))),
             ("ALLOWS_CGROUP_V1", KubeadmApi.AllowsCgroupV1(input.Spec) ? "yes" : ""),
         ];
         return

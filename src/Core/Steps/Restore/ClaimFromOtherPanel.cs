@@ -5,7 +5,7 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>Takes over a node that another panel has managed for the same cluster. That panel can no longer change it.</summary>
-internal sealed class TakeOverNode : IStep
+internal sealed class ClaimFromOtherPanel : IStep
 {
     public string Key => "take-over-node";
 
