@@ -60,7 +60,7 @@ internal sealed unsafe class Masters(nint tls, int port, TimeLimits limits) : IM
 
     private void AskNow(List<string> masters, long until)
     {
-        // If the network of this host fails, the time of all masters ends at once, and none is removed.
+        // All masters get the same deadline. If this host's own network fails, they all miss it together, and none is removed.
         var now = Environment.TickCount64;
         foreach (var master in masters)
         {

@@ -4,7 +4,6 @@ namespace ClusterPanel.Infrastructure;
 
 /// <summary>Work that the panel repeats until it stops. No error ends it, not even a cancellation that somebody else has caused.</summary>
 /// <param name="interval">The time from one round to the next.</param>
-/// <param name="time">The clock.</param>
 public abstract class PeriodicService(TimeSpan interval, TimeProvider time) : BackgroundService
 {
     /// <summary>The clock.</summary>

@@ -9,7 +9,6 @@ internal sealed class Repository
     private readonly string _tag;
 
     /// <param name="image">Upstream's name, with registry and tag.</param>
-    /// <param name="mirrors">The mirrors.</param>
     public Repository(string image, Mirrors mirrors)
     {
         var name = image[..image.LastIndexOf(':')];

@@ -5,7 +5,6 @@ namespace ClusterPanel.Builder.Sources;
 /// <summary>Why a package could not be downloaded, as a sentence for the operator.</summary>
 /// <param name="message">What failed, and what to do next.</param>
 /// <param name="passes">True if the fault may be temporary. The panel then retries.</param>
-/// <param name="inner">The cause.</param>
 public sealed class SourceException(Message message, bool passes, Exception? inner = null) : Exception(message.English, inner), IExplained
 {
     public Message Reason => message;

@@ -1,7 +1,6 @@
 namespace ClusterPanel.Core.Backups;
 
 /// <summary>What health and metrics know about the backups of a cluster.</summary>
-/// <param name="Schedule">Its schedule.</param>
 /// <param name="VerifiedAt">When a backup was last verified, or null.</param>
 /// <param name="Failure">The last backup that has failed or was stopped since, or null.</param>
 /// <param name="HasKey">True if the panel has a recovery key, without which it makes no backups.</param>

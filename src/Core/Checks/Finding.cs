@@ -3,7 +3,6 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Checks;
 
 /// <summary>What a check has found, on a host or in a cluster.</summary>
-/// <param name="Check">The check.</param>
 /// <param name="Measured">The measured value: "3 CPUs", "0.2 s behind".</param>
 public sealed record Finding(Check Check, Message Measured)
 {

@@ -67,7 +67,6 @@ public sealed class ClusterFileService(
     }
 
     /// <summary>Adds the hosts of a file that the panel lacks. Their keys must then be read and approved.</summary>
-    /// <param name="text">The file.</param>
     /// <param name="credentialId">Replaces the credentials that it names, or null.</param>
     /// <returns>The file's hosts that have no approved key or no facts.</returns>
     /// <exception cref="InvalidInputException">The file is invalid, or a credential is missing.</exception>

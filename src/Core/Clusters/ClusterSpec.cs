@@ -56,15 +56,12 @@ public sealed record ClusterSpec : ClusterSettings
     public bool HasKeptMasters { get; init; }
 
     /// <summary>True for a member and for a host that left without being cleaned. Such a host cannot join another cluster.</summary>
-    /// <param name="hostId">The host.</param>
     public bool Holds(Guid hostId) => Members.Any(m => m.HostId == hostId) || IsNotCleaned(hostId);
 
     /// <summary>True for a host that left without being cleaned.</summary>
-    /// <param name="hostId">The host.</param>
     public bool IsNotCleaned(Guid hostId) => NotCleaned.Any(m => m.HostId == hostId);
 
     /// <summary>True for a member that reaches the masters through the panel's load balancer.</summary>
-    /// <param name="member">The member.</param>
     public bool HasLoadBalancer(ClusterMember member) => member.Role == NodeRole.Worker && Adopted is null;
 
     /// <summary>TCP port of the API server on masters and on the virtual IP.</summary>

@@ -2,7 +2,6 @@ namespace ClusterPanel.Core.Clusters;
 
 /// <summary>The server on which this panel process runs. It can be a node of a cluster.</summary>
 /// <param name="HostName">Its hostname, without a domain.</param>
-/// <param name="Addresses">Its addresses.</param>
 public sealed record PanelServer(string HostName, IReadOnlyList<string> Addresses)
 {
     /// <summary>The member that is this server, or null. A host behind a bastion can have the same private address.</summary>

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Clusters;
 namespace ClusterPanel.Core.Etcd;
 
 /// <summary>How recent the data of a master's etcd is.</summary>
-/// <param name="Master">The master.</param>
 /// <param name="CommitIndex">
 /// Index of the last entry in raft's log that the member knows to be committed. Null if the member does not respond and did not log the
 /// index at its last start.

@@ -23,7 +23,6 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
     public List<KubeadmAddOn> Disabled { get; } = [];
 
     /// <summary>Copies a map without the fields that the panel determines.</summary>
-    /// <param name="map">The map.</param>
     /// <param name="path">Its path, which ends with a dot, or nothing for the document itself.</param>
     public ConfigurationNode Copy(ConfigurationNode map, string path = "")
     {

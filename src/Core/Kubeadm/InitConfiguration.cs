@@ -13,7 +13,6 @@ public static class InitConfiguration
     /// The configuration for the first master. kubeadm always creates a bootstrap token. The panel creates its own for every join, so
     /// kubeadm's token gets a short validity.
     /// </summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="master">The first master.</param>
     /// <param name="package">The package, which determines the repository of the images.</param>
     public static string Text(ClusterSpec spec, ClusterMember master, PackageManifest package) =>

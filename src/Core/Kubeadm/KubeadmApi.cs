@@ -21,8 +21,6 @@ public static class KubeadmApi
         spec.AllowsCgroupV1 && spec.Version.Release.Cgroups == CgroupSupport.V1IfAllowed;
 
     /// <summary>How a node registers. kubelet gets its name as a flag, so that it keeps it when the hostname changes.</summary>
-    /// <param name="spec">The cluster.</param>
-    /// <param name="member">The node.</param>
     /// <param name="joins">False for the first master.</param>
     internal static string NodeRegistration(ClusterSpec spec, ClusterMember member, bool joins) =>
         $"""

@@ -144,7 +144,6 @@ internal sealed class OwnConfiguration
 
     /// <summary>Adds the cluster's own settings to a configuration that the panel has generated.</summary>
     /// <param name="generated">The text for kubeadm.</param>
-    /// <param name="spec">The cluster.</param>
     /// <param name="role">The role of the node that gets it.</param>
     public static string AddTo(string generated, ClusterSpec spec, NodeRole role)
     {
@@ -194,8 +193,6 @@ internal sealed class OwnConfiguration
     }
 
     /// <summary>A sentence about fields that the panel determines, if the user's values differ from it. Null if there are none.</summary>
-    /// <param name="spec">The cluster.</param>
-    /// <param name="package">The package.</param>
     public Message? Notice(ClusterSpec spec, PackageManifest package)
     {
         var generated = ConfigurationText

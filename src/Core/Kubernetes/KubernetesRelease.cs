@@ -74,7 +74,6 @@ public sealed record KubernetesRelease
     public bool HasRemovedGate(string gate) => IsRemoved(RemovedNames.FeatureGates, gate);
 
     /// <summary>True if its API server does not start with this admission plugin, because it was removed.</summary>
-    /// <param name="plugin">The plugin.</param>
     public bool HasRemovedPlugin(string plugin) => IsRemoved(RemovedNames.AdmissionPlugins, plugin);
 
     /// <summary>True if it has removed this version of an API.</summary>

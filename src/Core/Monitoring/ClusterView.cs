@@ -117,7 +117,6 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
 
     /// <summary>True if a host that left without being cleaned responds to SSH, or has registered its Node again.</summary>
     /// <param name="spec">The cluster. If one of its members has the same node name, the Node belongs to that member.</param>
-    /// <param name="left">The host.</param>
     public bool IsBack(ClusterSpec spec, ClusterMember left) =>
         Health?.ReachableNotCleaned.Contains(left.HostId) == true
         || (Error is null && spec.Members.All(m => m.NodeName != left.NodeName) && State?.Nodes.Any(n => n.Name == left.NodeName) == true);

@@ -34,8 +34,6 @@ public sealed class ClusterViews
     }
 
     /// <summary>Waits for a view that meets a condition.</summary>
-    /// <param name="clusterId">The cluster.</param>
-    /// <param name="condition">The condition.</param>
     public async Task<ClusterView> OnceAsync(Guid clusterId, Func<ClusterView, bool> condition, CancellationToken cancellationToken)
     {
         while (true)

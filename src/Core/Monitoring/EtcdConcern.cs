@@ -12,7 +12,6 @@ namespace ClusterPanel.Core.Monitoring;
 public sealed record EtcdConcern(string? Alarm, Message Text, ClusterMember? Replace)
 {
     /// <summary>All current problems. The most serious ones come first.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="health">The last known health of the hosts.</param>
     public static IReadOnlyList<EtcdConcern> Of(ClusterSpec spec, HostsHealth health)
     {

@@ -7,7 +7,6 @@ namespace ClusterPanel.Core.Monitoring;
 public static class EtcdRecovery
 {
     /// <summary>Why the restore is refused, and what to do. Null if it is allowed.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="health">The current health of the hosts.</param>
     public static Message? WhyNot(ClusterSpec spec, HostsHealth health)
     {

@@ -57,7 +57,6 @@ public sealed record HostsHealth(
     /// The masters that exist, also if they are down. Until a change succeeds, the spec also has those that have not joined yet or have
     /// already left.
     /// </summary>
-    /// <param name="spec">The cluster.</param>
     public IReadOnlyList<ClusterMember> Masters(ClusterSpec spec) =>
         [
             .. spec.ControlPlane.Where(m =>
@@ -70,12 +69,10 @@ public sealed record HostsHealth(
     internal bool HasNotJoined(ClusterMember member) => Drift.Any(d => d.Node.HostId == member.HostId && !d.CanBeRepaired);
 
     /// <summary>Masters without an etcd member. Empty if no etcd responds, or if it is unknown which one is the cluster's.</summary>
-    /// <param name="spec">The cluster.</param>
     public IEnumerable<ClusterMember> MastersWithoutEtcd(ClusterSpec spec) =>
         Etcd.Count == 0 || ForeignEtcd is not null ? [] : spec.ControlPlane.Where(m => !Etcd.Any(e => e.Member.Serves(m.Address)));
 
     /// <summary>Etcd members that belong to no master of the cluster, although they count for the quorum.</summary>
-    /// <param name="spec">The cluster.</param>
     public IEnumerable<EtcdMember> StrangeMembers(ClusterSpec spec) =>
         Etcd.Select(e => e.Member).Where(e => !spec.ControlPlane.Any(m => e.Serves(m.Address)));
 

@@ -8,7 +8,6 @@ namespace ClusterPanel.Core.Monitoring;
 public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
 {
     /// <summary>Reads all hosts in parallel. Lists those that do not respond, with the reason.</summary>
-    /// <param name="cluster">The cluster.</param>
     /// <param name="last">The previous result, or null.</param>
     public async Task<HostsHealth> ReadAsync(Cluster cluster, HostsHealth? last, CancellationToken cancellationToken)
     {

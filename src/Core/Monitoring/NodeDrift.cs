@@ -4,7 +4,6 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>Configuration drift of a node.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="What">A sentence for each difference.</param>
 public sealed record NodeDrift(ClusterMember Node, IReadOnlyList<Message> What)
 {

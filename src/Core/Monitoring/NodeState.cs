@@ -7,7 +7,6 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="Role">Its role, according to its labels.</param>
 /// <param name="Ready">The Ready condition, or null if it is unknown.</param>
 /// <param name="Version">Version of its kubelet.</param>
-/// <param name="Address">Its InternalIP.</param>
 /// <param name="Since">When the Ready condition last changed.</param>
 /// <param name="Schedulable">False if the node is cordoned.</param>
 public sealed record NodeState(

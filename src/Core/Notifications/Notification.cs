@@ -6,7 +6,6 @@ namespace ClusterPanel.Core.Notifications;
 /// <summary>What the panel reports, in any channel's format.</summary>
 /// <param name="Type">One of <see cref="EventTypes"/>.</param>
 /// <param name="At">When it happened.</param>
-/// <param name="Title">The subject.</param>
 /// <param name="Lines">The details. They can quote hosts.</param>
 public sealed record Notification(string Type, DateTimeOffset At, Message Title, IReadOnlyList<Message> Lines)
 {

@@ -37,7 +37,6 @@ public interface IIncomingPackages
     void Complete(IncomingPackage package);
 
     /// <summary>Stops a transfer until a user resumes it.</summary>
-    /// <param name="package">The package.</param>
     /// <param name="problem">The reason, and what to do.</param>
     /// <param name="keepContent">False if the received part is useless.</param>
     void Stop(IncomingPackage package, Message problem, bool keepContent);

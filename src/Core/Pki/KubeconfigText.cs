@@ -87,12 +87,10 @@ public static class KubeconfigText
     /// The client certificate in a kubeconfig as PEM, if <see cref="With(string, CertificateAndKey)"/> can replace it together with its
     /// key. Null if either is missing, in a file of its own, or there more than once.
     /// </summary>
-    /// <param name="kubeconfig">The kubeconfig.</param>
     public static string? ClientCertificate(string kubeconfig) =>
         Data(kubeconfig, KeyField) is null ? null : Data(kubeconfig, CertificateField);
 
     /// <summary>The decoded value of a base64 field. Null if the field is missing, invalid or not unique.</summary>
-    /// <param name="kubeconfig">The kubeconfig.</param>
     /// <param name="field">Name of the field, which ends with <c>-data</c>.</param>
     public static string? Data(string kubeconfig, string field)
     {

@@ -29,7 +29,6 @@ public static class MasterCertificates
     [(ClusterAuthority, "kubernetes"), (FrontProxyCa, "front-proxy-ca"), (EtcdCa, "etcd-ca")];
 
     /// <summary>The certificates that these CAs sign.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="master">The master that uses them.</param>
     /// <param name="sans">Additional API server names from <c>certSANs</c> of the running cluster.</param>
     public static IReadOnlyList<LeafCertificate> Leaves(ClusterSpec spec, ClusterMember master, IEnumerable<string> sans)
@@ -53,7 +52,6 @@ public static class MasterCertificates
     }
 
     /// <summary>The kubeconfigs of every master.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="master">The master that uses them.</param>
     public static IReadOnlyList<KubeconfigProfile> Kubeconfigs(ClusterSpec spec, ClusterMember master)
     {
@@ -72,7 +70,6 @@ public static class MasterCertificates
     }
 
     /// <summary>The kubeconfigs that the first master needs before kubeadm init.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="master">The first master.</param>
     public static IReadOnlyList<KubeconfigProfile> KubeconfigsOfFirst(ClusterSpec spec, ClusterMember master) =>
         [
@@ -84,7 +81,6 @@ public static class MasterCertificates
         ];
 
     /// <summary>The kubeconfig of a kubelet.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="member">A master or worker.</param>
     public static KubeconfigProfile KubeletKubeconfig(ClusterSpec spec, ClusterMember member) =>
         new("kubelet.conf", $"system:node:{member.NodeName}", "system:nodes", Endpoint(spec));

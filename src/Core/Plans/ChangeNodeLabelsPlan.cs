@@ -9,7 +9,6 @@ public static class ChangeNodeLabelsPlan
 {
     /// <summary>Computes the plan.</summary>
     /// <param name="input">The cluster with the new labels and taints.</param>
-    /// <param name="nodes">The nodes.</param>
     /// <param name="labels">The change, as <see cref="Kubernetes.NodeLabels"/> reads it.</param>
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, string labels)
     {

@@ -12,7 +12,6 @@ namespace ClusterPanel.Core.Plans;
 public static class FreeEtcdSpacePlan
 {
     /// <summary>Computes the plan for masters with a healthy member. The leader comes last.</summary>
-    /// <param name="input">The cluster.</param>
     /// <param name="etcd">The members of etcd.</param>
     /// <exception cref="ConflictException">The state of etcd does not allow the plan.</exception>
     public static Plan Build(PlanInput input, IReadOnlyList<EtcdMemberState> etcd)
@@ -43,12 +42,10 @@ public static class FreeEtcdSpacePlan
     /// Computes the plan for masters whose etcd has no quorum, possibly because kubelet restarts it during the alarm. The first stage ends
     /// these restarts.
     /// </summary>
-    /// <param name="input">The cluster.</param>
     /// <param name="masters">The masters with etcd data.</param>
     public static Plan BuildWithoutQuorum(PlanInput input, IReadOnlyList<ClusterMember> masters) => Build(input, masters, mayRestart: true);
 
     /// <summary>A sentence about masters that the plan skips, or null if there are none.</summary>
-    /// <param name="plan">The plan.</param>
     public static Message? Skipped(Plan plan) =>
         plan.Spec.ControlPlane.Except(plan.Members()).ToList() is { Count: > 0 } skipped
             ? FreeEtcdSpaceMessages.MembersSkipped(skipped)

@@ -11,7 +11,6 @@ namespace ClusterPanel.Core.Plans;
 public static class MaintainNodesPlan
 {
     /// <summary>Computes the plan.</summary>
-    /// <param name="input">The cluster.</param>
     /// <param name="nodes">The nodes. Workers start in this order.</param>
     /// <param name="work">What is done with each node.</param>
     /// <param name="wave">How many workers are maintained together.</param>

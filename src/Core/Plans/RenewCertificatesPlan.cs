@@ -11,9 +11,7 @@ public static class RenewCertificatesPlan
     private static readonly string Admin = RenewableCertificate.All[0].Name;
 
     /// <summary>Computes the plan that renews certificates of nodes.</summary>
-    /// <param name="input">The cluster.</param>
     /// <param name="names">Names of the certificates.</param>
-    /// <param name="nodes">The nodes.</param>
     /// <param name="expired">The masters among them with certificates that have expired or lack names, or null.</param>
     public static Plan Build(
         PlanInput input,

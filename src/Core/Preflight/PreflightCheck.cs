@@ -14,7 +14,5 @@ internal abstract record PreflightCheck(string Key) : Check(Key, PreflightMessag
     /// Every command with which the panel can fix a host for this check. <see cref="Judge"/> offers those that suit the request. The panel
     /// runs no others, whatever a client sends.
     /// </summary>
-    /// <param name="host">The host.</param>
-    /// <param name="facts">Its facts.</param>
     public virtual IEnumerable<HostFix> Fixes(Host host, HostFacts facts) => [];
 }

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Checks;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>A warning, a failure or a choice that several hosts share, and that has one fix.</summary>
-/// <param name="Check">The check.</param>
 /// <param name="Verdict">Warning or Failed. Ok if nothing needs to change, but users have a choice.</param>
 /// <param name="Fix">What to do about it. If it names hosts, it is that of the first host.</param>
 /// <param name="Rows">The results of these hosts.</param>

@@ -9,7 +9,6 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Preflight;
 
 /// <summary>A host and the request for which it is checked.</summary>
-/// <param name="Host">The host.</param>
 /// <param name="Facts">The current facts of the host.</param>
 /// <param name="Role">The future role of the host.</param>
 /// <param name="Package">The package to install.</param>

@@ -43,7 +43,6 @@ internal static class EtcdChecks
 
     /// <summary>All members have the same version, from which the next one can be reached.</summary>
     /// <param name="spec">The cluster in its new version.</param>
-    /// <param name="members">The members.</param>
     /// <param name="wasRestored">True if etcd is known to have been restored.</param>
     /// <param name="update">The patch that the upgrade installs first, or null.</param>
     public static Finding CheckVersion(

@@ -7,7 +7,6 @@ namespace ClusterPanel.Core.Upgrades;
 /// A patch of etcd that members get before kubeadm gives them the next minor version. No kubeadm installs it, so the package of the new
 /// Kubernetes has it as a second image of etcd.
 /// </summary>
-/// <param name="Image">The image.</param>
 /// <param name="Needed">Members with an earlier patch of this minor version get the image.</param>
 public sealed record EtcdUpdate(string Image, Version Needed)
 {

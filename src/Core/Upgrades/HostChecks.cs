@@ -43,7 +43,6 @@ internal static class HostChecks
 
     /// <summary>Reads a host and runs every check.</summary>
     /// <param name="input">The cluster in its new version, and its package.</param>
-    /// <param name="member">The host.</param>
     /// <param name="read">Runs <see cref="Commands"/> on the host.</param>
     /// <param name="now">The current time.</param>
     /// <exception cref="HostException">The host does not respond, or its output is invalid.</exception>

@@ -139,7 +139,7 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
             }
             catch (SourceException e)
             {
-                // Its sentences give advice about packages.
+                // The message of this exception advises on downloads of packages, so a backup needs its own.
                 var (server, cause) = (request.RequestUri!.Authority, e.GetBaseException().Message.TrimEnd('.'));
                 throw e switch
                 {

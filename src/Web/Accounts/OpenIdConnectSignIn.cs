@@ -56,7 +56,6 @@ internal static partial class OpenIdConnectSignIn
         StartPath + new QueryBuilder { { "returnUrl", returnUrl ?? "/" } } + (again ? "&again=true" : "");
 
     /// <summary>The sign-in page, with the reason why the sign-in was rejected.</summary>
-    /// <param name="outcome">The reason.</param>
     /// <param name="returnUrl">The page that the user wanted to open.</param>
     public static string RefusedAddress(ExternalSignInOutcome outcome, string? returnUrl) =>
         "/login" + new QueryBuilder { { "refused", outcome.ToString() }, { "returnUrl", LocalPath.Of(returnUrl) } };

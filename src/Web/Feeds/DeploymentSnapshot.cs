@@ -4,7 +4,6 @@ using ClusterPanel.Core.Engine;
 namespace ClusterPanel.Web.Feeds;
 
 /// <summary>The state of a deployment.</summary>
-/// <param name="Deployment">The deployment.</param>
 /// <param name="Plan">Its plan, which never changes.</param>
 /// <param name="Attempts">All attempts, oldest first.</param>
 /// <param name="Requests">The requests of operators.</param>

@@ -69,7 +69,6 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
             );
     }
 
-    /// <param name="from">The archive.</param>
     /// <param name="name">What errors call it.</param>
     /// <param name="snapshot">Gets the snapshot and its length, if it is needed.</param>
     /// <exception cref="ConflictException">It is not a cluster's backup, or one of a later version.</exception>

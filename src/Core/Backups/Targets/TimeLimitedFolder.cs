@@ -54,7 +54,6 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
         }
     }
 
-    /// <param name="name">The file.</param>
     /// <param name="cancellationToken">Also cancels reads.</param>
     /// <param name="owns">True if the stream disposes this folder.</param>
     public async Task<Stream> OpenAsync(string name, CancellationToken cancellationToken, bool owns = false)

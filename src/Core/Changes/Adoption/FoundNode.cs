@@ -14,7 +14,6 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>A node that another tool has made, as its own files describe it. Reading it needs no API.</summary>
 /// <param name="Host">Its host, with facts.</param>
 /// <param name="Values">The lines of <c>read-found-node.sh</c>.</param>
-/// <param name="Certificates">Its certificates.</param>
 internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IReadOnlyList<NodeCertificate> Certificates)
 {
     private const string NodePrefix = "CN=system:node:";

@@ -38,7 +38,6 @@ public sealed class BackupImport(
     }
 
     /// <summary>Imports a file that is on a target, after it has read all of it.</summary>
-    /// <param name="targetId">The target.</param>
     /// <param name="file">Name of the file.</param>
     /// <param name="recoveryKey">Its key. A panel that has none uses it from now on.</param>
     /// <param name="credentialId">The login of those of its hosts that the panel must add, or null.</param>

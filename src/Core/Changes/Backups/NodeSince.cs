@@ -19,8 +19,6 @@ internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion?
     public static string Script(ClusterSpec spec) => ShellScript.Text("node-since", ("JOINED_AT", SaveBackup.JoinedAt(spec)));
 
     /// <summary>True if it is the very node that a backup knows. Its age decides only if the backup has not seen it.</summary>
-    /// <param name="backup">The backup.</param>
-    /// <param name="node">The node.</param>
     /// <param name="before">A moment before the host was read.</param>
     public bool IsIn(BackupManifest backup, ClusterMember node, DateTimeOffset before) =>
         HasVersionOf(backup.Spec)

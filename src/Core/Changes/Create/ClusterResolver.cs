@@ -83,7 +83,6 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
     /// <summary>
     /// Checks the hosts again, because they may have changed since the client read its report. Returns the warnings for the deployment.
     /// </summary>
-    /// <param name="request">The request.</param>
     /// <param name="accepted">The warnings that the client accepts.</param>
     /// <param name="source">Where the client gets the report. Errors refer to it.</param>
     /// <exception cref="ConflictException">A check failed, or the client does not accept all warnings.</exception>

@@ -53,7 +53,6 @@ public sealed class ClusterService(
     /// The last view of a cluster, which is refreshed soon. Waits for a view if the cluster has just become ready, or if the last one is
     /// old, because the panel reads one of many clusters rarely while nobody looks at it.
     /// </summary>
-    /// <param name="cluster">The cluster.</param>
     /// <param name="condition">
     /// Whether a view has what the caller needs. Another view is returned only if the cluster is not ready, or if none comes in time.
     /// </param>

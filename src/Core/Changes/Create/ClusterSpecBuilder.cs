@@ -17,7 +17,6 @@ namespace ClusterPanel.Core.Changes;
 public static class ClusterSpecBuilder
 {
     /// <summary>Creates the spec of a new cluster.</summary>
-    /// <param name="request">The request.</param>
     /// <param name="inventory">All hosts.</param>
     /// <param name="package">The selected package, or null if it does not exist.</param>
     /// <param name="takenNames">Names of the clusters that were not reset.</param>

@@ -100,7 +100,6 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
 
     /// <param name="lost">The refused edits that the change loses.</param>
     /// <param name="rewrites">True for the nodes whose files the change writes.</param>
-    /// <param name="change">The request.</param>
     /// <param name="others">Further losses.</param>
     /// <exception cref="ConflictException">The user has not accepted a loss, or cannot accept it.</exception>
     public void ThrowUnlessAccepted(

@@ -19,7 +19,6 @@ internal static class NodeEdits
 
     /// <summary>Keeps the edits, so that new nodes get them.</summary>
     /// <param name="services">The planner's services.</param>
-    /// <param name="change">The request.</param>
     /// <param name="spec">The cluster after the change.</param>
     /// <param name="present">The members to read. The spec's others join.</param>
     /// <param name="rebuilt">One of them that is read, and then joins again. Null if there is none.</param>

@@ -8,8 +8,6 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Edits by hand in a change of settings. Each is kept, unless it is reverted or the change sets the same field.</summary>
 internal static class SettingsEdits
 {
-    /// <param name="found">The edits.</param>
-    /// <param name="request">The request.</param>
     /// <param name="wanted">The stored settings with the user's changes.</param>
     /// <param name="complete">Adds what else the change must write.</param>
     /// <exception cref="InvalidInputException">An edit to revert does not exist.</exception>

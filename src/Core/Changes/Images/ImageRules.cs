@@ -13,7 +13,6 @@ internal static partial class ImageRules
 
     /// <summary>The cluster with the newest upload of each name.</summary>
     /// <param name="input">The cluster, with its package.</param>
-    /// <param name="names">The names.</param>
     /// <param name="uploaded">All uploaded images.</param>
     /// <param name="field">The field of the names.</param>
     /// <param name="ofPodNetwork">The images of the running pod network that the package lacks.</param>

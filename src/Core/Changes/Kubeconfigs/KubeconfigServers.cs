@@ -19,7 +19,6 @@ public static class KubeconfigServers
         ];
 
     /// <summary>The chosen address, and then that of each master, for the time when the first does not respond.</summary>
-    /// <param name="cluster">The cluster.</param>
     /// <param name="name">Its name in the file.</param>
     /// <param name="server">The chosen address, or null for the first.</param>
     /// <exception cref="InvalidInputException">The certificate does not contain the address.</exception>

@@ -27,8 +27,6 @@ public sealed class PersonalKubeconfigService(
     }
 
     /// <summary>Issues one to the caller. Its text cannot be read again.</summary>
-    /// <param name="cluster">The cluster.</param>
-    /// <param name="role">Its rights.</param>
     /// <param name="days">Its lifetime. It ends with the cluster's CA at the latest.</param>
     /// <param name="server">One of the <see cref="KubeconfigServers"/>, or null for the first.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>

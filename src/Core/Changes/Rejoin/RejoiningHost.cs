@@ -7,7 +7,6 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>What a host keeps through the cleaning before it joins again.</summary>
-/// <param name="Facts">Its facts.</param>
 /// <param name="Lines">The lines of <c>rejoining-host.sh</c>.</param>
 /// <param name="Disk">What it has at the data directory. Null if the cluster has none.</param>
 internal sealed record RejoiningHost(HostFacts Facts, ILookup<string, string> Lines, DataDisk? Disk)

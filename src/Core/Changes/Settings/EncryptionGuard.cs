@@ -95,7 +95,6 @@ internal sealed class EncryptionGuard(MemberReader reader, SettingSecrets secret
     }
 
     /// <summary>Checks that masters can read what was written with an earlier encryption configuration.</summary>
-    /// <param name="masters">The masters.</param>
     /// <param name="earlier">The earlier configuration, or null if there was none.</param>
     /// <param name="change">The request, which can accept the loss of older keys.</param>
     /// <exception cref="ConflictException">A master lacks a key.</exception>

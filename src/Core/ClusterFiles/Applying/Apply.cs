@@ -4,7 +4,6 @@ using ClusterPanel.Core.Notifications;
 namespace ClusterPanel.Core.ClusterFiles;
 
 /// <summary>The approved changes that lead a cluster to a file. They belong to the database, and run one after the other.</summary>
-/// <param name="Id">Its ID.</param>
 /// <param name="ClusterId">ID of the cluster.</param>
 /// <param name="ClusterName">Name of the cluster.</param>
 /// <param name="By">Who has approved it. Its deployments start in this user's name.</param>

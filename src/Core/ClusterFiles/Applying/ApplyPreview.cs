@@ -7,7 +7,6 @@ using ClusterPanel.Core.Preflight;
 namespace ClusterPanel.Core.ClusterFiles;
 
 /// <summary>What a user approves: the whole difference, and the plan of its first change. The others are planned in their turn.</summary>
-/// <param name="Comparison">The difference.</param>
 /// <param name="First">Null if there is no deployment to run, or if there is no plan before <see cref="Risks"/> are accepted.</param>
 public sealed record ApplyPreview(FileComparison Comparison, PlanPreview? First)
 {

@@ -6,7 +6,6 @@ using ClusterPanel.Core.Preflight;
 namespace ClusterPanel.Core.ClusterFiles;
 
 /// <summary>A change of a file with its plan, for the cluster as it is now.</summary>
-/// <param name="Of">The change.</param>
 /// <param name="Preview">Null for a schedule, and if there is no plan before <paramref name="Risks"/> are accepted.</param>
 /// <param name="Preflight">The passed checks of its joining hosts, or null.</param>
 /// <param name="Risks">What has yet to be accepted.</param>

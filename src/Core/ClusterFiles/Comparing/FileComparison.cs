@@ -4,7 +4,6 @@ using ClusterPanel.Core.Clusters;
 namespace ClusterPanel.Core.ClusterFiles;
 
 /// <summary>How a cluster differs from a file, as far as the panel's records tell.</summary>
-/// <param name="File">The file.</param>
 /// <param name="ClusterId">ID of the cluster, which a new one will get.</param>
 /// <param name="Cluster">The cluster, or null if the file creates it.</param>
 /// <param name="Changes">In the order in which they run. Empty if there is no difference.</param>

@@ -14,7 +14,6 @@ internal sealed class FilePackages
     private readonly IReadOnlyList<OfflinePackage> _packages;
     private readonly string? _architecture;
 
-    /// <param name="file">The file.</param>
     /// <param name="packages">The packages that fit the cluster, newest first.</param>
     /// <param name="architecture">That of its hosts, or null if it is not known yet.</param>
     public FilePackages(ClusterFile file, IEnumerable<OfflinePackage> packages, string? architecture)

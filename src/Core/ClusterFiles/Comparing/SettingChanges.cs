@@ -38,10 +38,7 @@ internal sealed class SettingChanges
     private readonly FilePackages _packages;
     private readonly IReadOnlyList<OfflinePackage> _hops;
 
-    /// <param name="file">The file.</param>
-    /// <param name="cluster">The cluster.</param>
     /// <param name="wanted">Its spec with the file's settings and nodes.</param>
-    /// <param name="packages">Its packages.</param>
     public SettingChanges(ClusterFile file, Cluster cluster, ClusterSpec wanted, FilePackages packages)
     {
         (_file, _id, _now, _packages) = (file, cluster.Id, cluster.Spec, packages);

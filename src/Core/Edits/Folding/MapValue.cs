@@ -38,7 +38,7 @@ internal sealed record MapValue(string Kind, IReadOnlyList<string> Path, string?
                 : isList ? List()
                 : Map();
             Set(child, depth + 1);
-            // Scripts of other changes look for the lines of the outer maps.
+            // An outer map such as "etcd:" stays even if it is empty, because scripts such as that for etcd's quota look for its line.
             var isEmpty = (child.Fields?.Count ?? child.Items!.Count) == 0;
             SetLast(parent, key, isEmpty && (depth == Path.Count - 2 || !parent.Fields!.ContainsKey(key)) ? null : child);
         }

@@ -7,7 +7,6 @@ using YamlDotNet.Core;
 namespace ClusterPanel.Core.Edits;
 
 /// <summary>How a node differs from what its own kubeadm writes from a spec.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="Differences">Its own, and those of the cluster's objects if it has compared them.</param>
 /// <param name="Problem">Why there can be more, or null.</param>
 internal sealed record NodeComparison(ClusterMember Node, IReadOnlyList<Difference> Differences, Message? Problem)

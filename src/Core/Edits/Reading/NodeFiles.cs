@@ -7,9 +7,7 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Edits;
 
 /// <summary>What a node has of the files that kubeadm writes.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="Result">The result of <see cref="EditCommands.Files"/>.</param>
-/// <param name="Sections">Its output.</param>
 /// <param name="Kubeadms">The installed kubeadm, and those of an upgrade that has begun.</param>
 internal sealed partial record NodeFiles(
     ClusterMember Node,

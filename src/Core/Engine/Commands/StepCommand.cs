@@ -12,7 +12,6 @@ public abstract class StepCommand(string key, CommandKind kind)
     /// <summary>The command for one host of a plan.</summary>
     /// <param name="sentence">What it does, for users.</param>
     /// <param name="script">The exact script.</param>
-    /// <param name="minutes">The timeout.</param>
     /// <param name="input">What it gets on standard input, for users.</param>
     public PlannedCommand Plan(Message sentence, string script, double minutes = 1, Message? input = null) =>
         new(key, kind, sentence, script) { Timeout = TimeSpan.FromMinutes(minutes), Input = input };

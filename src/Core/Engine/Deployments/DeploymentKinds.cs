@@ -6,7 +6,6 @@ namespace ClusterPanel.Core.Engine;
 public static class DeploymentKinds
 {
     /// <summary>The title: "Add nodes", or with a cluster "Add nodes to blue".</summary>
-    /// <param name="kind">The kind.</param>
     /// <param name="cluster">Name of the cluster, or null.</param>
     public static Message Text(this DeploymentKind kind, string? cluster = null) =>
         cluster is null ? EngineMessages.Title(kind) : EngineMessages.TitleWithCluster(kind, cluster);

@@ -46,7 +46,6 @@ public interface IClusterStore
     /// <param name="id">ID of the cluster.</param>
     /// <param name="hostId">ID of the host.</param>
     /// <param name="machine">The host's machine ID. A reinstalled host gets a new one and a second record.</param>
-    /// <param name="record">The record.</param>
     Task SaveHostRecordAsync(Guid id, Guid hostId, string machine, ReadOnlyMemory<byte> record, CancellationToken cancellationToken);
 
     /// <summary>The decrypted record for this machine ID, or null.</summary>

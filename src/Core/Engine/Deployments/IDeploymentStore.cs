@@ -25,8 +25,6 @@ public interface IDeploymentStore
     /// Stores a queued deployment that changes a cluster, together with the cluster's state until the deployment ends. New members belong
     /// to the cluster from now on.
     /// </summary>
-    /// <param name="deployment">The deployment.</param>
-    /// <param name="plan">Its plan.</param>
     /// <param name="seen">The cluster from which the plan was computed.</param>
     /// <param name="entry">The audit entry.</param>
     /// <exception cref="ConflictException">

@@ -39,7 +39,6 @@ public interface IDeploymentLeases
     Task BeginAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken);
 
     /// <summary>Stores a state that the cluster has reached while the deployment continues.</summary>
-    /// <param name="lease">The lease.</param>
     /// <param name="spec">The cluster's current spec.</param>
     /// <param name="neededPackageId">ID of the package that the deployment sends to hosts next, or null.</param>
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>

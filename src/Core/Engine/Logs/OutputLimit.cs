@@ -18,7 +18,6 @@ internal sealed class OutputLimit
     private long _dropped;
 
     /// <summary>Continues where a previous process stopped.</summary>
-    /// <param name="limits">The limits.</param>
     /// <param name="read">Number of bytes that the log already contains.</param>
     public OutputLimit(LogLimits limits, long read) => (_limits, _bytes) = (limits, read);
 

@@ -145,7 +145,6 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// <summary>
     /// True if the deployment can continue without the host. This applies to workers, and to leaving masters whose etcd member was removed.
     /// </summary>
-    /// <param name="member">The host.</param>
     /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
     public bool MayBeSkipped(ClusterMember member, Func<Stage, bool> succeeded) =>
         (member.Role == NodeRole.Worker && Stages.All(s => s.Effect != StageEffect.Converts))
@@ -155,7 +154,6 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// True for a leaving worker whose Node still exists. If it is skipped, it remains a member. False for a host that is only cleaned,
     /// because it no longer was a member.
     /// </summary>
-    /// <param name="member">The host.</param>
     /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
     public bool RemainsWhenSkipped(ClusterMember member, Func<Stage, bool> succeeded) =>
         member.Role == NodeRole.Worker
@@ -170,7 +168,6 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// somebody can uncordon the Node and pods return, so both must run again. Once the plan has begun to uncordon it, neither does.
     /// </summary>
     /// <param name="stage">A stage of the plan.</param>
-    /// <param name="member">The host.</param>
     /// <param name="status">Returns the status of a stage on the host, or null if it has not begun there.</param>
     public bool DoesNotLast(Stage stage, ClusterMember member, Func<Stage, StepStatus?> status) =>
         stage.Effect is StageEffect.Cordons or StageEffect.Drains
@@ -181,7 +178,6 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
         && (end.Effect == StageEffect.Uncordons ? status(end) is null : status(end) != StepStatus.Succeeded);
 
     /// <summary>True for a node that the plan has cordoned, and has not uncordoned.</summary>
-    /// <param name="member">The host.</param>
     /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
     public bool LeavesCordoned(ClusterMember member, Func<Stage, bool> succeeded) =>
         Stages.LastOrDefault(s => s.Effect is StageEffect.Cordons or StageEffect.Uncordons && s.Includes(member) && succeeded(s))

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Clusters;
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>A plan that the user has not started yet.</summary>
-/// <param name="Plan">The plan.</param>
 /// <param name="Hash">Hash of the plan. The request that starts the plan contains it, so that exactly the previewed plan runs.</param>
 public sealed record PlanPreview(Plan Plan, string Hash)
 {

@@ -4,7 +4,6 @@ namespace ClusterPanel.Core.Engine;
 /// Finds the steps of stored plans by their keys. Databases and API clients hold the keys. A key therefore stays when the class or the
 /// title of its step changes: <c>swap-off</c> is now "Disable swap".
 /// </summary>
-/// <param name="steps">The steps.</param>
 /// <param name="convert">Converts a plan of an earlier format for these steps.</param>
 public sealed class StepCatalog(IEnumerable<IStep> steps, Func<Plan, Plan>? convert = null)
 {

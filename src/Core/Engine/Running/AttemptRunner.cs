@@ -4,7 +4,6 @@ namespace ClusterPanel.Core.Engine;
 
 /// <summary>Runs an attempt of an <see cref="IStep"/> on a host. Only here, an exception turns into the status Failed.</summary>
 /// <param name="run">The state of the deployment.</param>
-/// <param name="stage">The stage.</param>
 /// <param name="host">The host with its commands.</param>
 /// <param name="steps">The panel's steps.</param>
 /// <param name="undoes">True if the stage undoes an earlier one. A user who stops the commands on hosts does not stop it.</param>

@@ -4,7 +4,6 @@ namespace ClusterPanel.Core.Engine;
 /// Pauses between retries: 2, 4, 8, then 15 seconds, up to a limit after the first failure. If an attempt worked for five minutes longer
 /// than its longest command can take, the next failure counts as the first again, but not after <see cref="Total"/>.
 /// </summary>
-/// <param name="time">The clock.</param>
 /// <param name="limit">The time after the first failure in which retries can start.</param>
 /// <param name="longestTimeout">The longest timeout of a command in the attempt.</param>
 internal sealed class BackOff(TimeProvider time, TimeSpan limit, TimeSpan longestTimeout)

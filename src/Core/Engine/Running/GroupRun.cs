@@ -5,7 +5,6 @@ namespace ClusterPanel.Core.Engine;
 /// it can be retried in the meantime.
 /// </summary>
 /// <param name="run">The state of the deployment.</param>
-/// <param name="group">The stages.</param>
 /// <param name="steps">The panel's steps.</param>
 /// <param name="undoes">
 /// True if the group undoes an earlier stage. It then also runs after a user has stopped the deployment or its commands.

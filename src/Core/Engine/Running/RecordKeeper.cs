@@ -6,7 +6,6 @@ namespace ClusterPanel.Core.Engine;
 /// Changes the record of a cluster right before a plan changes the cluster. A deployment that ends earlier leaves the record as it was.
 /// </summary>
 /// <param name="run">The state of the deployment.</param>
-/// <param name="plan">Its plan.</param>
 /// <param name="recorded">The spec in the record when this run began.</param>
 /// <param name="steps">The panel's steps.</param>
 internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec recorded, StepCatalog steps)

@@ -55,8 +55,6 @@ internal static class EtcdHealthScript
     /// without data of the cluster. After invalid output the master counts as one with data of unknown age, because recovery removes those
     /// without.
     /// </summary>
-    /// <param name="master">The master.</param>
-    /// <param name="output">The output.</param>
     /// <param name="lastIndex">The last known commit index. A lower one in the log comes from an earlier start and is ignored.</param>
     public static EtcdData? ReadData(ClusterMember master, string output, long lastIndex)
     {

@@ -1,7 +1,6 @@
 namespace ClusterPanel.Core.Etcd;
 
 /// <summary>A member of etcd and its own status.</summary>
-/// <param name="Member">The member.</param>
 /// <param name="Leader">True for the leader.</param>
 /// <param name="Learner">True if the member has no vote yet.</param>
 /// <param name="SizeBytes">Size of its database, or null if it does not respond.</param>

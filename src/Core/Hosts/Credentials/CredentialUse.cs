@@ -10,11 +10,9 @@ internal sealed class CredentialUse(ICredentialStore credentials, ITryLimits tri
     private static readonly TimeSpan RecentlyStored = TimeSpan.FromHours(1);
 
     /// <summary>Checks hosts that will use a credential.</summary>
-    /// <param name="credential">The credential.</param>
     /// <param name="hosts">The new hosts.</param>
     /// <param name="inventory">All hosts. Another bastion can lead to other machines with the same addresses.</param>
     /// <param name="reenteredSecrets">The credential's secrets as the user has entered them again, or null.</param>
-    /// <param name="actor">The caller.</param>
     /// <returns>The credential's scope including these hosts.</returns>
     /// <exception cref="InvalidInputException">A host is outside the scope, and the secrets are missing or wrong.</exception>
     /// <exception cref="TooManyTriesException">Too many recent attempts had wrong secrets.</exception>

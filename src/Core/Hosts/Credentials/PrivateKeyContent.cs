@@ -25,7 +25,6 @@ internal static class PrivateKeyContent
     /// <summary>What is wrong with the decoded content of a PEM file, or null.</summary>
     /// <param name="label">The file's label, such as <c>RSA PRIVATE KEY</c>.</param>
     /// <param name="isEncrypted">True if the content is encrypted as a whole, so that only the label says something about it.</param>
-    /// <param name="content">The content.</param>
     public static Message? Problem(string label, bool isEncrypted, byte[] content)
     {
         try

@@ -6,7 +6,6 @@ namespace ClusterPanel.Core.Hosts;
 internal static partial class DocumentText
 {
     /// <summary>Empties code fences and the text around them. The lines keep their numbers.</summary>
-    /// <param name="lines">The document.</param>
     /// <param name="keep">True for a line that counts even outside the fences.</param>
     public static string[] Unfenced(string[] lines, Func<string, bool> keep)
     {

@@ -46,7 +46,6 @@ public static class HostList
     public static string WithoutPasswords(string text) => HostListReader.Read(text, [], int.MaxValue).Text;
 
     /// <summary>Separates the hosts that can be added from all other lines.</summary>
-    /// <param name="text">The list.</param>
     /// <param name="inventory">The hosts that exist already.</param>
     /// <returns>The new hosts, and a list of the other lines, each below a comment with its error.</returns>
     /// <exception cref="InvalidInputException">The text is an invalid file of another installer.</exception>

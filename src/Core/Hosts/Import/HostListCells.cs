@@ -12,7 +12,6 @@ internal static class HostListCells
     /// <summary>
     /// The cells of a line. A separator belongs to the cell if it is inside quotation marks, or between numbers as in <c>node[1,3]</c>.
     /// </summary>
-    /// <param name="line">The line.</param>
     /// <param name="separators">The characters between cells. If a blank is among them, <c>#</c> starts a comment.</param>
     /// <param name="isOpen">True if the line ends inside quotation marks.</param>
     public static List<string> Split(string line, string separators, out bool isOpen)

@@ -15,7 +15,6 @@ internal sealed partial record HostListEntry(string? Name, string Address, strin
     private const int DefaultPort = 22;
 
     /// <summary>Reads a row without columns. The name is before or after the address, as in <c>/etc/hosts</c>.</summary>
-    /// <param name="row">The row.</param>
     /// <param name="isHostsFile">True if everything after the first name is another name of the host.</param>
     /// <exception cref="FormatException">A word is missing, or there are too many.</exception>
     public static HostListEntry Read(string row, bool isHostsFile)

@@ -12,7 +12,6 @@ public static class HostChoice
     /// Names, addresses and ranges (<c>10.0.0.11-10.0.0.15</c>, <c>10.0.0.11-15</c> or <c>web[1-5]</c>), separated by commas or blanks.
     /// Or a table, a list with roles, or another installer's file.
     /// </param>
-    /// <param name="hosts">The inventory.</param>
     /// <param name="role">If the text has roles, only hosts with this one count. Null for all.</param>
     /// <returns>The hosts in the order of the text, and the entries that are not in the inventory.</returns>
     /// <exception cref="InvalidInputException">Field "addresses" is empty, selects too many hosts, or has an invalid range.</exception>

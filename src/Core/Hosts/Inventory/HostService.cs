@@ -31,7 +31,6 @@ public sealed class HostService(
     }
 
     /// <summary>Adds all hosts or none. Their keys must then be read and approved.</summary>
-    /// <param name="hosts">The hosts.</param>
     /// <param name="credentialId">ID of the credential for logging in.</param>
     /// <param name="reenteredSecrets">The credential's secrets, entered again for hosts outside its scope, or null.</param>
     /// <exception cref="InvalidInputException">A field is invalid, or these hosts may not use the credential.</exception>

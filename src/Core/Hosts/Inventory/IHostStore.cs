@@ -16,7 +16,6 @@ public interface IHostStore
     Task AddAsync(IReadOnlyCollection<Host> hosts, AuditEntry entry, CancellationToken cancellationToken);
 
     /// <summary>Stores a changed host and increments its version.</summary>
-    /// <param name="host">The host.</param>
     /// <param name="entry">The audit entry, or null if the panel only read from the host.</param>
     /// <exception cref="ConflictException">Somebody else changed the host in the meantime, or another one has this name.</exception>
     Task UpdateAsync(Host host, AuditEntry? entry, CancellationToken cancellationToken);

@@ -21,7 +21,6 @@ public interface IHostSessions
     /// <summary>Connects and logs in with secrets that are not stored. The session does not share its connection.</summary>
     /// <param name="host">The host. The same exceptions are thrown as with its own credential.</param>
     /// <param name="credential">User and kind of the login. Messages contain its name.</param>
-    /// <param name="secrets">The secrets.</param>
     Task<IHostSession> OpenAsync(Host host, Credential credential, CredentialSecrets secrets, CancellationToken cancellationToken);
 
     /// <summary>Reads the host key without logging in and without sending a secret.</summary>

@@ -19,7 +19,6 @@ public static class HostAnswer
     /// <summary>Parses an output.</summary>
     /// <param name="hostName">Name of the host in the inventory.</param>
     /// <param name="what">The content, as the beginning of a sentence: "The facts".</param>
-    /// <param name="answer">The output.</param>
     /// <param name="parse">Parses the output and uses no other input. May throw any exception.</param>
     /// <exception cref="HostAnswerException">The output is too long, or <paramref name="parse"/> failed.</exception>
     public static T Read<T>(string hostName, Message what, string answer, Func<string, T> parse) =>
@@ -70,7 +69,6 @@ public static class HostAnswer
 
     /// <summary>Checks a text that the panel shows to users.</summary>
     /// <param name="field">Name of the field, for the message.</param>
-    /// <param name="value">The text.</param>
     /// <param name="max">The maximum length.</param>
     /// <exception cref="FormatException">The text is too long or has hidden characters.</exception>
     public static string Text(Message field, string value, int max) =>
@@ -80,9 +78,6 @@ public static class HostAnswer
 
     /// <summary>Parses an integer.</summary>
     /// <param name="field">Name of the field, for the message.</param>
-    /// <param name="value">The digits.</param>
-    /// <param name="min">The minimum.</param>
-    /// <param name="max">The maximum.</param>
     /// <exception cref="FormatException">The text is not an integer in this range.</exception>
     public static long Number(Message field, string value, long min, long max) =>
         long.TryParse(value, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
@@ -91,8 +86,6 @@ public static class HostAnswer
 
     /// <summary>Parses an integer. Other text gives 0, because a missing program prints nothing or leaves the shell's error.</summary>
     /// <param name="field">Name of the field, for the message.</param>
-    /// <param name="value">The digits.</param>
-    /// <param name="max">The maximum.</param>
     /// <exception cref="FormatException">The number is too large.</exception>
     public static long NumberOrZero(Message field, string value, long max) =>
         value.Length == 0 || value.AsSpan().ContainsAnyExceptInRange('0', '9') ? 0 : Number(field, value, 0, max);

@@ -71,7 +71,6 @@ public static class HostsFile
     /// each file that it has changed.
     /// </summary>
     /// <param name="address">The new address.</param>
-    /// <param name="name">The name.</param>
     public static string InPods(string address, string name) =>
         ShellScript.Text("hosts-lines-in-pods", ("NAME", name), ("ADDRESS", address));
 

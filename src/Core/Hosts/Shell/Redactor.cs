@@ -79,7 +79,6 @@ public sealed partial class Redactor
     }
 
     /// <summary>Returns a line of a stream without secrets, or null if it continues a private key that is already masked.</summary>
-    /// <param name="line">The line.</param>
     /// <param name="key">The state of the stream after the previous lines. Each stream needs its own.</param>
     public string? CleanLine(string line, KeyBlock key)
     {

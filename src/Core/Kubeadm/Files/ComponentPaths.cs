@@ -79,7 +79,6 @@ internal static partial class ComponentPaths
     public static IEnumerable<string> ReadBy(PodPaths pod) => Inputs(pod).Select(f => pod.OnHost(f.Path)).OfType<string>();
 
     /// <summary>The master's paths that those files name in turn, as a webhook's kubeconfig does. Some can be no paths at all.</summary>
-    /// <param name="pod">The pod.</param>
     /// <param name="read">Returns the text of a master's file, or null.</param>
     public static IEnumerable<string> NamedInFilesOf(PodPaths pod, Func<string, string?> read)
     {

@@ -17,7 +17,6 @@ internal static class PatchRules
     private static readonly string[] FixedForKubelet = ["cgroupDriver", "port", "staticPodPath"];
 
     /// <summary>The invalid fields.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="stored">The cluster before a change. Its patches can name nodes that have left.</param>
     public static IEnumerable<FieldError> Check(ClusterSpec spec, ClusterSpec? stored) =>
         KubeadmAddOn

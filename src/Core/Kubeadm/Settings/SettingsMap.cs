@@ -31,7 +31,6 @@ internal sealed record SettingsMap(string Kind, string Key)
     /// <param name="live">The document in the cluster. It is returned as it is if it has all settings.</param>
     /// <param name="before">The <see cref="EffectiveConfiguration"/> before the change.</param>
     /// <param name="after">The same after it.</param>
-    /// <param name="spec">The cluster.</param>
     public string Merge(string live, string? before, string? after, ClusterSpec spec) => Change(live, document =>
         {
             // During an upgrade, the document can have the form of either version.

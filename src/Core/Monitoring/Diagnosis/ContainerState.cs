@@ -1,7 +1,6 @@
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>A container of a pod.</summary>
-/// <param name="Name">Its name.</param>
 /// <param name="Running">True while it runs.</param>
 /// <param name="ExitCode">How it ended. Null if it never did, or has been running for ten minutes since.</param>
 /// <param name="ExitReason">Why it ended, such as <c>OOMKilled</c>, or empty.</param>

@@ -1,8 +1,6 @@
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>A pod, as the cluster's API reports it.</summary>
-/// <param name="Namespace">Its namespace.</param>
-/// <param name="Name">Its name.</param>
 /// <param name="Node">Name of its node, or empty if it has none yet.</param>
 /// <param name="CreatedAt">When it was created.</param>
 /// <param name="Status">Its state in one word, such as <c>Running</c> or <c>CrashLoopBackOff</c>.</param>

@@ -14,7 +14,6 @@ public sealed class SharedReadings
 
     /// <summary>The result of this script, if it is running or waiting on the host. Otherwise it is started.</summary>
     /// <param name="host">ID of the host.</param>
-    /// <param name="script">The script.</param>
     /// <param name="run">Runs it. It needs its own timeout, because no single caller may cancel it.</param>
     internal Task<CommandResult> RunAsync(Guid host, string script, Func<Task<CommandResult>> run)
     {

@@ -44,7 +44,6 @@ internal sealed class ExitFindings(Readings readings)
     public Message Describe(ProgramExit exit) => EditOf(exit) is { } edit ? exit.Text + " " + CauseMessages.Edited(edit.Text) : exit.Text;
 
     /// <summary>A rebuild gives a node new programs, files and data, but neither more space nor other settings.</summary>
-    /// <param name="exit">The program.</param>
     /// <param name="hasLasted">True if it is not just restarting, even though it may have logged no error.</param>
     public Remedy RemedyOf(ProgramExit exit, bool hasLasted = false) =>
         EditOf(exit) is { } edit ? (edit.CanRevert ? Remedy.RevertEdits : Remedy.Diagnose)

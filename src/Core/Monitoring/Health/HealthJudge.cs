@@ -15,7 +15,6 @@ public static class HealthJudge
     private static readonly TimeSpan NodesDelay = TimeSpan.FromSeconds(20);
 
     /// <summary>The next report. It depends on nothing but the arguments.</summary>
-    /// <param name="cluster">The cluster.</param>
     /// <param name="view">Its readings, and the previous report.</param>
     /// <param name="limits">When the panel warns about certificates.</param>
     /// <param name="now">The current time.</param>

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>Findings about the workers' load balancers, DNS and the pod network, unless a failed node explains them.</summary>
-/// <param name="readings">The readings.</param>
 /// <param name="failed">Names of the nodes that have failed or are restarting.</param>
 internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> failed)
 {

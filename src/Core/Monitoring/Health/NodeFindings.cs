@@ -7,7 +7,6 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>At most one finding for each member, which names the cause and not what follows from it.</summary>
-/// <param name="readings">The readings.</param>
 /// <param name="masters">The state of the masters.</param>
 /// <param name="state">The Nodes, or null if they say nothing about their hosts.</param>
 internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters, ClusterState? state)

@@ -1,8 +1,6 @@
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>A time in which a cluster had the same health and findings. Between periods, no panel watched it.</summary>
-/// <param name="ClusterId">The cluster.</param>
-/// <param name="Level">Its health.</param>
 /// <param name="Findings">What was wrong, worst first, in the words of the period's beginning.</param>
 /// <param name="From">When it began.</param>
 /// <param name="ConfirmedAt">When a panel last saw it. This is its end, unless it still lasts.</param>

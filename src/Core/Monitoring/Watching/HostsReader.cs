@@ -14,7 +14,6 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="views">Has the last reading, and the probes of the masters.</param>
 /// <param name="contacts">Learns which workers do not respond.</param>
 /// <param name="outdated">Called if a host that was too slow for a reading turns out to have gone, or to have returned.</param>
-/// <param name="time">The clock.</param>
 public sealed class HostsReader(NodeConnections connections, ClusterViews views, HostContacts contacts, Action outdated, TimeProvider time)
 {
     private static readonly TimeSpan UsualPatience = TimeSpan.FromSeconds(10);

@@ -4,7 +4,6 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>The result of a light, frequent look at a master. A second look or a second host has confirmed a bad one.</summary>
-/// <param name="Master">The master.</param>
 /// <param name="Api">Its API server, as the master itself sees it. With an <see cref="Error"/>, as another node sees it.</param>
 /// <param name="BeganAt">When the probe began.</param>
 public sealed record MasterProbe(ClusterMember Master, ApiServerState Api, DateTimeOffset BeganAt)

@@ -10,7 +10,6 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="connections">The connections to the cluster's hosts.</param>
 /// <param name="view">Returns the cluster's current view.</param>
 /// <param name="report">Receives each result. A probe of a silent master has several.</param>
-/// <param name="time">The clock.</param>
 public sealed class MasterProber(NodeConnections connections, Func<ClusterView> view, Action<MasterProbe> report, TimeProvider time)
 {
     private const int WitnessesOfEachRole = 2;

@@ -16,7 +16,6 @@ internal static partial class WorkFindings
     // The pods behind an API or a webhook need a while after each rollout and eviction.
     private static readonly TimeSpan PodDelay = TimeSpan.FromSeconds(55);
 
-    /// <param name="readings">The readings.</param>
     /// <param name="hasFailedNodes">True if a node has failed or restarts, which explains what its pods no longer do.</param>
     /// <param name="hasLostTraffic">True if nodes cannot reach the pods of the DNS.</param>
     public static IEnumerable<HealthFinding> Of(Readings readings, bool hasFailedNodes, bool hasLostTraffic)

@@ -1,7 +1,6 @@
 namespace ClusterPanel.Core.Notifications;
 
 /// <summary>One notification for one channel.</summary>
-/// <param name="ChannelId">The channel.</param>
 /// <param name="Notification">What is sent.</param>
 /// <param name="CreatedAt">When it was queued.</param>
 public sealed record Delivery(Guid ChannelId, Notification Notification, DateTimeOffset CreatedAt)

@@ -3,7 +3,6 @@ namespace ClusterPanel.Core.Notifications;
 /// <summary>How e-mail is sent.</summary>
 /// <param name="Host">Name or address of the SMTP server.</param>
 /// <param name="Port">Its port, or null for the usual one.</param>
-/// <param name="Security">The encryption.</param>
 /// <param name="User">The user, or empty for a server that needs none.</param>
 /// <param name="From">The sender's address.</param>
 /// <param name="To">The recipients' addresses.</param>

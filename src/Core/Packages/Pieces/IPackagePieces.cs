@@ -4,7 +4,6 @@ namespace ClusterPanel.Core.Packages;
 public interface IPackagePieces
 {
     /// <summary>The pieces of a package.</summary>
-    /// <param name="package">The package.</param>
     /// <param name="compression">What the host can read.</param>
     /// <param name="beforeSplit">Called if the package has to be split now.</param>
     /// <exception cref="ConflictException">The package's file has changed, or the pieces cannot be written.</exception>

@@ -18,7 +18,6 @@ public static class RestorePlan
     /// <summary>Computes the plan.</summary>
     /// <param name="input">The cluster after the restore. Kept masters come first.</param>
     /// <param name="present">The cluster before it.</param>
-    /// <param name="backup">The backup.</param>
     /// <param name="then">The cluster in the backup.</param>
     /// <param name="nodes">What happens to each node.</param>
     public static Plan Build(PlanInput input, ClusterSpec present, Backup backup, ClusterSpec then, RestoredNodes nodes)

@@ -87,7 +87,6 @@ public static class ChangeSettingsPlan
     }
 
     /// <summary>Changes one master at a time. If clients would notice it, the workers' load balancers skip that master.</summary>
-    /// <param name="plan">The plan.</param>
     /// <param name="masters">All masters, in order.</param>
     /// <param name="change">The settings before and after this round.</param>
     /// <param name="round">The beginning of the stages' keys, if the plan has several rounds.</param>

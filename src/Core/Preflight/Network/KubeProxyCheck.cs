@@ -28,7 +28,6 @@ internal sealed record KubeProxyCheck() : PreflightCheck("kube-proxy")
     }
 
     /// <summary>Sentences for users about the mode of a new cluster.</summary>
-    /// <param name="spec">The cluster.</param>
     public static IEnumerable<Message> Warnings(ClusterSpec spec)
     {
         if (spec.KubeProxyMode == KubeProxyMode.Ipvs && spec.Version.Release.DeprecatesIpvs)

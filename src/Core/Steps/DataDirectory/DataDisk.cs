@@ -6,7 +6,6 @@ namespace ClusterPanel.Core.Steps;
 /// <param name="Obstacles">Why it cannot be used, with the ways out.</param>
 /// <param name="Warning">What its owner has probably forgotten, or null.</param>
 /// <param name="FreeMiB">Its free space.</param>
-/// <param name="SizeMiB">Its size.</param>
 internal sealed record DataDisk(IReadOnlyList<Message> Obstacles, Message? Warning, long FreeMiB, long SizeMiB)
 {
     private const int LongestText = 300;

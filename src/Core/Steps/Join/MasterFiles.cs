@@ -30,7 +30,6 @@ internal static class MasterFiles
     public static bool AreMadeByThePanel(KubernetesVersion version) => !KubeadmApi.KnowsValidity(version);
 
     /// <summary>Begins to create the keys of a new node, if the panel creates them.</summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="role">The node's role.</param>
     /// <param name="keys">The source of new keys.</param>
     public static void PrepareKeys(ClusterSpec spec, NodeRole role, RsaKeys keys)
@@ -52,7 +51,6 @@ internal static class MasterFiles
 
     /// <summary>Parses the output of <see cref="PlanSans"/>.</summary>
     /// <param name="master">The master that ran the command.</param>
-    /// <param name="output">The output.</param>
     /// <exception cref="CommandFailedException">An entry is not a name or address, or there are too many.</exception>
     public static IReadOnlyList<string> ReadSans(ClusterMember master, string output)
     {
@@ -83,7 +81,6 @@ internal static class MasterFiles
     /// The files of a joining master: CAs and service account keys of another master, and everything that the CAs sign. If kubeadm creates
     /// the latter, only kubelet's files.
     /// </summary>
-    /// <param name="spec">The cluster.</param>
     /// <param name="master">The joining master.</param>
     /// <param name="pki">An archive of the other master's <c>/etc/kubernetes/pki</c>.</param>
     /// <param name="sans">The result of <see cref="ReadSans"/>.</param>
@@ -116,8 +113,6 @@ internal static class MasterFiles
     /// kubeconfig that is missing and not required.
     /// </summary>
     /// <param name="certificate">The certificate or kubeconfig.</param>
-    /// <param name="spec">The cluster.</param>
-    /// <param name="master">The master.</param>
     /// <param name="currentFiles">The files in the master's <c>/etc/kubernetes</c>.</param>
     /// <param name="sans">New names for the API server, or null to keep the current ones and add those that clients miss.</param>
     /// <param name="now">The current time.</param>

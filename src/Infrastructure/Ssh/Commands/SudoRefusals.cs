@@ -39,7 +39,6 @@ internal static class SudoRefusals
     }
 
     /// <summary>Explains that a login shell does not run the commands that it receives, or that there is none for this account.</summary>
-    /// <param name="login">The login.</param>
     /// <param name="output">The output, or null if another shell is known to read the input.</param>
     public static HostAuthenticationException OtherProgram(SshLogin login, string? output)
     {

@@ -17,7 +17,6 @@ internal sealed class PasswordLogin
     private PasswordLogin(string? password, KeyLogin? key, Action<Session> onSession) =>
         (_password, _key, _onSession) = (password, key, onSession);
 
-    /// <param name="user">The user.</param>
     /// <param name="password">The password, or null if only a private key is stored.</param>
     /// <param name="key">The login with the private key, or null if only a password is stored.</param>
     /// <param name="onSession">Receives SSH.NET's session before each attempt.</param>

@@ -17,7 +17,6 @@ internal sealed class Sha1Algorithms
     private readonly ConcurrentDictionary<(string Address, int Port), bool> _needed = new();
 
     /// <summary>Removes them from the offer, unless the host is known to need them.</summary>
-    /// <param name="connection">The offer.</param>
     /// <param name="pinned">The host's approved key, or null.</param>
     public void Limit(ConnectionInfo connection, HostKey? pinned)
     {

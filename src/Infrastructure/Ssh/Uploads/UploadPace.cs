@@ -2,7 +2,6 @@ namespace ClusterPanel.Infrastructure.Ssh;
 
 /// <summary>Cancels an upload to a host that receives too little. Otherwise a host could delay a deployment for months.</summary>
 /// <param name="window">The time in which the host must receive <see cref="LeastBytes"/>, again and again.</param>
-/// <param name="time">The clock.</param>
 internal sealed class UploadPace(TimeSpan window, TimeProvider time) : IDisposable
 {
     // A tenth of what a slow line with 1.5 Mbit/s has, because several hosts can receive the package at the same time.

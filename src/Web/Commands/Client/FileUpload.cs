@@ -10,9 +10,7 @@ internal sealed record FileUpload(PanelClient Api, string Path, string Sha256)
     // As in a browser, so that a proxy needs only one limit.
     private const int PartSize = 8 << 20;
 
-    /// <param name="api">The panel.</param>
     /// <param name="what">The flag or argument that names the file.</param>
-    /// <param name="path">The file.</param>
     public static async Task<FileUpload> OpenAsync(PanelClient api, string what, string path)
     {
         await using var file = File.Exists(path) ? File.OpenRead(path) : throw new CommandException($"{what}: There is no file {path}.");

@@ -20,7 +20,6 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
     public Task<ClusterAnswer> ClusterAsync() => Api.ClusterAsync(Line.GetValue(Flags.Cluster));
 
     /// <summary>Runs one change of a cluster.</summary>
-    /// <param name="path">Its route.</param>
     /// <param name="body">Its request, without the plan's hash.</param>
     /// <param name="name">What the user must type, or null.</param>
     public async Task ChangeAsync(string path, object body, string? name = null)

@@ -20,7 +20,6 @@ internal static class ClusterNetwork
         + "\n"
         + Functions("\"$pod_cidr\"", NoAddress, "\"$service_cidr\"", []);
 
-    /// <param name="spec">The cluster.</param>
     /// <param name="leaving">Nodes that it no longer has, but to which the host can still have routes.</param>
     public static string Functions(ClusterSpec spec, IEnumerable<ClusterMember> leaving) =>
         Functions(spec.PodSubnet, spec.VirtualIp, spec.ServiceSubnet, [.. spec.Members, .. spec.NotCleaned, .. leaving]);

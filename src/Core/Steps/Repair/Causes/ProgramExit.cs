@@ -4,7 +4,6 @@ using ClusterPanel.Core.Kubeadm;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>A program that should run on a node, and does not.</summary>
-/// <param name="Node">The node.</param>
 /// <param name="Program">kubelet, the container runtime, or a static pod of the control plane.</param>
 /// <param name="Words">Its last error, without secrets. Empty if it has logged none.</param>
 public sealed record ProgramExit(ClusterMember Node, string Program, string Words)

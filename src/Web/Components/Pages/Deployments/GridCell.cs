@@ -6,8 +6,6 @@ using MudBlazor;
 namespace ClusterPanel.Web.Components.Pages.Deployments;
 
 /// <summary>One stage on one host.</summary>
-/// <param name="Stage">The stage.</param>
-/// <param name="Host">The host.</param>
 /// <param name="Latest">Its newest attempt, or null before the first.</param>
 public sealed record GridCell(Stage Stage, ClusterMember Host, Attempt? Latest)
 {

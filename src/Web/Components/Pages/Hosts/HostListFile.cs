@@ -12,7 +12,6 @@ internal static class HostListFile
     private const int MaxSize = 2 * FieldBase.MaxLength;
 
     /// <summary>Reads the file's text.</summary>
-    /// <param name="file">The file.</param>
     /// <param name="advice">What to do if the file is too large.</param>
     /// <param name="maximumSize">In bytes. The default suits a text that goes into a field.</param>
     /// <exception cref="InvalidInputException">Field "file": it is too large, not a text, or no longer there.</exception>

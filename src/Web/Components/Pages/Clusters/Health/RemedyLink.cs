@@ -4,7 +4,6 @@ using ClusterPanel.Core.Monitoring;
 namespace ClusterPanel.Web.Components.Pages.Clusters;
 
 /// <summary>The button of a finding.</summary>
-/// <param name="Text">Its label.</param>
 /// <param name="Href">The page that it opens.</param>
 /// <param name="IsChange">True if that page starts a deployment.</param>
 internal sealed record RemedyLink(string Text, string Href, bool IsChange = true)

@@ -8,7 +8,6 @@ namespace ClusterPanel.Web.Components.Pages.Clusters;
 /// <summary>A row in the list of a cluster's nodes.</summary>
 /// <param name="Member">The panel's record, or null if it does not manage the Node.</param>
 /// <param name="Node">What Kubernetes reports, or null.</param>
-/// <param name="Style">Its state.</param>
 public sealed record ListedNode(ClusterMember? Member, NodeState? Node, StatusStyle Style)
 {
     public string Name => Member?.NodeName ?? Node!.Name;

@@ -102,7 +102,6 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
     private static string Connections(long count) => count == 1 ? T("1 connection") : T("{0} connections", count);
 
     /// <summary>A worker or a master.</summary>
-    /// <param name="Name">Its name.</param>
     /// <param name="Below">Small text below the name.</param>
     /// <param name="State">The state as text.</param>
     /// <param name="Severity">The state as a color, a shape and a line style.</param>
