@@ -11,6 +11,7 @@ public sealed class PatchingTests
 {
     private const string Network = $"{Life.Kubectl} -n kube-system";
     private const string Images = $"{Network} get pods -l k8s-app=hostgw -o 'jsonpath={{.items[*].spec.containers[0].image}}'";
+    private const string HasNewRuntime = "containerd --version | grep ' v*2[.]'; runc --version | grep ' 1[.]4'";
     private const string Settings = "cat /etc/containerd/config.toml /etc/systemd/system/containerd.service";
 
     // The application's client cannot be drained, so its node has the owner's own builds.
@@ -60,25 +61,39 @@ public sealed class PatchingTests
         var start = LabApplication.Now;
 
         var output = await user.SucceedsAsync("upgrade", "--update-parts", "--pkg-url", good, "--yes");
-        Assert.Contains("containerd on h3 stays", output, StringComparison.Ordinal);
-        await Task.WhenAll(Updated.Select(h => lab.RunAsync(h, "containerd --version | grep ' v*2[.]'; runc --version | grep ' 1[.]4'")));
-        await lab.RunAsync("h3", "containerd --version | grep ' 1[.]7'");
-        Assert.Equal(settings, await Task.WhenAll(Updated.Select(h => lab.RunAsync(h, Settings))));
-        Assert.Matches(@"runc +1\.4\.1, 1\.1\.5 \(your own\)", await user.SucceedsAsync("get", "parts"));
 
-        await UpdateNetworkInBrowserAsync(scenario, user.Id);
-        await HasNetworkAsync(lab, "2.0");
-        var failed = (await application.RequestsAsync(start, LabApplication.Now - start)).FindAll(r => !r.IsOk);
-        await user.NoteAsync($"failed requests in {LabApplication.Now - start:0} s: {string.Join(' ', failed.Select(r => $"{r.At:0.0}"))}");
-
-        var brokenId = (await UpgradeLab.RegisterAsync(scenario, broken)).Id;
-        await RuntimeGoesBackWithoutThePanelAsync(scenario, new(user.Id, brokenId));
-        var (code, refusal) = await user.RunAsync("update-pod-network", "--pkg-url", broken, "--yes");
-        Assert.True(code != 0 && refusal.Contains("does not reach the cluster's DNS", StringComparison.Ordinal), refusal);
-        await HasNetworkAsync(lab, "2.0");
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3"]);
-        await OwnersEdits.AreNoneAsync(scenario, user.Id);
-        Assert.Empty(failed);
+        // A failure in one part does not hide those of the others.
+        await Assert.MultipleAsync(
+            async () =>
+            {
+                Assert.Contains("containerd on h3 stays", output, StringComparison.Ordinal);
+                await Task.WhenAll(Updated.Select(h => lab.RunAsync(h, HasNewRuntime)));
+                await lab.RunAsync("h3", "containerd --version | grep ' v*1[.]7'");
+                Assert.Equal(settings, await Task.WhenAll(Updated.Select(h => lab.RunAsync(h, Settings))));
+                Assert.Matches(@"runc +1\.4\.1, 1\.1\.5 \(your own\)", await user.SucceedsAsync("get", "parts"));
+            },
+            async () =>
+            {
+                await UpdateNetworkInBrowserAsync(scenario, user.Id);
+                await HasNetworkAsync(lab, "2.0");
+            },
+            async () =>
+            {
+                var requests = await application.RequestsAsync(start, LabApplication.Now - start);
+                await user.NoteAsync($"{requests.Count} requests, failed at: {string.Join(' ', requests.Where(r => !r.IsOk))}");
+                Assert.DoesNotContain(requests, r => !r.IsOk);
+            },
+            async () =>
+                await RuntimeGoesBackWithoutThePanelAsync(scenario, new(user.Id, (await UpgradeLab.RegisterAsync(scenario, broken)).Id)),
+            async () =>
+            {
+                var (code, refusal) = await user.RunAsync("update-pod-network", "--pkg-url", broken, "--yes");
+                Assert.True(code != 0 && refusal.Contains("does not reach the cluster's DNS", StringComparison.Ordinal), refusal);
+                await HasNetworkAsync(lab, "2.0");
+            },
+            () => ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2", "h3"]),
+            () => OwnersEdits.AreNoneAsync(scenario, user.Id)
+        );
     }
 
     private static async Task UpdateNetworkInBrowserAsync(Scenario scenario, Guid id)
@@ -89,7 +104,6 @@ public sealed class PatchingTests
         await Assertions.Expect(browser.Page.GetByRole(AriaRole.Row, new() { Name = "hostgw" })).ToContainTextAsync("2.0");
         await browser.ShootAsync("upgrade-parts", whole: true);
         await browser.Link("Update pod network").ClickAsync();
-        await browser.Page.GetByLabel("Package", new() { Exact = true }).SelectOptionAsync(new SelectOptionValue { Index = 0 });
         await browser.Page.GetByText("lab.local/hostgw:2.0").First.WaitForAsync();
         await browser.ShootAsync("pod-network-plan", whole: true);
         await browser.Button("Update pod network").ClickAsync();

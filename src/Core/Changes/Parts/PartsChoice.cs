@@ -18,7 +18,7 @@ internal static class PartsChoice
             [.. spec.Members.IntersectBy(nodes.Concat(unread.Select(m => m.NodeName)), m => m.NodeName)],
             [.. package.AddOns.IntersectBy(addOns, a => a.Name)],
             allowsDowngrade,
-            ChangesMessages.Together([.. parts.Select(p => Describe(p, allowsDowngrade))])
+            ChangesMessages.Together([.. parts.SelectMany(p => new[] { Describe(p, allowsDowngrade), DescribeOwn(p) })])
         );
     }
 
@@ -32,8 +32,12 @@ internal static class PartsChoice
             { Offered: null } when replaced.Count > 0 => PartMessages.NodesCompare(part.Name),
             { Offered: { } offered } when replaced.Count > 0 => PartMessages.Changes(part.Name, replaced, offered),
             { State: PartState.Newer } => PartMessages.NewerStays(part.Name, part.Offered!),
-            { State: PartState.Owners } => PartMessages.OwnStays(part.Name, part.Running.Where(r => r.IsOwners).SelectMany(r => r.Nodes)),
             _ => null,
         };
     }
+
+    private static Message? DescribeOwn(ClusterPart part) =>
+        part.Running.Where(r => r.IsOwners).SelectMany(r => r.Nodes).ToList() is [_, ..] nodes
+            ? PartMessages.OwnStays(part.Name, nodes)
+            : null;
 }

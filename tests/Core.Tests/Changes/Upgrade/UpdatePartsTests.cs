@@ -46,6 +46,7 @@ public sealed class UpdatePartsTests
         Assert.Equal(["h5", "h2"], HostsOf(plan, "drain-node"));
         Assert.Equal((_package.Id, Samples.OldVersion), (plan.Spec.PackageId, $"{plan.Spec.Version}"));
         Assert.Contains("runc changes from 1.1.5 to 1.2.0", plan.Warning!.English, StringComparison.Ordinal);
+        Assert.Contains("runc on h4 stays", plan.Warning.English, StringComparison.Ordinal);
     }
 
     [Theory]
