@@ -210,7 +210,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
             diff.Children.Select(c => c.TextContent)
         );
         Assert.Contains("+              value: \"can-reach=$(NODE_IP)\"", diff.QuerySelectorAll(".tone-ok").Select(l => l.TextContent));
-        Assert.Empty(page.FindAll(".notice.tone-warn"));
+        Assert.Contains("no time at a shutdown", Assert.Single(page.FindAll(".notice.tone-warn")).TextContent, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -246,7 +246,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
 
         Assert.Contains(
             "Its nodes stay NotReady until you install one with the Pod CIDR 100.64.0.0/10",
-            page.Find(".notice.tone-warn").TextContent,
+            string.Concat(page.FindAll(".notice.tone-warn").Select(n => n.TextContent)),
             StringComparison.Ordinal
         );
         Assert.DoesNotContain("Pod network", page.FindAll(".plan-title").Select(t => t.TextContent));
@@ -265,7 +265,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
 
         Assert.Contains(
             "worker1 is reached at worker1.example.org, but reports 10.0.0.21 as its address in the cluster.",
-            page.Find(".notice.tone-warn").TextContent,
+            page.Find(".notice.tone-warn:has(input)").TextContent,
             StringComparison.Ordinal
         );
         Assert.True(Button(page, "Create cluster").HasAttribute("disabled"));
@@ -377,6 +377,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
                 new ClusterRequest
                 {
                     Name = "demo",
+                    Settings = HardeningProfile.Choose(new(), HardeningLevel.Standard),
                     PackageId = (await Packages.ListAsync(Token))[0].Id,
                     MasterHostIds = [.. hosts.Where(h => h.Name.StartsWith("master", StringComparison.Ordinal)).Select(h => h.Id)],
                     WorkerHostIds = [.. hosts.Where(h => h.Name.StartsWith("worker", StringComparison.Ordinal)).Select(h => h.Id)],
