@@ -30,14 +30,14 @@ names_of() { # FILE: the words by which tests know it
   esac
 }
 
-classes_for() { # PROJECT FILE: first the classes that are named after the file, then those that mention it most, then its neighbors
-  local tests folder
-  folder=$(dirname "$2" | cut -s -d / -f 3-)
+classes_for() { # PROJECT FILE: first the classes that are named after the file, then those that mention it most, then its neighbors'
+  local tests
   mapfile -t tests < <(find "tests/$1" -name '*Tests.cs')
+  by_mentions() { grep -cwFf - "${tests[@]}" | grep -v ':0$' | sort -s -t : -k 2,2nr || :; }
   {
     names_of "$2" | sed 's|.*|/&.cs|' | grep -Ff - <(printf '%s\n' "${tests[@]}") || :
-    names_of "$2" | grep -cwFf - "${tests[@]}" | grep -v ':0$' | sort -s -t : -k 2,2nr || :
-    [ -z "$folder" ] || printf '%s\n' "${tests[@]}" | grep -F "tests/$1/$folder/" || :
+    names_of "$2" | by_mentions
+    find "$(dirname "$2")" -maxdepth 1 -name '*.cs' -printf '%f\n' | cut -d . -f 1 | by_mentions
   } | sed 's|.*/||; s/\.cs.*//' | awk '!seen[$0]++'
 }
 
