@@ -29,7 +29,7 @@ public static class KubeadmPatches
     /// <summary>Lines of a script after which the folder has exactly the patches for a master's static pods.</summary>
     internal static string Write(ClusterSpec spec, ClusterMember master, string folder = Folder)
     {
-        if (!HasPatches(spec))
+        if (KustomizesEtcd(spec))
         {
             return $"rm -rf {folder}\n{ShellScript.Text("kustomize-etcd", ("FOLDER", folder))}\n";
         }
@@ -49,8 +49,8 @@ public static class KubeadmPatches
     /// <summary>The same for an init or join whose configuration has no <see cref="Field"/>.</summary>
     internal static string ArgumentOfNewMaster(ClusterSpec spec) =>
         spec.Version.IsAtLeast(1, 22) ? ""
-        : HasPatches(spec) ? Argument(spec)
-        : $" --experimental-kustomize {Folder}";
+        : KustomizesEtcd(spec) ? $" --experimental-kustomize {Folder}"
+        : Argument(spec);
 
     /// <summary>The field of InitConfiguration and JoinConfiguration that names the folder, or an empty text.</summary>
     internal static string Field(ClusterSpec spec) =>
@@ -89,6 +89,9 @@ public static class KubeadmPatches
         patch is { Target: Kubelet, Type: PatchType.Strategic } ? "merge" : patch.Type.ToString().ToLowerInvariant();
 
     private static bool HasPatches(ClusterSpec spec) => spec.Version.IsAtLeast(1, 19);
+
+    // The lab has no real 1.16 to show that it takes this argument beside a configuration.
+    private static bool KustomizesEtcd(ClusterSpec spec) => spec.Version.IsAtLeast(1, 17) && !HasPatches(spec);
 
     private static bool HasFolder(ClusterSpec spec) =>
         PatchesEtcd(spec) || (HasPatches(spec) && spec.Patches?.Any(p => StaticPods.Contains(p.Target)) == true);
