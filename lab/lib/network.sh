@@ -68,16 +68,21 @@ net_up() { # HOST
 outside() {
   local name=$ID-out child code=0
   [ -d "/sys/class/net/$ID" ] || die "no lab is up"
-  exec 7> "$LAB_DIR/.outside.lock"
-  flock 7 # there is only one such address, so a second caller waits
-  trap outside_end EXIT
-  outside_end # removes what a killed command has left
-  plug_in out "$(net).$OUTSIDE" "$OUTSIDE"
-  printf '127.0.0.1 localhost\n::1 localhost\n' > "$LAB_DIR/.outside.hosts"
+  # Callers share the one computer. The first starts it and the last ends it, under lock 7. Each holds lock 6 while it uses it.
+  exec 7> "$LAB_DIR/.outside.lock" 6> "$LAB_DIR/.outside.users"
+  flock 7
+  trap 'flock 7; ! flock -n 6 || outside_end' EXIT
+  if flock -n 6; then
+    outside_end # removes what a killed command has left
+    plug_in out "$(net).$OUTSIDE" "$OUTSIDE"
+    printf '127.0.0.1 localhost\n::1 localhost\n' > "$LAB_DIR/.outside.hosts"
+  fi
+  flock -s 6
+  flock -u 7
   # in the background, so that a signal to this shell takes effect at once
   # shellcheck disable=SC2016  # to be expanded in there
   setpriv --pdeathsig KILL nsenter --net="/run/netns/$name" unshare --mount \
-    bash -c 'mount --bind "$1" /etc/hosts; shift; exec "$@"' outside "$LAB_DIR/.outside.hosts" "$@" <&0 7>&- &
+    bash -c 'mount --bind "$1" /etc/hosts; shift; exec "$@"' outside "$LAB_DIR/.outside.hosts" "$@" <&0 6>&- 7>&- &
   child=$!
   trap 'kill -TERM $child 2> /dev/null' INT TERM HUP
   wait "$child" || code=$?
