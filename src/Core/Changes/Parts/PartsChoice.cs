@@ -36,6 +36,7 @@ internal static class PartsChoice
         };
     }
 
+    // Also if other nodes get an update, which decides the state of the part.
     private static Message? DescribeOwn(ClusterPart part) =>
         part.Running.Where(r => r.IsOwners).SelectMany(r => r.Nodes).ToList() is [_, ..] nodes
             ? PartMessages.OwnStays(part.Name, nodes)

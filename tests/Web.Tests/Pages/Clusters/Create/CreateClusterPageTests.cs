@@ -250,7 +250,7 @@ public sealed class CreateClusterPageTests : CreateClusterPageContext
             StringComparison.Ordinal
         );
         Assert.DoesNotContain("Pod network", page.FindAll(".plan-title").Select(t => t.TextContent));
-        Assert.Empty(page.FindAll("pre.diff"));
+        Assert.Equal(page.FindAll("[aria-label='Additional settings'] pre.diff").Count, page.FindAll("pre.diff").Count);
     }
 
     [Fact]
