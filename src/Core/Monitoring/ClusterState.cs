@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Clusters;
+
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>The nodes of a running cluster.</summary>
@@ -11,4 +13,7 @@ public sealed record ClusterState(IReadOnlyList<NodeState> Nodes, string Through
 
     /// <summary>When they were last read: the earliest possible time if all attempts have failed, and null before the first.</summary>
     public DateTimeOffset? WorkloadsAt { get; init; }
+
+    /// <summary>The master that has responded, or else the first. Another one may be down, and would delay a plan.</summary>
+    public ClusterMember RespondingMaster(ClusterSpec spec) => spec.ControlPlane.MaxBy(m => m.HostName == Through)!;
 }

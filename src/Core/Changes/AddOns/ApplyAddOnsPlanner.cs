@@ -41,7 +41,7 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
             await ThrowIfPortTakenAsync(input.Spec, cancellationToken);
         }
 
-        var master = spec.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
+        var master = state.RespondingMaster(spec);
         return ApplyAddOnsPlan.Build(input, master, addOns, change.Overwrite, isNewPackage) with
         {
             Warning = ChangesMessages.Together(

@@ -115,9 +115,7 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
     /// <summary>The images of the running pod network that a package lacks. Empty if the master cannot tell.</summary>
     public async Task<IReadOnlyList<string>> FindMissingImagesAsync(Cluster cluster, PlanInput input, CancellationToken cancellationToken)
     {
-        // Another master may be down, and would delay the plan.
-        var through = (await running.ReadStateAsync(cluster, cancellationToken)).Through;
-        var master = cluster.Spec.ControlPlane.MaxBy(m => m.HostName == through)!;
+        var master = (await running.ReadStateAsync(cluster, cancellationToken)).RespondingMaster(cluster.Spec);
         var results = await reader.RunAsync(
             [master],
             PodNetworkMessages.ReadRunning,

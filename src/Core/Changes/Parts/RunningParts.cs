@@ -32,7 +32,7 @@ internal sealed class RunningParts(
         CancellationToken cancellationToken
     )
     {
-        var master = spec.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
+        var master = state.RespondingMaster(spec);
         var ofHosts = reader.RunAsync(spec.Members, PartMessages.Read, _ => NodeScript(spec), Parse, cancellationToken);
         var (_, images, error) = (await reader.RunAsync([master], PartMessages.Read, _ => ImagesScript(spec), Parse, cancellationToken))[0];
         return new(spec, state.Nodes, await ofHosts, images ?? throw new ConflictException(error!.Reason));

@@ -40,7 +40,7 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
             throw new ConflictException(NetworkUpdateMessages.NodesNotReady(down));
         }
 
-        var master = spec.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
+        var master = state.RespondingMaster(spec);
         var (path, wanted, crds) = Choose(spec, package);
         var live = await ReadAsync(master, wanted, cancellationToken);
         var old = await FindInstalledAsync(spec, live, cancellationToken);

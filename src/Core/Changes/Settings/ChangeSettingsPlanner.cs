@@ -43,7 +43,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             wanted.WorkloadsOnMasters && !stored.WorkloadsOnMasters && Traefik.IsIn(stored)
                 ? await services.Joining.PackageForFirewallsAsync(stored, cancellationToken)
                 : null;
-        var master = stored.ControlPlane.MaxBy(m => m.HostName == state.Through)!;
+        var master = state.RespondingMaster(stored);
         var hardening = await new HardeningCheck(services.Members, master).CheckAsync(settings, cancellationToken);
         var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits, package);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
