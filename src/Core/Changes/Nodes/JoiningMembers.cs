@@ -56,9 +56,7 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
 
     /// <summary>The packages from which the cluster's nodes could be installed, its own first.</summary>
     public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
-        (await packages.ListFittingAsync(spec, hosts, cancellationToken))
-            .Where(p => p.Manifest.Version == spec.Version)
-            .OrderBy(p => p.Id != spec.PackageId);
+        (await packages.ListFittingAsync(spec, hosts, cancellationToken)).OfVersionOf(spec);
 
     /// <summary>One of those, or without an ID the first.</summary>
     /// <exception cref="InvalidInputException">The package does not fit, or cannot be used.</exception>

@@ -72,8 +72,7 @@ public sealed class UpgradeService(
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
         var spec = await _running.ReadSpecAsync(await clusters.RequireAsync(clusterId, cancellationToken), cancellationToken);
-        var fitting = await _path.ListFittingAsync(spec, cancellationToken);
-        return [.. fitting.Where(p => p.Manifest.Version == spec.Version && p.Obstacle is null).OrderBy(p => p.Id != spec.PackageId)];
+        return [.. (await _path.ListFittingAsync(spec, cancellationToken)).OfVersionOf(spec).Where(p => p.Obstacle is null)];
     }
 
     /// <summary>The parts of a cluster, each with its running versions and that of a package.</summary>
