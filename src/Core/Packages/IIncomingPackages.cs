@@ -43,4 +43,15 @@ public interface IIncomingPackages
 
     /// <summary>Cancels a transfer and deletes the received part.</summary>
     void Delete(Guid id);
+
+    /// <summary>The upload with this ID, if all of its bytes have arrived.</summary>
+    /// <exception cref="KeyNotFoundException">The upload does not exist.</exception>
+    /// <exception cref="ConflictException">It is incomplete.</exception>
+    sealed IncomingPackage RequireWholeUpload(Guid id) =>
+        Find(id) switch
+        {
+            { Address: null, IsWhole: true } upload => upload,
+            { Address: null } upload => throw new ConflictException(PackageMessages.UploadIncomplete(upload)),
+            _ => throw new NotFoundException(PackageMessages.UploadMissing),
+        };
 }

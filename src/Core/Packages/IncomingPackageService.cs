@@ -128,10 +128,7 @@ public sealed class IncomingPackageService(IAccess access, IIncomingPackages inc
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
         var expected = Sha256Text.Parse(sha256);
-        var package = incoming.Find(id) is { Address: null } found ? found : throw new NotFoundException(PackageMessages.UploadMissing);
-        return package.IsWhole
-            ? await intake.AcceptAsync(package, expected, cancellationToken)
-            : throw new ConflictException(PackageMessages.UploadIncomplete(package));
+        return await intake.AcceptAsync(incoming.RequireWholeUpload(id), expected, cancellationToken);
     }
 
     /// <summary>Cancels a transfer and deletes the received part.</summary>

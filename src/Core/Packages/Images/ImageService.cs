@@ -23,12 +23,7 @@ public sealed class ImageService(IAccess access, IImageStore store, IIncomingPac
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
         var expected = Sha256Text.Parse(sha256);
-        var upload = incoming.Find(id) is { Address: null } found ? found : throw new NotFoundException(PackageMessages.UploadMissing);
-        if (!upload.IsWhole)
-        {
-            throw new ConflictException(PackageMessages.UploadIncomplete(upload));
-        }
-
+        var upload = incoming.RequireWholeUpload(id);
         try
         {
             var images = await store.AddAsync(incoming.PathOf(upload), expected ?? upload.Sha256, cancellationToken);
