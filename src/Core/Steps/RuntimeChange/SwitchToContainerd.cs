@@ -46,21 +46,7 @@ internal sealed class SwitchToContainerd : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        if (context.Target.Role == NodeRole.ControlPlane)
-        {
-            await EtcdCommands.OthersHealthyAsync(context);
-        }
-
-        try
-        {
-            await SwitchAsync(context);
-        }
-        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent)
-        {
-            await TryRollBackAsync(context);
-            throw;
-        }
-
+        await RuntimeRestart.RunOrRollBackAsync(this, context, () => SwitchAsync(context), RuntimeChangeMessages.RolledBack);
         await context.ChangeAsync(ForgetCopies);
         await SocketAnnotation.RestoreAsync(context, await context.HealthyControlPlaneAsync());
     }
@@ -68,41 +54,18 @@ internal sealed class SwitchToContainerd : IStep
     public async Task AfterStopAsync(StepContext context)
     {
         await context.ChangeAsync(RollBack);
-        await UntilMasterServesAsync(context);
+        await RuntimeRestart.UntilMasterServesAsync(context);
         await new UncordonNode().RunAsync(context);
     }
 
     private static async Task SwitchAsync(StepContext context)
     {
         await context.RunInBackgroundAsync(Switch);
-        await UntilMasterServesAsync(context);
+        await RuntimeRestart.UntilMasterServesAsync(context);
         var master = await context.HealthyControlPlaneAsync();
         await context.UntilAsync(
             new Wait(RuntimeChangeMessages.NodeReady, TimeSpan.FromMinutes(3), UpgradeStepMessages.KubeletRestartsSlowly),
             async () => await context.TryReadAsync(UsesContainerd, master) is { Succeeded: false } result ? result.LastLine : null
         );
-    }
-
-    private static async Task UntilMasterServesAsync(StepContext context)
-    {
-        if (context.Target.Role == NodeRole.ControlPlane)
-        {
-            await context.UntilApiStaysReadyAsync(TimeSpan.FromSeconds(5));
-            await EtcdCommands.HealthyAsync(context);
-        }
-    }
-
-    private async Task TryRollBackAsync(StepContext context)
-    {
-        try
-        {
-            await AfterStopAsync(context);
-            await context.SayAsync(RuntimeChangeMessages.RolledBack);
-        }
-        catch (CommandFailedException e)
-        {
-            // The user needs the first cause.
-            await context.SayAsync(KubeletStepMessages.NotBack(e.Reason));
-        }
     }
 }

@@ -46,29 +46,14 @@ internal sealed class UpdateRuntime : IStep<RuntimeUpdateOptions>
 
     public async Task RunAsync(StepContext context)
     {
-        if (context.Target.Role == NodeRole.ControlPlane)
-        {
-            await EtcdCommands.OthersHealthyAsync(context);
-        }
-
-        try
-        {
-            await context.RunInBackgroundAsync(Update);
-            await UntilMasterServesAsync(context);
-        }
-        catch (CommandFailedException e) when (e.Kind == FailureKind.Permanent)
-        {
-            await TryRollBackAsync(context);
-            throw;
-        }
-
+        await RuntimeRestart.RunOrRollBackAsync(this, context, () => UpdateAsync(context), RuntimeUpdateMessages.RolledBack);
         await context.ChangeAsync(ForgetCopies);
     }
 
     public async Task AfterStopAsync(StepContext context)
     {
         await context.ChangeAsync(RollBack);
-        await UntilMasterServesAsync(context);
+        await RuntimeRestart.UntilMasterServesAsync(context);
         await new UncordonNode().RunAsync(context);
     }
 
@@ -79,26 +64,9 @@ internal sealed class UpdateRuntime : IStep<RuntimeUpdateOptions>
     private static (string, object)[] CommonArguments(PlanInput input) =>
         [("MARK", new Containerd().Mark()), ("PAUSE", PackageImages.Pause(input.Package.Manifest))];
 
-    private static async Task UntilMasterServesAsync(StepContext context)
+    private static async Task UpdateAsync(StepContext context)
     {
-        if (context.Target.Role == NodeRole.ControlPlane)
-        {
-            await context.UntilApiStaysReadyAsync(TimeSpan.FromSeconds(5));
-            await EtcdCommands.HealthyAsync(context);
-        }
-    }
-
-    private async Task TryRollBackAsync(StepContext context)
-    {
-        try
-        {
-            await AfterStopAsync(context);
-            await context.SayAsync(RuntimeUpdateMessages.RolledBack);
-        }
-        catch (CommandFailedException e)
-        {
-            // The user needs the first cause.
-            await context.SayAsync(KubeletStepMessages.NotBack(e.Reason));
-        }
+        await context.RunInBackgroundAsync(Update);
+        await RuntimeRestart.UntilMasterServesAsync(context);
     }
 }
