@@ -81,7 +81,7 @@ public sealed class PatchingTests
             {
                 var requests = await application.RequestsAsync(start, LabApplication.Now - start);
                 await user.NoteAsync($"{requests.Count} requests, failed at: {string.Join(' ', requests.Where(r => !r.IsOk))}");
-                Assert.DoesNotContain(requests, r => !r.IsOk);
+                Assert.True(requests.TrueForAll(r => r.IsOk), await application.FailuresAsync());
             },
             async () =>
                 await RuntimeGoesBackWithoutThePanelAsync(scenario, new(user.Id, (await UpgradeLab.RegisterAsync(scenario, broken)).Id)),

@@ -36,6 +36,10 @@ internal sealed class LabApplication(LabHosts lab, string client)
         return requests;
     }
 
+    /// <summary>How far each failed request came. Without an address, its lookup has failed.</summary>
+    public async Task<string> FailuresAsync() =>
+        string.Join('\n', (await RunAsync(lab, client, "requests")).Split('\n').Where(l => l.Contains("failed", StringComparison.Ordinal)));
+
     private static async Task<string> RunAsync(LabHosts lab, string host, string command) =>
         await lab.RunAsync(
             host,
