@@ -30,6 +30,11 @@ with_shellcheck() { # COMMAND…
 lint() {
   run_as_test "line breaks" check_line_breaks .
   with_shellcheck check_all_scripts
+  if command -v pyflakes3 > /dev/null; then
+    run_as_test pyflakes pyflakes3 lab/requests tests
+  else
+    count_skipped "pyflakes: it is not installed"
+  fi
   run_as_test "container images by digest" build/pin-images --check
   # CSharpier has checked the order of imports, and the build has run all analyzers, so nothing needs to be compiled again.
   run_as_test format dotnet format whitespace --folder --verify-no-changes --exclude artifacts output

@@ -12,7 +12,7 @@ install_programs() {
   if [ "$EUID" = 0 ] && [ "$mode" != quick ]; then
     ask=yes no_lab="needs packages that apt could not install"
     if need_packages yes busybox chromium curl debootstrap fish fonts-dejavu-core iproute2 iptables jq nftables openssh-client \
-      openssh-server openssl pgbouncer postgresql procps python3-aiosmtpd shellcheck sudo tcsh util-linux zsh; then
+      openssh-server openssl pgbouncer postgresql procps pyflakes3 python3-aiosmtpd shellcheck sudo tcsh util-linux zsh; then
       no_lab=$(CLUSTERPANEL_LAB_DIR=$lab lab/hosts obstacle)
     fi
   fi

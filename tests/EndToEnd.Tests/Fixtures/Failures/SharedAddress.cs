@@ -10,14 +10,7 @@ internal sealed class SharedAddress(LabHosts lab, int number, string url = "http
 {
     private const int Rounds = 5;
 
-    private const string Client = """
-        while [ ! -e "$0.stop" ] && read -r now _ < /proc/uptime; do
-          { curl -skf -o /dev/null --noproxy '*' --max-time 0.9 "$1" && echo "$now" >> "$0"; } &
-          sleep "0.$(printf %02d $((10 - ${now#*.?})))"
-        done
-        wait
-        """;
-
+    private static readonly string Client = Path.Combine(Repository.Root, "lab", "requests");
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(15);
 
     public string Address { get; } = $"{lab.Hosts[0].Address[..^2]}{number}";
@@ -89,7 +82,7 @@ internal sealed class SharedAddress(LabHosts lab, int number, string url = "http
         var answers = Path.GetTempFileName();
         var client = Shell.RunAsync(
             Path.Combine(Repository.Root, "lab", "hosts"),
-            ["outside", "sh", "-c", Client, answers, url.Replace("ADDRESS", Address, StringComparison.Ordinal)],
+            ["outside", Client, url.Replace("ADDRESS", Address, StringComparison.Ordinal), answers],
             Limit
         );
         try
