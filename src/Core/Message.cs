@@ -75,8 +75,8 @@ public sealed record Message : IFormattable
     /// <inheritdoc/>
     public override int GetHashCode() => English.GetHashCode(StringComparison.Ordinal);
 
-    /// <summary>The text in the reader's language and time zone.</summary>
-    public override string ToString() => ReaderZone.Apply(this, In(CultureInfo.CurrentUICulture));
+    /// <summary>The text in the reader's language and time zone, with the names that people call hosts by.</summary>
+    public override string ToString() => ReaderZone.Apply(this, ShownNames.Current.In(this).In(CultureInfo.CurrentUICulture));
 
     /// <summary>The text in a language, or in English if it has no translation.</summary>
     public string In(CultureInfo language) =>

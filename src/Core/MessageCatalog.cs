@@ -38,6 +38,13 @@ public sealed partial class MessageCatalog(string className)
             ? MessageSpacing.Concat(Placeholder().Split(template).Select(part => string.Format(language, part, [.. arguments])))
             : null;
 
+    internal static string? InEnglish(string key, IReadOnlyList<Message> arguments) =>
+        key.Split('.', 2) is [var catalog, var name]
+        && Template(catalog + Ending, name) is { } template
+        && CompositeFormat.Parse(template).MinimumArgumentCount <= arguments.Count
+            ? string.Format(CultureInfo.InvariantCulture, template, [.. arguments])
+            : null;
+
     private Message Create(string name, object?[] arguments)
     {
         var key = $"{className[..^Ending.Length]}.{name}";

@@ -51,6 +51,7 @@ public static class DeploymentServices
         services.AddScoped<UpgradeService>();
         services.AddScoped<HostLeftovers>();
         services.AddSingleton<MemberReader>();
+        services.AddSingleton<ShownNamesReader>();
         services.AddScoped<HostsHealthService>();
         services.AddSingleton<EditWatch>();
         services.AddScoped<AdoptionService>();

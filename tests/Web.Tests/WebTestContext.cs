@@ -77,6 +77,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<HostLeftovers>()
             .AddSingleton<MemberReader>()
             .AddScoped<HostsHealthService>()
+            .AddSingleton<ShownNamesReader>()
             .AddSingleton<EditWatch>()
             .AddSingleton<CertificateReader>()
             .AddScoped<ClusterCertificateService>()

@@ -77,7 +77,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
             ?? (await DeploymentsAsync(session, await session.ClusterAsync())).FirstOrDefault()?.Id
             ?? throw new CommandException("The cluster has no deployment.");
         var (view, follows) = (new DeploymentView(session.Api, withOutput: true), session.Line.GetValue(_follow));
-        await view.PrintLogAsync(id, follows, session.Line.GetValue(_host) is { } host ? Terminal.Hosts.InApi(host) : null);
+        await view.PrintLogAsync(id, follows, session.Line.GetValue(_host) is { } host ? Terminal.Hosts.InInventory(host) : null);
         await (follows ? view.ReportAsync(id) : Task.CompletedTask);
     }
 

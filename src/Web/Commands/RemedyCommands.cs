@@ -95,7 +95,7 @@ internal sealed class RemedyCommands(ClientCommands commands)
     private static List<string> Hosts(ClusterAnswer cluster, string[]? nodes) =>
         [
             .. (nodes ?? []).Select(n =>
-                cluster.Members.FirstOrDefault(m => n == m.NodeName || n == m.Address)?.HostId.ToString() ?? Terminal.Hosts.InApi(n)
+                cluster.Members.FirstOrDefault(m => n == m.NodeName || n == m.Address)?.HostId.ToString() ?? Terminal.Hosts.InInventory(n)
             ),
         ];
 
@@ -114,7 +114,7 @@ internal sealed class RemedyCommands(ClientCommands commands)
             ?? throw new CommandException("--with: Name the new master. To list hosts: clusterpanel get hosts");
         var body = new
         {
-            with = Terminal.Hosts.InApi(with),
+            with = Terminal.Hosts.InInventory(with),
             poweredOff = session.Line.GetValue(_isOff),
             accept = session.Accepted,
         };

@@ -45,7 +45,7 @@ internal static class WhatIfCommand
 
         var cluster = await session.ClusterAsync();
         var member = cluster.Members.FirstOrDefault(m => node == m.NodeName || node == m.Address)
-            ?? cluster.Members.FirstOrDefault(m => node == m.HostName || Terminal.Hosts.InApi(node) == m.HostName)
+            ?? cluster.Members.FirstOrDefault(m => node == m.HostName || Terminal.Hosts.InInventory(node) == m.HostName)
             ?? throw new CommandException($"{Flag}: Cluster {cluster.Name} has no node '{node}'. List them with: clusterpanel get nodes");
         var report = await Terminal.WaitAsync(
             "Reading the cluster's pods and volumes…",

@@ -27,6 +27,7 @@ public sealed record HostFilter(string? Search, string? State, string? Cluster, 
         new[]
         {
             row.Host.Name,
+            Core.ShownNames.Current.Of(row.Host.Name),
             row.Host.Endpoint,
             row.User,
             row.Credential?.Name,

@@ -124,6 +124,7 @@ internal static class PanelWeb
             pages =>
                 pages
                     .Use(Reader.ServeAsync)
+                    .Use(Reader.ShowNamesAsync)
                     .UseStatusCodePagesWithReExecute("/not-found", createScopeForStatusCodePages: true)
                     .UseRefusedForms()
         );

@@ -1,5 +1,6 @@
 using System.Globalization;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Changes;
 
 namespace ClusterPanel.Web.Languages;
 
@@ -17,6 +18,13 @@ internal static class Reader
     {
         CultureInfo.CurrentUICulture = Language.Of(context.Request);
         ReaderZone.Current = ZoneOf(context.Request.Cookies["zone"]) ?? TimeZoneInfo.Utc;
+        await next(context);
+    }
+
+    public static async Task ShowNamesAsync(HttpContext context, RequestDelegate next)
+    {
+        var reader = context.RequestServices.GetRequiredService<ShownNamesReader>();
+        ShownNames.Use(() => reader.Names);
         await next(context);
     }
 

@@ -13,7 +13,7 @@ internal static partial class Terminal
     public static bool IsLive => !Console.IsOutputRedirected && Variable("TERM") is not (null or "dumb");
 
     /// <summary>What texts call the hosts.</summary>
-    public static HostNames Hosts { get; set; } = new([]);
+    public static Core.ShownNames Hosts { get; set; } = new([], []);
 
     public static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
@@ -98,7 +98,7 @@ internal static partial class Terminal
             .Create(new() { Out = new AnsiConsoleOutput(Console.Error), Interactive = InteractionSupport.Yes })
             .Prompt(new TextPrompt<string>(Markup.Escape($"{label}:")).Secret(null).AllowEmpty());
 
-    public static string Plain(string text) => WithoutControls(Hosts.Show(text));
+    public static string Plain(string text) => WithoutControls(Hosts.In(text));
 
     // Texts quote hosts, which must not control the terminal.
     private static string WithoutControls(string text) => Controls().Replace(text, "\uFFFD");

@@ -68,19 +68,22 @@ public static class Show
     /// <summary>Time of day to the second, with the reader's time zone.</summary>
     public static string Time(DateTimeOffset moment) => $"{Clock(moment)[..8]} {ReaderZone.NameAt(moment)}";
 
+    /// <summary>What people call the host with this name in the inventory.</summary>
+    public static string Host(string name) => ShownNames.Current.Of(name);
+
     /// <summary>"h1, h2", or "50 hosts" if there are more than four.</summary>
     public static string Hosts(IEnumerable<string> names)
     {
-        var all = names.ToList();
+        var all = names.Select(Host).ToList();
         return all.Count <= 4 ? string.Join(", ", all) : T("{0} hosts", all.Count);
     }
 
     /// <summary>"Master" or "Worker".</summary>
     public static string Role(NodeRole role) => role == NodeRole.ControlPlane ? T("Master") : T("Worker");
 
-    /// <summary>A node's name, and its host's name in the inventory if that differs.</summary>
+    /// <summary>A node's name, and its host's name in the inventory if only that tells it from another one.</summary>
     public static string Node(ClusterMember member) =>
-        member.NodeName == member.HostName ? member.NodeName : $"{member.NodeName} ({member.HostName})";
+        member.NodeName == Host(member.HostName) ? member.NodeName : $"{member.NodeName} ({member.HostName})";
 
     /// <summary>The days of the week with their names.</summary>
     public static IReadOnlyList<(DayOfWeek Day, string Name)> Week =>

@@ -28,7 +28,7 @@ public sealed partial class CredentialsPage
 
     private async Task LoadAsync()
     {
-        _hosts = (await Hosts.ListAsync(Leaving)).ToLookup(h => h.CredentialId, h => h.Name);
+        _hosts = (await Hosts.ListAsync(Leaving)).ToLookup(h => h.CredentialId, h => Show.Host(h.Name));
         _credentials = await Credentials.ListAsync(Leaving);
     }
 

@@ -233,11 +233,11 @@ public sealed partial class DeploymentPage
 
     private async Task SkipAsync(ClusterMember host) =>
         await Dialogs.ConfirmAsync(
-            T("Skip {0}?", host.HostName),
+            T("Skip {0}?", Show.Host(host.HostName)),
             T("Skip host"),
             async () => await Deployments.SkipAsync(Id, host.HostId, CancellationToken.None),
             null,
-            T("The deployment continues without {0}, and lists it as skipped.", host.HostName),
+            T("The deployment continues without {0}, and lists it as skipped.", Show.Host(host.HostName)),
             _grid.RemainsWhenSkipped(host)
                     ? T("It stays a node of the cluster. If its drain had started, it is cordoned: uncordon it on the cluster's page.")
                 : _grid.IsLeaving(host)
@@ -247,11 +247,14 @@ public sealed partial class DeploymentPage
 
     private async Task TakeOverAsync(ClusterMember host) =>
         await Dialogs.ConfirmAsync(
-            T("Take over {0}?", host.HostName),
+            T("Take over {0}?", Show.Host(host.HostName)),
             T("Take over"),
             async () => await Deployments.TakeOverAsync(Id, host.HostId, CancellationToken.None),
-            host.HostName,
-            T("Another panel or cluster has claimed {0}. If that panel still runs, it can no longer change this host.", host.HostName),
+            Show.Host(host.HostName),
+            T(
+                "Another panel or cluster has claimed {0}. If that panel still runs, it can no longer change this host.",
+                Show.Host(host.HostName)
+            ),
             T(
                 "Nothing is removed: a host that still has that cluster's Kubernetes is refused anyway. The previous claim is kept "
                     + "on the host, and your name in the log."

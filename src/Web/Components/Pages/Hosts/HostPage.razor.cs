@@ -52,7 +52,7 @@ public sealed partial class HostPage
     private async Task EditAsync()
     {
         var parameters = new DialogParameters<EditHostDialog> { { d => d.Host, _host! } };
-        var dialog = await Dialogs.ShowAsync<EditHostDialog>(T("Connection of {0}", _host!.Name), parameters);
+        var dialog = await Dialogs.ShowAsync<EditHostDialog>(T("Connection of {0}", Show.Host(_host!.Name)), parameters);
         if (await dialog.Result is { Canceled: false })
         {
             await LoadAsync();
@@ -101,7 +101,7 @@ public sealed partial class HostPage
     private async Task ReviewAsync()
     {
         var parameters = new DialogParameters<ChangedKeyDialog> { { d => d.Host, _host! } };
-        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>(T("New host key of {0}", _host!.Name), parameters);
+        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>(T("New host key of {0}", Show.Host(_host!.Name)), parameters);
         await dialog.Result;
         await LoadAsync();
     }

@@ -82,7 +82,10 @@ public sealed partial class HostView
                     ? filled.ThenByDescending(r => r.Key, StringComparer.OrdinalIgnoreCase)
                     : filled.ThenBy(r => r.Key, StringComparer.OrdinalIgnoreCase)
             )
-                .ThenBy(r => SortedBy == HostColumn.Name ? "" : Padded(r.Row.Host.Name), StringComparer.OrdinalIgnoreCase)
+                .ThenBy(
+                    r => SortedBy == HostColumn.Name ? "" : Padded(Controls.Show.Host(r.Row.Host.Name)),
+                    StringComparer.OrdinalIgnoreCase
+                )
                 .Select(r => r.Row),
         ];
     }
@@ -91,7 +94,7 @@ public sealed partial class HostView
         Padded(
             SortedBy switch
             {
-                HostColumn.Name => row.Host.Name,
+                HostColumn.Name => Controls.Show.Host(row.Host.Name),
                 HostColumn.Endpoint => row.Host.Endpoint,
                 HostColumn.User => row.User,
                 HostColumn.State => ((int)row.Host.Condition).ToString(CultureInfo.InvariantCulture),

@@ -130,7 +130,7 @@ public sealed partial class HostsPage
     private async Task ReviewChangedAsync(Host host)
     {
         var parameters = new DialogParameters<ChangedKeyDialog> { { d => d.Host, host } };
-        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>(T("New host key of {0}", host.Name), parameters);
+        var dialog = await Dialogs.ShowAsync<ChangedKeyDialog>(T("New host key of {0}", Show.Host(host.Name)), parameters);
         await dialog.Result;
         await LoadAsync();
     }
@@ -203,7 +203,7 @@ public sealed partial class HostsPage
             }
             catch (Core.ConflictException e)
             {
-                refused.Add(hosts.Count == 1 ? e.Reason.ToString() : $"{host.Name}: {e.Reason}");
+                refused.Add(hosts.Count == 1 ? e.Reason.ToString() : $"{Show.Host(host.Name)}: {e.Reason}");
             }
         }
 

@@ -74,7 +74,9 @@ public sealed partial class ChooseByAddress
     }
 
     private void ShowRefused(IEnumerable<Host> hosts) =>
-        _refused = [.. hosts.Where(h => Model.NotEligible(h) is not null).Select(h => T("{0}: {1}.", h.Name, Model.NotEligible(h)))];
+        _refused = [
+            .. hosts.Where(h => Model.NotEligible(h) is not null).Select(h => T("{0}: {1}.", Show.Host(h.Name), Model.NotEligible(h))),
+        ];
 
     private Task AddAsync(string list)
     {

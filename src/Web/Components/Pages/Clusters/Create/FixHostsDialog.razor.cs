@@ -81,7 +81,7 @@ public sealed partial class FixHostsDialog
         }
 
         (_busy, _failures, _inputError) = (true, [], null);
-        var input = _input;
+        var input = IsRemoval && _input is not null ? ShownNames.Current.InInventory(_input) : _input;
         var failures = new ConcurrentQueue<string>();
         try
         {

@@ -37,7 +37,7 @@ public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
                     Drift = drift[member.HostId].FirstOrDefault(),
                     Remark =
                         !joined.Contains(member) ? T("Not joined")
-                        : member.HostName != member.NodeName ? T("on host {0}", member.HostName)
+                        : Show.Host(member.HostName) != member.NodeName ? T("on host {0}", member.HostName)
                         : null,
                 };
             }

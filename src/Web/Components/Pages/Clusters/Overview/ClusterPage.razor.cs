@@ -87,11 +87,14 @@ public sealed partial class ClusterPage
 
     private Task<bool> GiveUpAsync(ClusterMember left) =>
         Dialogs.ConfirmAsync(
-            T("Remove {0} from the list?", left.HostName),
+            T("Remove {0} from the list?", Show.Host(left.HostName)),
             T("Remove from list"),
             () => Clusters.GiveUpHostAsync(Id, left.HostId, CancellationToken.None),
-            left.HostName,
-            T("The panel deletes its record of {0}, with the host's original state. The host can no longer be cleaned.", left.HostName),
+            Show.Host(left.HostName),
+            T(
+                "The panel deletes its record of {0}, with the host's original state. The host can no longer be cleaned.",
+                Show.Host(left.HostName)
+            ),
             T(
                 "Only for a host that was destroyed or reinstalled: its certificates stay valid, and if it is powered on again, "
                     + "the panel neither recognizes nor cordons it."
