@@ -109,6 +109,16 @@ public sealed class ClusterChangeService
         return await QueueAsync(actor, change, cluster, plan, null, cancellationToken);
     }
 
+    /// <summary>Stores the deployment of a backup. It changes nothing in the cluster, so nobody has to approve its plan.</summary>
+    /// <exception cref="ConflictException">The cluster cannot be backed up now.</exception>
+    public async Task<Deployment> BackUpAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        var change = new BackUpCluster(clusterId);
+        var actor = await RequireAsync(change, cancellationToken);
+        var (cluster, preview) = await PlanAsync(change, cancellationToken);
+        return await QueueAsync(actor, change, cluster, preview.Plan, null, cancellationToken);
+    }
+
     /// <summary>Requests the user's password if the change needs it.</summary>
     internal Task ConfirmAsync(Actor actor, ClusterChange change, CancellationToken cancellationToken) =>
         change.NewPlanner(_services).WhatToConfirm(change) is { } act

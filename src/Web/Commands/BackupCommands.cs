@@ -46,8 +46,11 @@ internal sealed class BackupCommands(ClientCommands commands)
             ),
         };
 
-    private static async Task CreateAsync(Session session) =>
-        await (session with { Yes = true }).ChangeAsync($"/clusters/{(await session.ClusterAsync()).Id}/backups", new { });
+    private static async Task CreateAsync(Session session)
+    {
+        var started = session.Api.PostAsync<DeploymentAnswer>($"/clusters/{(await session.ClusterAsync()).Id}/backups", new { });
+        await session.FollowAsync(await Terminal.WaitAsync("Checking the cluster, and planning…", started));
+    }
 
     private static async Task NewKeyAsync(Session session)
     {

@@ -114,6 +114,7 @@ public sealed class ServiceAccessTests
         ["ClusterChangeService.WhyUnreachableAsync"] = Role.Operator,
         ["ClusterChangeService.PackagesWithAddOnsAsync"] = Role.Operator,
         ["ClusterChangeService.PackageAsync"] = Role.Operator,
+        ["ClusterChangeService.BackUpAsync"] = Role.Operator,
         ["ClusterChangeService.PreviewAsync"] = Role.Operator,
         ["ClusterChangeService.StartAsync"] = Role.Operator,
         ["WhatIfService.ReadRequestsAsync"] = Role.Viewer,
