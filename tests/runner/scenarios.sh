@@ -69,7 +69,7 @@ part_container() { run_as_test container tests/container/run; }
 part_dockerfile() { run_as_test Dockerfile tests/container/dockerfile; }
 part_contract() { CONTRACT_DIR=$lab/contract run_as_test contract lab/contract/run "$CLUSTERPANEL_SIMULATOR_PACKAGE"; }
 part_cgroup2() { run_as_test "lab under cgroup v2" lab/guest-cgroup2-check; }
-part_compose() { run_with_earlier_packages compose tests/container/compose "$CLUSTERPANEL_SIMULATOR_PACKAGE"; }
+part_compose() { run_with_earlier_packages bf1fa274 compose tests/container/compose "$CLUSTERPANEL_SIMULATOR_PACKAGE"; }
 
 part_real-contract() { # The same tests with a real package ensure that the simulator behaves like Kubernetes.
   has_real_package || { count_skipped "contract with a real package: install micromamba"; return; }
@@ -108,14 +108,16 @@ part_one-file() {
 
 part_upgrade() {
   has_real_package || { count_skipped "upgrade by apt: install micromamba"; return; }
-  run_with_earlier_packages "upgrade by apt" tests/package/upgrade "${CLUSTERPANEL_KUBE_PACKAGE:-$(lab/real/make-package 1.34)}"
+  local release package=${CLUSTERPANEL_KUBE_PACKAGE:-$(lab/real/make-package 1.34)}
+  # The last commit that people installed before 1.0, and 1.0.0.
+  for release in bf1fa274 bfddf8b6; do run_with_earlier_packages $release "apt from $release" tests/package/upgrade "$package"; done
 }
 
-run_with_earlier_packages() { # NAME SCRIPT PACKAGE
-  run_logged "earlier packages" tests/package/build-earlier
+run_with_earlier_packages() { # COMMIT NAME SCRIPT PACKAGE
+  run_logged "packages of $1" tests/package/build-earlier "$1"
   case $last_exit_code in
-    0) run_as_test "$1" "$2" "$(tail -n 1 "$last_log")" "$3" ;;
-    3) count_skipped "$1: needs the history of the repository: git fetch --unshallow" ;;
+    0) run_as_test "$2" "$3" "$(tail -n 1 "$last_log")" "$4" ;;
+    3) count_skipped "$2: needs the history of the repository: git fetch --unshallow" ;;
     *) count_failed "earlier packages ($last_log)"; print_failures ;;
   esac
 }
