@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using Microsoft.Playwright;
 
@@ -59,16 +60,21 @@ public sealed partial class RealClusterTests
     public async Task Browser_FromTheFirstVisit_CreatesAndChangesAClusterOfFiveHosts()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        var package = await RealPackage.AnyAsync("1.33");
-        await using var scenario = await Scenario.BeginAsync(5, ownKeys: true);
+        Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
+        await using var upstream = await LabUpstream.WithGatewayAsync(await RealPackage.OfAsync("1.34"));
+        var (package, newRuntime) = (await upstream.BuildWithGatewayAsync(), await RealPackage.OfAsync("1.34", "--containerd-2"));
+        await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
+        await using var scenario = await Scenario.BeginAsync(5, postgres.ConnectionString, ownKeys: true);
         await using var browser = await scenario.BrowseAsync();
+        var (lab, api) = (scenario.Lab, new SharedAddress(scenario.Lab, 150));
+        var gateway = new SharedAddress(lab, 151, "http://ADDRESS/");
 
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
         await AddCredentialAsync(browser, scenario);
         var before = await HostSnapshot.TakeAsync(scenario.Lab, "h3");
         await browser.AddHostsAsync(scenario.Lab.Hosts);
         await browser.RegisterPackageAsync(package);
-        await browser.StartCreationAsync("first", ["h1", "h2", "h3"], ["h4"]);
+        await browser.StartCreationAsync("first", ["h1", "h2", "h3"], ["h4"], "traefik", addresses: (api.Address, gateway.Address));
         await Assertions.Expect(browser.Page.GetByText("kubeadm init: done.").First).ToBeVisibleAsync(new() { Timeout = 15 * 60_000 });
         await browser.ShootAsync("deployment-running");
         await browser.FinishedAsync();
@@ -79,19 +85,40 @@ public sealed partial class RealClusterTests
         await browser.AddNodesAsync("workers", "h5");
         await browser.ShowsReadyAsync(5);
         await browser.ShootAsync("cluster");
+        await LivedIn.PlantAsync(lab, "h2", "h5");
+        await UpdateRuntimeAsync(browser, scenario, newRuntime, gateway);
         await Hardened.AssertAsync(scenario.Lab, "h1", "h3", "h5");
         await RenewAsync(browser);
         await AssertUsableFromOutsideAsync(scenario, await DownloadKubeconfigAsync(browser, scenario.DataDirectory));
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"]);
         await AssertWorkerSurvivesLossOfMasterAsync(scenario);
         await AssertLossIsShownAsync(browser);
+        await api.AnsweredAsync(() => api.HolderAsync("h2", "h3"), after: 0);
 
         await browser.RemoveNodesAsync("first", ["h1"], poweredOff: true);
         await browser.RemoveNodesAsync("first", ["h3", "h5"]);
         await browser.ShowsReadyAsync(2);
         Assert.Empty(HostSnapshot.Compare(before, await HostSnapshot.TakeAsync(scenario.Lab, "h3")));
         await CertificateFiles.AreLongAsync(scenario, ["h2"], ["h4"]);
+        await LivedIn.HasSurvivedAsync(lab, "h2", "h5");
+        await Task.WhenAll(api.HolderAsync("h2"), gateway.HolderAsync("h4"));
         browser.AssertClean();
+    }
+
+    // The application is judged at the gateway's address, because a client in the cluster would keep its node from being drained.
+    private static async Task UpdateRuntimeAsync(Browser browser, Scenario scenario, string package, SharedAddress application)
+    {
+        var (lab, page) = (scenario.Lab, browser.Page.Url);
+        var change = new UpdateParts(Guid.Parse(new Uri(page).Segments[^1]), (await UpgradeLab.RegisterAsync(scenario, package)).Id);
+        await LabApplication.PublishAsync(lab);
+        await browser.Page.GotoAsync("/about");
+
+        var gap = await application.LongestGapAsync(() => scenario.DoAsync(change, TimeSpan.FromMinutes(40)), after: 1);
+
+        await Task.WhenAll(lab.Hosts.Select(h => lab.RunAsync(h.Name, "containerd --version | grep ' v*2[.]'")));
+        await application.HolderAsync("h4", "h5");
+        Assert.InRange(gap, 0, 1);
+        await browser.Page.GotoAsync(page);
     }
 
     private static async Task BuildPackageAsync(Browser browser, Scenario scenario, string parts)

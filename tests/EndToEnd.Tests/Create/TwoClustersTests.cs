@@ -33,15 +33,7 @@ public sealed class TwoClustersTests
         var ownersBefore = await Task.WhenAll(First.Select(h => lab.RunAsync(h, OwnersProcess)));
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var folder = upstream.Folder;
-        await user.SucceedsAsync([
-            "package",
-            "build",
-            "--add-on=traefik",
-            $"--cache={folder}/c",
-            $"--output={folder}",
-            .. upstream.Options,
-        ]);
-        var withGateway = Assert.Single(Directory.GetFiles(folder, "kube*.tar.gz"));
+        var withGateway = await upstream.BuildWithGatewayAsync();
 
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
@@ -113,8 +105,8 @@ public sealed class TwoClustersTests
         await page.GetByRole(AriaRole.Checkbox, new() { Name = "Run workloads on masters" }).CheckAsync();
         await browser.Button("Next").ClickAsync();
 
-        await EnterAsync(browser, "Floating IP", api.Address);
-        await EnterAsync(browser, "Gateway IP", gateway.Address);
+        await browser.EnterAsync("Floating IP", api.Address);
+        await browser.EnterAsync("Gateway IP", gateway.Address);
         await browser.ShootAsync("wizard-addresses", whole: true);
         await browser.Button("Run preflight").ClickAsync();
         await browser.AcceptWarningsAsync();
@@ -134,19 +126,12 @@ public sealed class TwoClustersTests
     {
         await browser.Page.GotoAsync($"/clusters/{id}");
         await browser.Link("Change gateway IP").ClickAsync();
-        await EnterAsync(browser, "Gateway IP", taken);
+        await browser.EnterAsync("Gateway IP", taken);
         await Assertions.Expect(browser.Page.Locator(".field-error")).ToContainTextAsync(taken);
         await browser.ShootAsync("gateway-ip-taken");
-        await EnterAsync(browser, "Gateway IP", free);
+        await browser.EnterAsync("Gateway IP", free);
         await browser.Button("Set address").ClickAsync();
         await browser.FinishedAsync();
         await browser.Page.GotoAsync("/about");
-    }
-
-    private static async Task EnterAsync(Browser browser, string label, string address)
-    {
-        var field = browser.Page.GetByRole(AriaRole.Textbox, new() { Name = label });
-        await field.FillAsync(address);
-        await field.PressAsync("Tab");
     }
 }

@@ -22,6 +22,13 @@ internal sealed class LabApplication(LabHosts lab, string client)
         return application;
     }
 
+    /// <summary>Starts it without a client, and lets the cluster's gateway serve it.</summary>
+    public static async Task PublishAsync(LabHosts lab)
+    {
+        await RunAsync(lab, "h1", "start");
+        await lab.RunAsync("h1", $"{Life.Kubectl} create ingress application --rule '/*=application:80'");
+    }
+
     /// <summary>Waits for the end of a period, and returns the requests that began in it, with their seconds since its start.</summary>
     public async Task<List<(double At, bool IsOk)>> RequestsAsync(double from, double seconds)
     {

@@ -26,6 +26,14 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
         return await StartAsync(folder, package, []);
     }
 
+    /// <summary>Builds a package with the add-on traefik on the command line, and returns its path.</summary>
+    public async Task<string> BuildWithGatewayAsync()
+    {
+        string[] build = ["package", "build", "--add-on=traefik", $"--cache={folder}/c", $"--output={folder}", .. options];
+        await Shell.RunAsync("dotnet", [PanelProcess.Program, .. build], TimeSpan.FromMinutes(20));
+        return Assert.Single(Directory.GetFiles(folder, "kube*.tar.gz"));
+    }
+
     /// <summary>Saves these servers as the panel's sources.</summary>
     public async Task UseAsSourcesAsync(HttpClient api)
     {

@@ -40,7 +40,8 @@ internal static class BrowserSteps
         string[] masters,
         string[] workers,
         string? addOn = null,
-        bool encrypts = true
+        bool encrypts = true,
+        (string Api, string Gateway)? addresses = null
     )
     {
         var page = browser.Page;
@@ -70,6 +71,12 @@ internal static class BrowserSteps
             await page.GetByLabel("Encrypt Secrets in etcd").UncheckAsync();
         }
 
+        if (addresses is var (api, gateway))
+        {
+            await browser.EnterAsync("Floating IP", api);
+            await browser.EnterAsync("Gateway IP", gateway);
+        }
+
         await browser.ShootAsync("wizard-3-network");
         await browser.Button("Run preflight").ClickAsync();
         await browser.AcceptWarningsAsync();
@@ -80,6 +87,14 @@ internal static class BrowserSteps
         await browser.ShootAsync("wizard-5-plan");
         await browser.Button("Create cluster").ClickAsync();
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/deployments/"));
+    }
+
+    /// <summary>Fills a text field, and leaves it.</summary>
+    public static async Task EnterAsync(this Browser browser, string label, string text)
+    {
+        var field = browser.Page.GetByRole(AriaRole.Textbox, new() { Name = label });
+        await field.FillAsync(text);
+        await field.PressAsync("Tab");
     }
 
     /// <summary>Adds nodes, which are given as addresses, ranges or names.</summary>
