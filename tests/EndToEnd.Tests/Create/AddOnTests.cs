@@ -43,7 +43,7 @@ public sealed class AddOnTests
         await using var browser = await scenario.BrowseAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
-        await UpgradeLab.RegisterAsync(scenario, first);
+        var earlier = await UpgradeLab.RegisterAsync(scenario, first);
 
         await browser.StartCreationAsync("first", ["h1"], [], addOn: "shop");
         await browser.OpenClusterWhenFinishedAsync();
@@ -71,6 +71,11 @@ public sealed class AddOnTests
 
         await scenario.DoAsync(new AddNodes(id, [], [hosts[1].Id]), Limit);
         await scenario.DoAsync(new ApplyAddOns(id, ["shop"]), Limit);
+        Assert.Equal("lab.local/hostgw:2.0 2 red", await StateAsync());
+
+        await scenario.DoAsync(new ApplyAddOns(id, ["shop"], earlier.Id), Limit);
+        Assert.Equal("lab.local/hostgw:1.0 2 red", await StateAsync());
+        await scenario.DoAsync(new UpdateParts(id, next.Id), Limit);
         Assert.Equal("lab.local/hostgw:2.0 2 red", await StateAsync());
         browser.AssertClean();
 

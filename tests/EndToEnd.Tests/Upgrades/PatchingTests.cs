@@ -56,6 +56,7 @@ public sealed class PatchingTests
         await lab.RunAsync("h3", OwnBuilds);
         await lab.RunAsync("h2", "echo '# of the owner' >> /etc/containerd/config.toml");
         await lab.RunAsync("h1", $"{Network} set env daemonset/hostgw OWN=yes; {Network} rollout status daemonset/hostgw");
+        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         var settings = await Task.WhenAll(Updated.Select(h => lab.RunAsync(h, Settings)));
         var application = await LabApplication.StartAsync(lab, "h3");
         var start = LabApplication.Now;
@@ -75,6 +76,7 @@ public sealed class PatchingTests
             async () =>
             {
                 await UpdateNetworkInBrowserAsync(scenario, user.Id);
+                Assert.NotNull(Assert.Single(await scenario.Backend.Backups.ListAsync(user.Id, None)).VerifiedAt);
                 await HasNetworkAsync(lab, "2.0");
             },
             async () =>
