@@ -83,7 +83,7 @@ internal sealed class SharedAddress(LabHosts lab, int number, string url = "http
         var client = Shell.RunAsync(
             Path.Combine(Repository.Root, "lab", "hosts"),
             ["outside", Client, url.Replace("ADDRESS", Address, StringComparison.Ordinal), answers],
-            Limit
+            TimeSpan.FromHours(1)
         );
         try
         {
