@@ -64,14 +64,14 @@ public sealed partial class RealClusterTests
         await using var upstream = await LabUpstream.WithGatewayAsync(await RealPackage.OfAsync("1.34"));
         var (package, newRuntime) = (await upstream.BuildWithGatewayAsync(), await RealPackage.OfAsync("1.34", "--containerd-2"));
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
-        await using var scenario = await Scenario.BeginAsync(5, postgres.ConnectionString, ownKeys: true);
+        await using var scenario = await Scenario.BeginAsync(6, postgres.ConnectionString, ownKeys: true);
         await using var browser = await scenario.BrowseAsync();
         var (lab, api) = (scenario.Lab, new SharedAddress(scenario.Lab, 150));
         var gateway = new SharedAddress(lab, 151, "http://ADDRESS/");
 
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
         await AddCredentialAsync(browser, scenario);
-        var before = await HostSnapshot.TakeAsync(scenario.Lab, "h3");
+        var before = await Life.PrepareHostsAsync(lab, ["h3", "h4", "h6"]);
         await browser.AddHostsAsync(scenario.Lab.Hosts);
         await browser.RegisterPackageAsync(package);
         await browser.StartCreationAsync("first", ["h1", "h2", "h3"], ["h4"], "traefik", addresses: (api.Address, gateway.Address));
@@ -86,40 +86,62 @@ public sealed partial class RealClusterTests
         await browser.ShowsReadyAsync(5);
         await browser.ShootAsync("cluster");
         await LivedIn.PlantAsync(lab, "h2", "h5");
-        await UpdateRuntimeAsync(browser, scenario, newRuntime, gateway);
-        await Hardened.AssertAsync(scenario.Lab, "h1", "h3", "h5");
+        var page = browser.Page.Url;
+        var hosts = (await scenario.Backend.Hosts.ListAsync(CancellationToken.None)).ToDictionary(h => h.Name);
+        var life = new Life(scenario, hosts, before, Guid.Parse(new Uri(page).Segments[^1]), TimeSpan.FromMinutes(40), shared: true);
+
+        // An open page would take CPU time from the hosts.
+        await browser.Page.GotoAsync("/about");
+        await UpdateRuntimeAsync(life, newRuntime, gateway);
+        await MaintainAsync(life, "h3", "h4");
+        await life.DoAsync(new ReplaceMaster(life.Id, hosts["h3"].Id, hosts["h6"].Id, false, new()));
+        await life.IsAsync(["h1", "h2", "h6"], ["h4", "h5"]);
+        await OwnersEdits.AreNoneAsync(scenario, life.Id);
+        await Hardened.AssertAsync(lab, "h1", "h6", "h5");
+        await browser.Page.GotoAsync(page);
         await RenewAsync(browser);
         await AssertUsableFromOutsideAsync(scenario, await DownloadKubeconfigAsync(browser, scenario.DataDirectory));
-        await ClusterUse.PodsRunAsync(scenario, "h1", ["h4", "h5"]);
+        await ClusterUse.PodsRunAsync(scenario, "h6", ["h4", "h5", "h6"]);
         await AssertWorkerSurvivesLossOfMasterAsync(scenario);
         await AssertLossIsShownAsync(browser);
-        await api.AnsweredAsync(() => api.HolderAsync("h2", "h3"), after: 0);
+        await api.AnsweredAsync(() => api.HolderAsync("h2", "h6"), after: 0);
 
         await browser.RemoveNodesAsync("first", ["h1"], poweredOff: true);
-        await browser.RemoveNodesAsync("first", ["h3", "h5"]);
+        await browser.RemoveNodesAsync("first", ["h6", "h5"]);
         await browser.ShowsReadyAsync(2);
-        Assert.Empty(HostSnapshot.Compare(before, await HostSnapshot.TakeAsync(scenario.Lab, "h3")));
         await CertificateFiles.AreLongAsync(scenario, ["h2"], ["h4"]);
-        await LivedIn.HasSurvivedAsync(lab, "h2", "h5");
         await Task.WhenAll(api.HolderAsync("h2"), gateway.HolderAsync("h4"));
         browser.AssertClean();
+
+        await life.DoAsync(new ResetCluster(life.Id, []));
+        await Task.WhenAll(before.Keys.Select(host => life.IsAsBeforeAsync(host, reboot: false)));
+        await LivedIn.HasSurvivedAsync(lab, "h2", "h5");
     }
 
     // The application is judged at the gateway's address, because a client in the cluster would keep its node from being drained.
-    private static async Task UpdateRuntimeAsync(Browser browser, Scenario scenario, string package, SharedAddress application)
+    private static async Task UpdateRuntimeAsync(Life life, string package, SharedAddress application)
     {
-        var (lab, page) = (scenario.Lab, browser.Page.Url);
-        var change = new UpdateParts(Guid.Parse(new Uri(page).Segments[^1]), (await UpgradeLab.RegisterAsync(scenario, package)).Id);
-        await LabApplication.PublishAsync(lab);
-        await browser.Page.GotoAsync("/about");
+        var change = new UpdateParts(life.Id, (await UpgradeLab.RegisterAsync(life.Scenario, package)).Id);
+        await LabApplication.PublishAsync(life.Scenario.Lab);
 
-        var gap = await application.LongestGapAsync(() => scenario.DoAsync(change, TimeSpan.FromMinutes(40)), after: 1);
+        var gap = await application.LongestGapAsync(() => life.DoAsync(change), after: 1);
 
-        await Task.WhenAll(lab.Hosts.Select(h => lab.RunAsync(h.Name, "containerd --version | grep ' v*2[.]'")));
+        var runtimes = (await ReadNodesAsync(life, ".status.nodeInfo.containerRuntimeVersion")).Split(' ');
+        Assert.Equal(5, runtimes.Count(r => r.StartsWith("containerd://2.", StringComparison.Ordinal)));
         await application.HolderAsync("h4", "h5");
         Assert.InRange(gap, 0, 1);
-        await browser.Page.GotoAsync(page);
     }
+
+    private static async Task MaintainAsync(Life life, params string[] hosts)
+    {
+        await life.DoAsync(new MaintainNodes(life.Id, life.Ids(hosts), new(new(), new("touch /root/done /run/done"), new(false))));
+
+        await Task.WhenAll(hosts.Select(h => life.Scenario.Lab.RunAsync(h, "rm /root/done && [ ! -e /run/done ]")));
+        Assert.Equal("", await ReadNodesAsync(life, ".spec.unschedulable"));
+    }
+
+    private static Task<string> ReadNodesAsync(Life life, string field) =>
+        life.Scenario.Lab.RunAsync("h1", $"{Life.Kubectl} get nodes -o 'jsonpath={{.items[*]{field}}}'");
 
     private static async Task BuildPackageAsync(Browser browser, Scenario scenario, string parts)
     {

@@ -35,19 +35,25 @@ internal sealed class Life(
     /// <summary>A cluster of the first host and one worker. All hosts contain something of their owner.</summary>
     public static async Task<Life> BeginAsync(Scenario scenario, string worker, string package, TimeSpan limit)
     {
-        var snapshots = await Task.WhenAll(
-            scenario.Lab.Hosts.Select(async h =>
-            {
-                await scenario.Lab.RunAsync(h.Name, OperatorsThings.Text);
-                return await HostSnapshot.TakeAsync(scenario.Lab, h.Name);
-            })
-        );
-        var before = scenario.Lab.Hosts.Zip(snapshots).ToDictionary(h => h.First.Name, h => h.Second);
+        var before = await PrepareHostsAsync(scenario.Lab, [.. scenario.Lab.Hosts.Select(h => h.Name)]);
         var hosts = (await scenario.AddHostsAsync(await scenario.RootPasswordAsync())).ToDictionary(h => h.Name);
         var created = await scenario.StartAsync(await scenario.RequestAsync([hosts["h1"], hosts[worker]], 1, package));
         await scenario.EndsAsync(created, DeploymentStatus.Succeeded, limit);
         var shared = !(await scenario.Backend.Clusters.FindAsync(created.ClusterId, None))!.Spec.IsSimulator;
         return new Life(scenario, hosts, before, created.ClusterId, limit, shared);
+    }
+
+    /// <summary>Puts something of their owner on hosts, and returns their snapshots.</summary>
+    public static async Task<Dictionary<string, IReadOnlyList<string>>> PrepareHostsAsync(LabHosts lab, string[] names)
+    {
+        var snapshots = await Task.WhenAll(
+            names.Select(async name =>
+            {
+                await lab.RunAsync(name, OperatorsThings.Text);
+                return await HostSnapshot.TakeAsync(lab, name);
+            })
+        );
+        return names.Zip(snapshots).ToDictionary();
     }
 
     public static string Deployment(string name, int replicas, string more) =>
