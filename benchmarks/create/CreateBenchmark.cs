@@ -82,6 +82,15 @@ internal static class CreateBenchmark
         await TimeAsync("get", "nodes");
         await TimeAsync("repair", hosts[0].Name, "--dry-run");
 
+        // After two minutes, doctor needs a new reading of the edits, as for a user who comes by. --version only starts the program.
+        await Task.Delay(TimeSpan.FromSeconds(125));
+        await TimeAsync("--version");
+        await TimeAsync("doctor");
+        await scenario.Backend.Backups.CreateRecoveryKeyAsync(CancellationToken.None);
+        await TimeAsync("backups", "create", "--yes");
+        var backup = (await scenario.Backend.Journal.ListAsync(null, 1, CancellationToken.None))[0];
+        Console.WriteLine($"backup {(backup.EndedAt - backup.StartedAt)!.Value.TotalSeconds:F1}");
+
         static async Task TimeAsync(params string[] command)
         {
             var begin = Stopwatch.GetTimestamp();
