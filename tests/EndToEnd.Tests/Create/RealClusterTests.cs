@@ -113,7 +113,7 @@ public sealed partial class RealClusterTests
         await Task.WhenAll(api.HolderAsync("h2"), gateway.HolderAsync("h4"));
         browser.AssertClean();
 
-        await life.DoAsync(new ResetCluster(life.Id, []));
+        await life.DoAsync(new ResetCluster(life.Id, LeaveOut: life.Ids("h1")));
         await Task.WhenAll(before.Keys.Select(host => life.IsAsBeforeAsync(host, reboot: false)));
         await LivedIn.HasSurvivedAsync(lab, "h2", "h5");
     }
