@@ -7,7 +7,7 @@ daily_parts=(RealCluster CreateCluster)
 last_start=34
 # The real clusters of --release.
 release_methods=(-method '*.RealClusterTests.Browser_*' -method '*.ClassicExampleTests.*' -method '*.AdoptionTests.Sealos3_*')
-# For a part that durations.tsv lacks: the average of --full.
+# For a part that minutes.tsv lacks: the average of --full.
 default_minutes=7
 
 run_scenarios() {
@@ -72,7 +72,7 @@ start_full_lanes() { # Two cores carry only one real cluster, so the second lane
 
 share_of_this_shard() { # Filters parts. The longest comes first, and each goes to the shard that has the least so far.
   awk -v minutes=$default_minutes 'NR == FNR { known[$1] = $2; next } { print ($1 in known ? known[$1] : minutes), $1 }' \
-    tests/runner/durations.tsv - | LC_ALL=C sort -k 1,1nr -k 2 |
+    tests/runner/minutes.tsv - | LC_ALL=C sort -k 1,1nr -k 2 |
     awk -v own="${shard%/*}" -v all="${shard#*/}" '{
       least = 1
       for (i = 2; i <= all; i++) if (total[i] + 0 < total[least] + 0) least = i
@@ -122,5 +122,5 @@ run_and_record() { # PART
   # One that has skipped something runs again, and says why.
   if grep -qv ' 0 0$' "$counts_file"; then return; fi
   sed "s/\$/ $commit/" "$counts_file" > "output/passed/$1"
-  printf '%s\t%s\t%s\n' "$1" $(((SECONDS - began + 59) / 60)) "$commit" >> output/durations.tsv
+  printf '%s\t%s\t%s\n' "$1" $(((SECONDS - began + 59) / 60)) "$commit" >> output/minutes.tsv
 }
