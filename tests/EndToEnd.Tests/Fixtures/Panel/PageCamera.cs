@@ -50,7 +50,7 @@ internal sealed class PageCamera(Browser browser)
         await Expect(_page.Locator(width == 390 ? ".mud-drawer--open" : ".mud-drawer--closed")).ToHaveCountAsync(0);
     }
 
-    private async Task LoadedAsync()
+    public async Task LoadedAsync()
     {
         await Expect(_page.Locator("h1")).ToBeVisibleAsync();
         await Expect(_page.Locator("p.muted[role=status] > .spinner")).ToHaveCountAsync(0, new() { Timeout = 120_000 });
