@@ -17,6 +17,7 @@ internal static class CreateBenchmark
     // Arguments: number of hosts, path of the package. With "replace" after them, the last host replaces a dead master, and the lines are
     // about this, for ../replace/run. With "read" and the paths of two packages, it only reads them, for ../packages/run. It prints how
     // many seconds the second one took, elapsed and of CPU time. With "first", the creation includes the splitting of the package.
+    // With "commands", it then times commands on the new cluster.
     public static async Task RunAsync(string[] args)
     {
         if (args[0] == "read")
@@ -40,7 +41,7 @@ internal static class CreateBenchmark
         var isReplacement = args is [_, _, "replace"];
         var request = await scenario.RequestAsync([.. hosts.SkipLast(isReplacement ? 1 : 0)], 3, args[1]);
         var package = (await scenario.Backend.Packages.FindAsync(request.PackageId!.Value, CancellationToken.None))!;
-        if (args is not [_, _, "first"])
+        if (!args.Contains("first"))
         {
             var begin = Stopwatch.GetTimestamp();
             await scenario.Backend.Pieces.GetAsync(package, PieceCompression.Zstd, () => Task.CompletedTask, CancellationToken.None);
@@ -72,15 +73,23 @@ internal static class CreateBenchmark
             Console.WriteLine("race yes");
         }
 
+        if (args.Contains("commands"))
+        {
+            await TimeCommandsAsync(scenario, ended.ClusterId, hosts[0].Name);
+        }
+    }
+
+    private static async Task TimeCommandsAsync(Scenario scenario, Guid clusterId, string master)
+    {
         using var api = await scenario.ApiAsync();
         Environment.SetEnvironmentVariable("CLUSTERPANEL_URL", scenario.Panel.Address);
         Environment.SetEnvironmentVariable("CLUSTERPANEL_TOKEN", api.DefaultRequestHeaders.Authorization!.Parameter);
 
         // The first command waits for the panel's first reading of the new cluster. The others run after it has compared the edits too.
         await TimeAsync("get", "nodes");
-        await api.GetStringAsync(new Uri($"api/v1/clusters/{ended.ClusterId}/state", UriKind.Relative));
+        await api.GetStringAsync(new Uri($"api/v1/clusters/{clusterId}/state", UriKind.Relative));
         await TimeAsync("get", "nodes");
-        await TimeAsync("repair", hosts[0].Name, "--dry-run");
+        await TimeAsync("repair", master, "--dry-run");
 
         // After two minutes, doctor needs a new reading of the edits, as for a user who comes by. --version only starts the program.
         await Task.Delay(TimeSpan.FromSeconds(125));
