@@ -35,7 +35,7 @@ public sealed partial class OneNameTests
         await VisitAsync();
 
         Assert.Matches(StoredName(), (await backend.Hosts.ListAsync(None)).Single(h => h.Id == worker.Id).Name);
-        Assert.Equal("", string.Join('\n', storedNames.Distinct()));
+        Assert.True(storedNames.Count == 0, string.Join('\n', storedNames.Distinct()));
 
         // Only a host's own page has its stored name.
         async Task VisitAsync()

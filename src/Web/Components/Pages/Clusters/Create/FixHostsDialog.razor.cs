@@ -71,7 +71,10 @@ public sealed partial class FixHostsDialog
 
     // Equal commands once, below the names of their hosts.
     private string Text(Func<HostFix, string> command) =>
-        string.Join('\n', Chosen.GroupBy(h => command(h.Fix!)).Select(g => $"# {string.Join(", ", g.Select(h => h.Host.Name))}\n{g.Key}"));
+        string.Join(
+            '\n',
+            Chosen.GroupBy(h => command(h.Fix!), h => Show.Host(h.Host.Name)).Select(g => $"# {string.Join(", ", g)}\n{g.Key}")
+        );
 
     private async Task RunAsync()
     {
