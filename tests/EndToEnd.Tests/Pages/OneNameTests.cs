@@ -37,12 +37,12 @@ public sealed partial class OneNameTests
         Assert.Matches(StoredName(), (await backend.Hosts.ListAsync(None)).Single(h => h.Id == worker.Id).Name);
         Assert.True(storedNames.Count == 0, string.Join('\n', storedNames.Distinct()));
 
-        // Only a host's own page has its stored name.
+        // A host's own page has its stored name. So has the audit log, whose entries must not change when a host changes its hostname.
         async Task VisitAsync()
         {
             await RunAsync("doctor");
             await RunAsync("rebuild", "h2", "--dry-run");
-            foreach (var (route, path) in routes.Where(r => r.Route != "/hosts/{Id:guid}"))
+            foreach (var (route, path) in routes.Where(r => r.Route is not ("/hosts/{Id:guid}" or "/audit")))
             {
                 await browser.Page.GotoAsync(path);
                 await new PageCamera(browser).LoadedAsync();
