@@ -86,16 +86,21 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
     /// <exception cref="ConflictException">
     /// No etcd responds, and the message contains the error of each master. Or the etcd of a master is not the cluster's.
     /// </exception>
-    public async Task<IReadOnlyList<EtcdMemberState>> ReadEtcdStateAsync(ClusterSpec spec, CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<EtcdMemberState>> ReadEtcdStateAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
+        EtcdOrThrow(spec, await AskEtcdAsync(spec.ControlPlane, cancellationToken));
+
+    /// <summary>For work that changes no member. The other masters are asked only if the first does not find all of them healthy.</summary>
+    /// <inheritdoc cref="ReadEtcdStateAsync" path="/exception"/>
+    internal async Task<IReadOnlyList<EtcdMember>> GlanceAtEtcdAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
-        var results = await RunAsync(spec.ControlPlane, MonitoringMessages.ReadEtcdMembers, _ => EtcdHealthScript.Text, cancellationToken);
-        if (Foreign(spec, results, Data(results, null)) is { } foreign)
+        var results = await AskEtcdAsync(spec.ControlPlane.Take(1), cancellationToken);
+        var members = Etcd(spec, results).Members;
+        if (!spec.ControlPlane.All(master => members.Any(m => m.Member.Healthy && m.Member.Serves(master.Address))))
         {
-            throw new ConflictException(foreign);
+            members = EtcdOrThrow(spec, [.. results, .. await AskEtcdAsync(spec.ControlPlane.Skip(1), cancellationToken)]);
         }
 
-        var (members, error) = Etcd(spec, results);
-        return error is null ? members : throw new ConflictException(MonitoringMessages.EtcdDownForMasterChange(error));
+        return [.. members.Select(m => m.Member)];
     }
 
     /// <summary>
@@ -104,7 +109,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
     /// </summary>
     public async Task<IReadOnlyList<ClusterMember>> FindInterruptedAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
-        var results = await RunAsync(spec.ControlPlane, MonitoringMessages.ReadEtcdMembers, _ => EtcdHealthScript.Text, cancellationToken);
+        var results = await AskEtcdAsync(spec.ControlPlane, cancellationToken);
         var data = Data(results, null);
         var (members, error) = Etcd(spec, results);
         return
@@ -211,6 +216,25 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
         Func<ClusterMember, string> script,
         CancellationToken cancellationToken
     ) => reader.RunAsync(members, summary, script, (_, result) => result, cancellationToken);
+
+    private Task<IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)>> AskEtcdAsync(
+        IEnumerable<ClusterMember> masters,
+        CancellationToken cancellationToken
+    ) => RunAsync(masters, MonitoringMessages.ReadEtcdMembers, _ => EtcdHealthScript.Text, cancellationToken);
+
+    private static IReadOnlyList<EtcdMemberState> EtcdOrThrow(
+        ClusterSpec spec,
+        IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> results
+    )
+    {
+        if (Foreign(spec, results, Data(results, null)) is { } foreign)
+        {
+            throw new ConflictException(foreign);
+        }
+
+        var (members, error) = Etcd(spec, results);
+        return error is null ? members : throw new ConflictException(MonitoringMessages.EtcdDownForMasterChange(error));
+    }
 
     private static List<EtcdData> Data(
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,

@@ -93,12 +93,34 @@ public sealed class EmptiedMasterTests
         Assert.True(health.HasQuorum);
     }
 
+    [Fact]
+    public async Task Glance_FirstMasterIsEmptied_IsRefusedWithTheWayOut() =>
+        Assert.Equal(Why, (await Assert.ThrowsAsync<ConflictException>(GlanceAsync)).Message);
+
+    [Fact]
+    public async Task Glance_FirstMasterKnowsAllAsHealthy_AsksNoOther()
+    {
+        (_first, _others) = (Says(1, "h1", "h2", "h3"), host => throw new InvalidOperationException($"{host.Name} was asked."));
+
+        Assert.Equal(["h1", "h2", "h3"], await GlanceAsync());
+    }
+
+    [Fact]
+    public async Task Glance_FirstMasterSaysNothing_AsksTheOthers()
+    {
+        _first = "";
+
+        Assert.Equal(["h1", "h2", "h3"], await GlanceAsync());
+    }
+
+    private HostsHealthService Service() =>
+        new(new(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions), _bench.Time);
+
+    private async Task<IEnumerable<string>> GlanceAsync() =>
+        (await Service().GlanceAtEtcdAsync(Samples.Spec(), TestContext.Current.CancellationToken)).Select(m => m.Name);
+
     private Task<HostsHealth> ReadAsync(Cluster? cluster = null) =>
-        new HostsHealthService(new(new FakeHostStore(Enumerable.Range(1, 5).Select(Samples.Host)), _bench.Sessions), _bench.Time).ReadAsync(
-            cluster ?? Samples.Cluster(),
-            null,
-            TestContext.Current.CancellationToken
-        );
+        Service().ReadAsync(cluster ?? Samples.Cluster(), null, TestContext.Current.CancellationToken);
 
     // What a master whose etcd responds says about itself and the members.
     private static string Says(int number, params string[] members) =>

@@ -41,7 +41,7 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
         }
 
         var spec = await services.Running.ReadAnySpecAsync(cluster, cancellationToken);
-        var reading = services.Health.ReadEtcdAsync(spec, cancellationToken);
+        var reading = services.Health.GlanceAtEtcdAsync(spec, cancellationToken);
         var edited = await WithEditsAsync(services, change, spec, cancellationToken);
         var members = await reading;
         var master = WithQuorum(spec, members)
