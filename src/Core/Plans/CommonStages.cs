@@ -120,9 +120,10 @@ internal static class CommonStages
     /// After a change that has added nodes, moved pods or rewritten CoreDNS. The change is complete without it. In an adopted cluster, pods
     /// move only on request.
     /// </summary>
-    public static StageBuilder ThenSpreadDns(this PlanBuilder plan) =>
-        plan.Then()
-            .Run(new SpreadDnsPods())
+    public static StageBuilder ThenSpreadDns(this PlanBuilder plan) => plan.Then().SpreadDns();
+
+    public static StageBuilder SpreadDns(this PlanBuilder plan) =>
+        plan.Run(new SpreadDnsPods())
             .On(plan.Input.Spec.ControlPlane.Take(1))
             .Optional()
             .When(SpreadDnsPods.Suits(plan.Input.Spec) && plan.Input.Spec is { Adopted: null, Members.Count: > 1 });

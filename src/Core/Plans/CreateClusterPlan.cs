@@ -43,10 +43,13 @@ public static class CreateClusterPlan
         plan.FreeDisks(all);
         // Its time limits assume that the nodes for cluster DNS are about to join.
         plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? new ImportImages().Key : null);
+        // The last master waits up to ten seconds for its Lease. By then, a verified worker and the first master can take DNS.
+        var spreadsEarly = masters.Count > 1 && workers.Count > 0;
+        plan.SpreadDns().On(workers.Take(1)).After(new DeleteStagedFiles().Key).When(spreadsEarly);
 
         plan.Then().KeepEtcdRunning().On(masters);
         plan.ThenAddTo(SharedIp.Api, masters);
-        plan.ThenSpreadDns();
+        plan.ThenSpreadDns().When(!spreadsEarly);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
         // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
         plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, optional: true);

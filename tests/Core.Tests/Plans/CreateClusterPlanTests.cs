@@ -43,6 +43,18 @@ public sealed class CreateClusterPlanTests
         Assert.All(plan.Stages, s => Assert.NotEmpty(s.Hosts));
     }
 
+    [Theory]
+    [InlineData(3, 2, "h4", true)]
+    [InlineData(3, 0, "h1", false)]
+    [InlineData(1, 1, "h1", false)]
+    public void Build_SeveralNodes_SpreadsDnsOnceTwoAreReady(int masters, int workers, string host, bool besideVerification)
+    {
+        var stages = CreateClusterPlan.Build(Samples.Input(masters: masters, workers: workers)).Stages;
+
+        var spread = Assert.Single(stages.SkipWhile(s => s.Key != "verify-node"), s => s.Key == "spread-dns");
+        Assert.Equal((host, besideVerification), (Assert.Single(spread.Hosts).Member.HostName, spread.WithPrevious));
+    }
+
     [Fact]
     public void Build_Masters_ChangeOneAtATime()
     {
