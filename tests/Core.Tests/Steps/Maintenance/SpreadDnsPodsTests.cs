@@ -50,7 +50,7 @@ public sealed class SpreadDnsPodsTests
     {
         using var box = Box(deployment, pods, secondNode);
 
-        Assert.Equal(expected, (await box.RunPlannedAsync("spread-dns", "h1", "placement")).Output.Trim());
+        Assert.Equal(expected, (await box.RunPlannedAsync("spread-dns", "h4", "placement")).Output.Trim());
     }
 
     [Theory]
@@ -62,14 +62,14 @@ public sealed class SpreadDnsPodsTests
     {
         using var box = Box(deployment, First, "True");
 
-        var output = (await box.RunPlannedAsync("spread-dns", "h1", "failover")).Output;
+        var output = (await box.RunPlannedAsync("spread-dns", "h4", "failover")).Output;
 
         string[] all = ["spare", "not-ready", "unreachable", "podAntiAffinity"];
         Assert.Equal(added, string.Join(' ', all.Where(output.Contains)));
     }
 
     private static StepBench Bench(params string[] placements) =>
-        new StepBench("spread-dns", "h1").On("h2", "api-ready", "").On("h2", "placement", placements);
+        new StepBench("spread-dns", "h4").On("h1", "api-ready", "").On("h1", "placement", placements);
 
     private static Sandbox Box(string deployment, string pods, string secondNode)
     {
