@@ -18,7 +18,8 @@ internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory, Time
     public async Task SaveAsync(string key, string value, AuditEntry? entry, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-        if (await db.Settings.FindAsync([key], cancellationToken) is { } row)
+        var row = await db.Settings.FindAsync([key], cancellationToken);
+        if (row is not null)
         {
             row.Value = value;
         }
@@ -28,6 +29,14 @@ internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory, Time
         }
 
         db.Note(entry, time);
-        await db.SaveChangesAsync(cancellationToken);
+        try
+        {
+            await db.SaveChangesAsync(cancellationToken);
+        }
+        catch (DbUpdateException e) when (row is null && e.IsTaken())
+        {
+            // Somebody else has added it meanwhile.
+            await SaveAsync(key, value, entry, cancellationToken);
+        }
     }
 }
