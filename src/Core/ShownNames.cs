@@ -8,7 +8,6 @@ namespace ClusterPanel.Core;
 /// </summary>
 public sealed partial class ShownNames
 {
-    private static readonly ShownNames None = new([], []);
     private static readonly AsyncLocal<Func<ShownNames>?> Source = new();
 
     private readonly Dictionary<string, string> _shown;
@@ -28,6 +27,9 @@ public sealed partial class ShownNames
             .Where(h => !otherWords.Contains(h.Name) && h.Name.Any(char.IsLetter))
             .ToDictionary(h => h.Name, h => h.Shown);
     }
+
+    /// <summary>Leaves every name as it is.</summary>
+    public static ShownNames None { get; } = new([], []);
 
     /// <summary>The names on the page that is being rendered.</summary>
     public static ShownNames Current => Source.Value?.Invoke() ?? None;

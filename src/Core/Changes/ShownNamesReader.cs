@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Changes;
 public sealed class ShownNamesReader(IHostStore hosts, IClusterStore clusters)
 {
     /// <summary>The names of the last reading.</summary>
-    public ShownNames Names { get; private set; } = new([], []);
+    public ShownNames Names { get; private set; } = ShownNames.None;
 
     /// <summary>Reads the inventory and the clusters again.</summary>
     public async Task RefreshAsync(CancellationToken cancellationToken)

@@ -13,7 +13,7 @@ internal static partial class Terminal
     public static bool IsLive => !Console.IsOutputRedirected && Variable("TERM") is not (null or "dumb");
 
     /// <summary>What texts call the hosts.</summary>
-    public static Core.ShownNames Hosts { get; set; } = new([], []);
+    public static Core.ShownNames Hosts { get; set; } = Core.ShownNames.None;
 
     public static string? Variable(string name) => Environment.GetEnvironmentVariable(name) is { Length: > 0 } value ? value : null;
 
