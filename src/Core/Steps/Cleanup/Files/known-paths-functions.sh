@@ -3,7 +3,8 @@
 pod_folder() { case ${2##*/} in *[!0-9a-f-]*) ;; *) "$1" "$2" ;; esac; }
 node_paths() {
   each_in /var/lib/kubelet/pods pod_folder "$1"
-  for name in plugins/kubernetes.io plugins_registry device-plugins pod-resources image_manager; do
+  for name in plugins/kubernetes.io plugins_registry device-plugins pod-resources image_manager dra_health_state \
+    graceful_node_shutdown_state; do
     each_new "$1" "/var/lib/kubelet/$name"
   done
   each_new "$1" /var/lib/kubelet/*_manager_state /var/lib/kubelet/*_pods_state /var/lib/kubelet/*.clusterpanel \

@@ -13,7 +13,8 @@ Clean_UntouchedHost_HasExactlyItsPreviousFiles() {
   panel_writes /etc/crictl.yaml /opt/cni/bin/{bridge,portmap}
   put /opt/cni/bin/{portmap,calico} /etc/cni/net.d/{10-calico.conflist,calico-kubeconfig} /var/lib/calico/nodename \
     /var/lib/cni/results/k8s-pod-network-1-eth0 /var/log/pods/a_b_1/c/0.log /etc/kubernetes/clusterpanel/encryption.yaml \
-    /var/lib/etcd-before-rebuild-20270101-000000/member/db /var/lib/kubelet/kubeadm-flags.env
+    /var/lib/etcd-before-rebuild-20270101-000000/member/db /var/lib/kubelet/kubeadm-flags.env \
+    /var/lib/kubelet/{cpu_manager,allocated_pods,dra_health,graceful_node_shutdown}_state
   # As after an interruption.
   run clean-host.reset
   run clean-host.undo
