@@ -144,6 +144,9 @@ internal sealed class CrashRun(Scenario scenario, PostgresServer? postgres, IRea
         var host = point.Place.Host;
         switch (point.Fault)
         {
+            case CrashFault.TerminatePanel when scenario.Panel.HasEnded:
+                // Two stages have reached their points at once, so the signal for the first has hit both.
+                break;
             case CrashFault.TerminatePanel:
                 var ending = scenario.Panel.TerminateAsync();
                 _plan.Release(point.Place);
