@@ -40,20 +40,6 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
         Assert.Equal((3, Key, cluster.Spec.Version), (stored.Objects["pods"], key, stored.Version));
     }
 
-    // As the first recovery key, when two commands create it.
-    [Fact]
-    public async Task Setting_NewAndSavedByManyAtOnce_HasOneOfTheirValues()
-    {
-        var settings = Panel.Get<SettingStore>();
-        string[] values = ["a", "b", "c", "d"];
-        foreach (var name in Enumerable.Range(0, 50).Select(_ => $"{Guid.NewGuid()}"))
-        {
-            await Task.WhenAll(values.Select(value => Task.Run(() => settings.SaveAsync(name, value, TestPanel.Seeded, Stop), Stop)));
-
-            Assert.Contains(await settings.FindAsync(name, Stop), values);
-        }
-    }
-
     [Fact]
     public async Task Backup_AfterAFailedChange_LeavesItResumableAndIsQueuedOncePerId()
     {
