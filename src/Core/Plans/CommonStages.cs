@@ -116,12 +116,10 @@ internal static class CommonStages
     public static StageBuilder Label(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new SetNodeLabels()).On(nodes.Where(n => MasterWorkloads.LabelsOf(plan.Input.Spec, n).Count > 0));
 
-    /// <summary>
-    /// After a change that has added nodes, moved pods or rewritten CoreDNS. The change is complete without it. In an adopted cluster, pods
-    /// move only on request.
-    /// </summary>
+    /// <summary>After a change that has added nodes, moved pods or rewritten CoreDNS.</summary>
     public static StageBuilder ThenSpreadDns(this PlanBuilder plan) => plan.Then().SpreadDns();
 
+    /// <summary>Moves CoreDNS' pods apart. The change is complete without it. In an adopted cluster, pods move only on request.</summary>
     public static StageBuilder SpreadDns(this PlanBuilder plan) =>
         plan.Run(new SpreadDnsPods())
             .On(plan.Input.Spec.ControlPlane.Take(1))
