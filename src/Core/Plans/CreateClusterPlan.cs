@@ -41,8 +41,9 @@ public static class CreateClusterPlan
         plan.Run(new ConfigureKubectl()).On(masters);
         plan.Run(new IssueKubeletCertificates()).On(all);
         plan.FreeDisks(all);
-        // Its time limits assume that the nodes for cluster DNS are about to join.
-        plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? new ImportImages().Key : null);
+        // The time limits of the verification assume that the nodes for cluster DNS have all their images, and are about to join.
+        var lastImages = input.Spec.Images is null ? new ImportImages().Key : new LoadImages().Key;
+        plan.Run(new VerifyNode()).On(all).After(all.Count > 1 ? lastImages : null);
         // The last master waits up to ten seconds for its Lease. By then, a verified worker and the first master can take DNS.
         var spreadsEarly = masters.Count > 1 && workers.Count > 0;
         plan.SpreadDns().On(workers.Take(1)).After(new DeleteStagedFiles().Key).When(spreadsEarly);

@@ -318,7 +318,7 @@ public sealed class DeploymentRunner(
     }
 
     // A group consists of a stage and the following ones with WithPrevious.
-    private static IEnumerable<IReadOnlyList<Stage>> Groups(IReadOnlyList<Stage> stages)
+    internal static IEnumerable<IReadOnlyList<Stage>> Groups(IReadOnlyList<Stage> stages)
     {
         var group = new List<Stage>();
         foreach (var stage in stages)

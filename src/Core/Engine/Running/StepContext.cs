@@ -90,6 +90,10 @@ public sealed class StepContext
     /// <summary>True for a host that the plan adds to the cluster. While it replaces itself, it also leaves.</summary>
     public bool IsJoining(ClusterMember member) => _scope.Run.Joining.Contains(member.HostId);
 
+    /// <summary>True for a host that the plan adds to the cluster, until its join has succeeded.</summary>
+    public bool HasYetToJoin(ClusterMember member) =>
+        _scope.Run.Stages.Any(s => s.Effect == StageEffect.MakesNode && s.Includes(member) && !_scope.Run.HasSucceeded(s, member));
+
     /// <summary>All hosts of the inventory.</summary>
     public Task<IReadOnlyList<Host>> ListHostsAsync() => _scope.Run.Hosts.ListAsync(Stopped);
 

@@ -42,18 +42,20 @@ internal static class ApiReady
     }
 
     /// <summary>
-    /// Finds a master whose own API server is ready, other than the target. All masters are equal. The plan must contain <see
-    /// cref="Plan"/>.
+    /// Finds a master whose own API server is ready. All masters are equal, but the target serves only if no other one has joined. The plan
+    /// must contain <see cref="Plan"/>.
     /// </summary>
     /// <exception cref="CommandFailedException">No master was ready within five minutes.</exception>
     public static async Task<ClusterMember> HealthyControlPlaneAsync(this StepContext context)
     {
-        var masters = context.Masters.ToList();
+        // A master that has yet to join can wait for its package for hours.
+        var others = context.Masters.Where(m => m.HostId != context.Target.HostId && !context.HasYetToJoin(m)).ToList();
+        var masters = others.Count > 0 ? others : [.. context.Masters];
         ClusterMember? ready = null;
         await context.UntilAsync(ForMaster, async () =>
         {
             var reasons = new List<Message>();
-            foreach (var master in masters.Where(m => m.HostId != context.Target.HostId || masters.Count == 1))
+            foreach (var master in masters)
             {
                 try
                 {

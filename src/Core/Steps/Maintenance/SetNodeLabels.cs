@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 
@@ -44,26 +43,8 @@ internal sealed class SetNodeLabels : IStep<string>
 
     public async Task RunAsync(StepContext context)
     {
-        var master = await FindMasterAsync(context);
+        var master = await context.HealthyControlPlaneAsync();
         await context.EnsureAsync(HasLabels, SetLabels, master);
-    }
-
-    // While a cluster is created, a master's own API server can be the only one.
-    private static async Task<ClusterMember> FindMasterAsync(StepContext context)
-    {
-        try
-        {
-            if (context.Target.Role == NodeRole.ControlPlane && (await context.TryReadAsync(ApiReady.Check)).Succeeded)
-            {
-                return context.Target;
-            }
-        }
-        catch (HostException)
-        {
-            // The others know its Node as well.
-        }
-
-        return await context.HealthyControlPlaneAsync();
     }
 
     private static PlannedCommand PlanSet(ClusterMember target, IReadOnlyList<NodeLabel> labels)
