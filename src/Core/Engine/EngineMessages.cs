@@ -77,6 +77,11 @@ internal static class EngineMessages
     public static Message FileTransferring(UploadProgress progress) =>
         Texts.Get([progress.Sent / 1048576, progress.Total / 1048576, 100 * progress.Sent / Math.Max(1, progress.Total)]);
 
+    public static Message FileTransferringSlowly(Message progress, Message advice) => Texts.Get([progress, advice]);
+
+    public static Message TransfersAreSlow(double bytesPerSecond, TimeSpan remaining) =>
+        Texts.Get([bytesPerSecond * 8 / 1e6, (int)Math.Ceiling(remaining.TotalMinutes)]);
+
     public static Message FileSent(long bytes, TimeSpan duration) => Texts.Get([bytes / 1048576, duration.TotalSeconds]);
 
     public static Message FileAlreadySent => Texts.Get();

@@ -18,6 +18,14 @@ public class FakeSessions : IHostSessions
     /// <summary>True if the file had to be sent.</summary>
     public Func<Host, string, bool> OnUpload { get; set; } = (_, _) => true;
 
+    /// <summary>Reports the progress of an upload, and ends with it.</summary>
+    public Func<Host, IProgress<UploadProgress>?, Task> DuringUpload { get; set; } =
+        (_, progress) =>
+        {
+            progress?.Report(new UploadProgress(1048576, 4 * 1048576));
+            return Task.CompletedTask;
+        };
+
     /// <summary>Opens a forward; by default the host is unreachable.</summary>
     public Func<Host, string, int, IPortForward> OnForward { get; set; } =
         (host, _, _) => throw new HostUnreachableException(host.Name, $"{host.Name} does not forward.");
@@ -89,7 +97,7 @@ public class FakeSessions : IHostSessions
             return sessions.Respond(host, command, cancellationToken);
         }
 
-        public Task<bool> UploadAsync(
+        public async Task<bool> UploadAsync(
             string localPath,
             string remotePath,
             string sha256,
@@ -99,8 +107,8 @@ public class FakeSessions : IHostSessions
         )
         {
             sessions.Uploads.Add((host.Name, remotePath, sha256));
-            progress?.Report(new UploadProgress(1048576, 4 * 1048576));
-            return Task.FromResult(sessions.OnUpload(host, remotePath));
+            await sessions.DuringUpload(host, progress);
+            return sessions.OnUpload(host, remotePath);
         }
 
         public Task<bool> AllowsForwardingAsync(CancellationToken cancellationToken) => Task.FromResult(sessions.AllowsForwarding(host));

@@ -17,6 +17,7 @@ internal sealed class DeploymentRun
     private readonly ConcurrentDictionary<Guid, Attempt> _changedActivities = new();
     private readonly ConcurrentDictionary<(string Stage, Guid Host), Attempt> _lastAttempts = new();
     private readonly HashSet<Guid> _toRepeat = [];
+    private readonly ConcurrentDictionary<string, TransferForecast> _forecasts = new();
 
     public required Lease Lease { get; init; }
 
@@ -82,6 +83,9 @@ internal sealed class DeploymentRun
 
     /// <summary>The input from which the steps of a stage were computed.</summary>
     public PlanInput InputOf(Stage stage) => EarlierInputs.GetValueOrDefault(stage.Key, Input);
+
+    /// <summary>The forecast that the hosts of a stage share.</summary>
+    public TransferForecast ForecastOf(Stage stage) => _forecasts.GetOrAdd(stage.Key, _ => new(stage.Width, Time));
 
     /// <summary>Adds an attempt. Attempts must be added in the order of their numbers.</summary>
     public void Add(Attempt attempt) => _lastAttempts[(attempt.Stage, attempt.HostId)] = attempt;

@@ -193,8 +193,8 @@ public sealed class StepContext
         new BackgroundCommands(_scope).ForgetAsync(_scope.UnitOf(command.Key), Stopped);
 
     /// <inheritdoc cref="PlannedUpload.RunAsync"/>
-    public Task UploadAsync(UploadCommand command, params IReadOnlyList<UploadFile> files) =>
-        new PlannedUpload(_scope).RunAsync(_scope.Find(command), files, Stopped);
+    public Task UploadAsync(UploadCommand command, IReadOnlyList<UploadFile> files, Message fasterWays) =>
+        new PlannedUpload(_scope).RunAsync(_scope.Find(command), files, fasterWays, Stopped);
 
     /// <summary>Forwards a local port to an address that the member can reach.</summary>
     public async Task<IPortForward> ForwardAsync(ClusterMember from, string address, int port) =>

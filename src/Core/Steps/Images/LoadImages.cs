@@ -73,7 +73,7 @@ internal sealed class LoadImages : IStep
         ];
         if (files.Count > 0)
         {
-            await context.UploadAsync(Send, files);
+            await context.UploadAsync(Send, files, TransferMessages.FasterWaysForImages);
         }
 
         await context.RunInBackgroundAsync(Import);

@@ -73,7 +73,8 @@ internal static class PackageInPieces
             return;
         }
 
-        await context.UploadAsync(Send, [.. lacking.Select(p => new UploadFile(p.Path, PathOnHost(package, p), p.Size, p.Sha256))]);
+        var files = lacking.ConvertAll(p => new UploadFile(p.Path, PathOnHost(package, p), p.Size, p.Sha256));
+        await context.UploadAsync(Send, files, TransferMessages.FasterWaysForPackage);
         if (toUnpack.Count > 0)
         {
             await context.RunInBackgroundAsync(withPrograms ? UnpackAll : UnpackFiles);

@@ -28,4 +28,8 @@ internal static class TransferMessages
     public static Message SplitPackageTitle => Texts.Get();
 
     public static Message FindZstd => Texts.Get();
+
+    public static Message FasterWaysForPackage => Texts.Get();
+
+    public static Message FasterWaysForImages => Texts.Get();
 }

@@ -53,7 +53,8 @@ internal static class WholePackage
         }
 
         var package = context.Input.Package;
-        await context.UploadAsync(Send, new UploadFile(package.Path, HostDirectories.Archive(package), package.Size, package.Sha256));
+        var archive = new UploadFile(package.Path, HostDirectories.Archive(package), package.Size, package.Sha256);
+        await context.UploadAsync(Send, [archive], TransferMessages.FasterWaysForPackage);
         await context.EnsureAsync(IsUnpacked, Unpack);
     }
 
