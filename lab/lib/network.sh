@@ -59,6 +59,18 @@ unplug() {
   ip netns del "$ID-$1" 2> /dev/null || true
 }
 
+slow_link() { # HOST MBITS|off
+  [[ $2 =~ ^([1-9][0-9]{0,3}|off)$ ]] || die "slow NAME MBITS, from 1 to 9999 or off, not '$2'"
+  [ -d "/sys/class/net/$ID-$1" ] || die "$1 does not run"
+  if [ "$2" = off ]; then
+    tc qdisc del dev "$ID-$1" root 2> /dev/null || true
+    echo "$1 has its full speed"
+  else
+    tc qdisc replace dev "$ID-$1" root tbf rate "$2mbit" burst 128kb latency 100ms
+    echo "$1 receives $2 Mbit/s"
+  fi
+}
+
 net_up() { # HOST
   plug_in "$1" "$(addr "$1")" $((10 + ${1#h}))
   ip -n "$ID-$1" route add default via "$(net).1" # leads nowhere, but kubeadm needs one to determine its own address

@@ -40,6 +40,7 @@ selftest() { # [--net A.B.C]
 
 by_key() { local host=$1; shift; ssh "${SSH_OPTIONS[@]}" -o BatchMode=yes -i "$KEY" "root@$NET.$((10 + ${host#h}))" "$@"; }
 by_password() { local password=$1 who=$2; shift 2; "$SSHPASS_TOOL" -p "$password" ssh "${SSH_OPTIONS[@]}" -o PubkeyAuthentication=no "$who" "$@"; }
+takes_a_megabyte() { head -c 1M /dev/urandom | by_key "$1" 'timeout 1 cat > /dev/null'; } # within a second
 host_key() { ssh-keyscan -t ed25519 "$NET.$1" 2> /dev/null | awk '{ print $3 }'; }
 differ() { [ -n "$1" ] && [ "$1" != "$2" ]; }
 same() { [ -n "$1" ] && [ "$1" = "$2" ]; }
@@ -94,6 +95,11 @@ selftest_checks() {
   check "  …" not by_key h2 true
   check "reconnect" "$SELF" reconnect h2
   check "  … SSH again" by_key h2 true
+
+  check "slow: a megabyte takes over a second" "$SELF" slow h2 4
+  check "  …" not takes_a_megabyte h2
+  check "slow off" "$SELF" slow h2 off
+  check "  … fast again" takes_a_megabyte h2
 
   check "cpu: a host that yields" "$SELF" cpu h1 5
   check "  … to the others" selftest_yields

@@ -118,6 +118,9 @@ internal sealed class LabHosts : IAsyncDisposable
         }
     }
 
+    /// <summary>Limits what a host receives.</summary>
+    public Task SlowAsync(string host, int megabits) => Shell.RunAsync(_tool, ["slow", host, $"{megabits}"], TimeSpan.FromMinutes(1));
+
     public async ValueTask DisposeAsync() => await Shell.RunAsync(_tool, ["purge"], TimeSpan.FromMinutes(2));
 
     // Variables for lab/hosts. An image that was chosen for all hosts can have another release.
