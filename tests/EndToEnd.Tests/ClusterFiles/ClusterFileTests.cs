@@ -183,7 +183,7 @@ public sealed class ClusterFileTests
     public async Task Commands_PackageIsNotRegistered_BuildOrUploadIt()
     {
         // The command builds with the default versions.
-        await using var upstream = await LabUpstream.UpAsync(await RealPackage.OfAsync("1.34"), "2.3.4", "1.4.3", "1.9.1");
+        await using var upstream = await LabUpstream.AsDefaultsAsync(await RealPackage.OfAsync("1.34"));
         await using var scenario = await Scenario.BeginAsync(1);
         await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         using var api = await scenario.ApiAsync();

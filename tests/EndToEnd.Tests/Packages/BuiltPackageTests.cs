@@ -69,12 +69,7 @@ public sealed class BuiltPackageTests
     public async Task UpgradePage_OnPostgresWithoutANewerPackage_BuildsOneAndUpgrades()
     {
         // That page builds with the default versions.
-        await using var upstream = await LabUpstream.UpAsync(
-            await RealPackage.OfAsync("1.34", "--containerd-2"),
-            "2.3.4",
-            "1.4.3",
-            "1.9.1"
-        );
+        await using var upstream = await LabUpstream.AsDefaultsAsync(await RealPackage.OfAsync("1.34", "--containerd-2"));
         Assert.SkipWhen(PostgresServer.Programs is null, "needs PostgreSQL: apt-get install postgresql");
         await using var postgres = await PostgresServer.StartAsync(PostgresServer.Programs!);
         await using var scenario = await Scenario.BeginAsync(2, postgres.ConnectionString);

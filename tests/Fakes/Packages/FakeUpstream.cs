@@ -12,9 +12,17 @@ namespace ClusterPanel.Tests.Fakes;
 /// <summary>A mirror on loopback with tiny files and images of Kubernetes 1.34.3 for arm64, in upstream's paths and formats.</summary>
 public sealed class FakeUpstream : IAsyncDisposable
 {
+    // The builder's defaults for Kubernetes 1.34. The unit tests of builds fail if these differ from them.
+    public const string ContainerdVersion = "2.3.4";
+    public const string RuncVersion = "1.4.3";
+    public const string PluginsVersion = "1.9.1";
+    public const string CalicoVersion = "3.32.3";
+
     public const string Kubelet = "/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet";
-    public const string Plugins = "/github.com/containernetworking/plugins/releases/download/v1.9.1/cni-plugins-linux-arm64-v1.9.1.tgz";
-    public const string Network = "kind: DaemonSet\nspec:\n  containers:\n    - name: node\n      image: quay.io/calico/node:v3.32.3\n";
+    public const string Plugins =
+        $"/github.com/containernetworking/plugins/releases/download/v{PluginsVersion}/cni-plugins-linux-arm64-v{PluginsVersion}.tgz";
+    public const string Network =
+        $"kind: DaemonSet\nspec:\n  containers:\n    - name: node\n      image: quay.io/calico/node:v{CalicoVersion}\n";
     public const string Constants = """
         const (
             DefaultEtcdVersion = "3.6.1-0"
@@ -55,25 +63,26 @@ public sealed class FakeUpstream : IAsyncDisposable
         "registry.k8s.io/pause:3.10.1",
         "registry.k8s.io/etcd:3.6.5-0",
         "registry.k8s.io/etcd:3.5.32-0",
-        "quay.io/calico/node:v3.32.3",
+        $"quay.io/calico/node:v{CalicoVersion}",
     ];
 
     private const string Containerd =
-        "/github.com/containerd/containerd/releases/download/v2.3.4/containerd-static-2.3.4-linux-arm64.tar.gz";
+        $"/github.com/containerd/containerd/releases/download/v{ContainerdVersion}/"
+        + $"containerd-static-{ContainerdVersion}-linux-arm64.tar.gz";
 
     private readonly WebApplication _app;
 
     public FakeUpstream()
     {
         AddRelease(34, 3, Constants);
-        Add("/raw.githubusercontent.com/projectcalico/calico/v3.32.3/manifests/calico.yaml", Network);
+        Add($"/raw.githubusercontent.com/projectcalico/calico/v{CalicoVersion}/manifests/calico.yaml", Network);
         AddArchive(
             Containerd,
             "sha256sum",
             new TarFiles().WithFolder("bin/").With("bin/containerd", "d").With("bin/containerd-stress", "s")
         );
         AddArchive(Plugins, "sha256", new TarFiles().WithFolder("./").With("./bridge", "b").With("./LICENSE", "l"));
-        const string Runc = "/github.com/opencontainers/runc/releases/download/v1.4.3/runc";
+        const string Runc = $"/github.com/opencontainers/runc/releases/download/v{RuncVersion}/runc";
         Add(
             $"{Runc}.sha256sum",
             $"-----BEGIN PGP SIGNED MESSAGE-----\nHash: SHA512\n\n{Sum([])}  runc.amd64\n{Add($"{Runc}.arm64", "r")}  runc.arm64\n"

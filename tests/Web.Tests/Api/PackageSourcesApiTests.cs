@@ -34,7 +34,7 @@ public sealed class PackageSourcesApiTests : MirroredPanel
 
         Assert.Equal("True ", tests["registry.k8s.io"]);
         Assert.StartsWith($"True It lacks {Server.Url}/v2/ghcr.io/", tests["ghcr.io"], StringComparison.Ordinal);
-        Assert.Equal($"False {Authority} failed to send node:v3.32.3 (503).", tests["quay.io"]);
+        Assert.Equal($"False {Authority} failed to send node:v{FakeUpstream.CalicoVersion} (503).", tests["quay.io"]);
     }
 
     [Fact]

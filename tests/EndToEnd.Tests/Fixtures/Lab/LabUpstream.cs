@@ -16,7 +16,11 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
 
     private string Password => File.ReadAllText($"{folder}/passwords").Trim().Split('}')[1];
 
-    public static Task<LabUpstream> UpAsync(string package, params string[] versions) => StartAsync(NewFolder(), package, versions);
+    public static Task<LabUpstream> UpAsync(string package) => StartAsync(NewFolder(), package, []);
+
+    /// <summary>Serves a package of 1.34 under the builder's default versions, for builds that can name no others.</summary>
+    public static Task<LabUpstream> AsDefaultsAsync(string package) =>
+        StartAsync(NewFolder(), package, [FakeUpstream.ContainerdVersion, FakeUpstream.RuncVersion, FakeUpstream.PluginsVersion]);
 
     /// <summary>Also serves the add-on traefik. <see cref="Folder"/> gets the files of <c>lab/real/gateway-parts</c>.</summary>
     public static async Task<LabUpstream> WithGatewayAsync(string package)
