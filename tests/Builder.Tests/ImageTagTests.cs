@@ -29,13 +29,13 @@ public sealed class ImageTagTests : BuildBench
     }
 
     [Theory]
-    [InlineData(24, "3.26.5", "0.6.4")]
-    [InlineData(27, "3.28.5", "0.7.2")]
-    public void Versions_OldKubernetes_AreThoseThatSupportIt(int minor, string calico, string metricsServer)
+    [InlineData(24, "3.26.5", "0.6.4", "1.24.2")]
+    [InlineData(27, "3.28.5", "0.7.2", "1.27.1")]
+    public void Versions_OldKubernetes_AreThoseThatSupportIt(int minor, string calico, string metricsServer, string crictl)
     {
         var versions = Upstream.Versions(minor, []);
 
-        Assert.Equal((calico, metricsServer, $"1.{minor}.0"), (versions["calico"], versions["metrics-server"], versions["crictl"]));
+        Assert.Equal((calico, metricsServer, crictl), (versions["calico"], versions["metrics-server"], versions["crictl"]));
     }
 
     [Theory]

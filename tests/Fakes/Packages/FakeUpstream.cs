@@ -13,10 +13,10 @@ namespace ClusterPanel.Tests.Fakes;
 public sealed class FakeUpstream : IAsyncDisposable
 {
     // The builder's defaults for Kubernetes 1.34. The unit tests of builds fail if these differ from them.
-    public const string ContainerdVersion = "2.3.4";
-    public const string RuncVersion = "1.4.3";
+    public const string ContainerdVersion = "2.3.7";
+    public const string RuncVersion = "1.4.4";
     public const string PluginsVersion = "1.9.1";
-    public const string CalicoVersion = "3.32.3";
+    public const string CalicoVersion = "3.32.4";
 
     public const string Kubelet = "/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet";
     public const string Plugins =
