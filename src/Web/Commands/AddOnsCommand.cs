@@ -19,7 +19,7 @@ internal sealed class AddOnsCommand(ClientCommands commands)
             "Install or update add-ons",
             [_names, _package, _overwrite, commands.Flags.Cluster, .. commands.Flags.OfChanges],
             RunAsync,
-            "add-ons traefik --pkg-url kube1.34.3-amd64.tar.gz"
+            "add-ons traefik --pkg-url kube1.36.6-amd64.tar.gz"
         );
 
     private async Task RunAsync(Session session)

@@ -53,14 +53,14 @@ internal sealed class ClusterCommands(ClientCommands commands)
                 ],
                 UpgradeAsync,
                 "upgrade --version 1.34",
-                "upgrade --pkg-url kube1.34.3.tar.gz --update-parts"
+                "upgrade --pkg-url kube1.36.6-amd64.tar.gz --update-parts"
             ),
             commands.New(
                 "update-pod-network",
                 "Update the pod network, one node at a time",
                 [_flags.Package, _flags.Cluster, .. _flags.OfChanges],
                 UpdatePodNetworkAsync,
-                "update-pod-network --pkg-url kube1.34.3.tar.gz"
+                "update-pod-network --pkg-url kube1.36.6-amd64.tar.gz"
             ),
             commands.New(
                 "change-runtime",

@@ -13,7 +13,7 @@ public sealed class FirstApplicationTests
     private const string Image = "docker.io/library/shop:1.0";
     private const string SpareImage = "docker.io/library/spare:1";
 
-    // The cluster starts with an earlier patch than the manual's, so that it can be upgraded.
+    // The lab lacks the manual's version. The cluster starts with an early patch of the lab's, so that it can be upgraded.
     private const string First = "1.34.0";
 
     // kubelet then deletes all images that it may, every five minutes.
@@ -89,7 +89,7 @@ public sealed class FirstApplicationTests
         var commands = Regex.Replace(Block("sh").Replace("\\\n", "", StringComparison.Ordinal), @"10\.0\.0\.(?:10(\d))?", m =>
             m.Groups[1].Success ? $"{network}15{m.Groups[1]}" : network
         );
-        commands = Regex.Replace(commands, @"1\.34\.\d+", First);
+        commands = Regex.Replace(commands, @"(?<=--version |kube)1\.\d+\.\d+", First);
         var output = "";
         Assert.InRange(commands.Trim().Split('\n').Length, 1, 6);
         foreach (var command in commands.Trim().Split('\n'))
