@@ -242,7 +242,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         }
 
         List<Host> others = [.. all.Where(h => h.Id != host.Id)];
-        var subject = new PreflightSubject(host, host.Facts.With(HostTools.OfPanel), request.RoleOf(host.Id), package, request, others)
+        var subject = new PreflightSubject(host, host.Facts.WithToolsOfPanel(), request.RoleOf(host.Id), package, request, others)
         {
             EtcdDiskSync = reading.EtcdDiskSync,
             MissingPaths = reading.MissingPaths,

@@ -99,12 +99,18 @@ internal static class AdoptionFindings
             yield return AdoptionMessages.PackagesNotHeld(free);
         }
 
-        foreach (var tool in cluster.All(n => n.Lacks).Intersect(AdoptionObstacles.MayBeMissing))
+        foreach (var tool in cluster.All(n => n.Lacks))
         {
-            var nodes = cluster.NamesWhere(n => n.Lacks.Contains(tool));
-            yield return HostTools.OfPanel.Contains(tool)
-                ? ToolMessages.OnlyWithTakeOver(nodes, tool)
-                : AdoptionMessages.Lacks(nodes, tool);
+            if (cluster.NamesWhere(n => n.Lacks.Contains(tool) && n.ToolsOfPanel.Contains(tool)) is [_, ..] supplied)
+            {
+                yield return ToolMessages.OnlyWithTakeOver(supplied, tool);
+            }
+        }
+
+        // Health needs no tar, so its absence is no obstacle even if the panel brings none.
+        if (cluster.NamesWhere(n => n.Lacks.Except(n.ToolsOfPanel).Contains("tar")) is [_, ..] withoutTar)
+        {
+            yield return AdoptionMessages.Lacks(withoutTar, "tar");
         }
 
         if (cluster.NamesWhere(n => n.HasRenewalTimer) is [_, ..] timed)
@@ -135,7 +141,7 @@ internal static class AdoptionFindings
             yield return text(nodes);
         }
 
-        foreach (var worker in cluster.NamesWhere(n => !n.IsMaster && !CanBalance(n.Host.Facts!.With(HostTools.OfPanel))))
+        foreach (var worker in cluster.NamesWhere(n => !n.IsMaster && !CanBalance(n.Host.Facts!.WithToolsOfPanel())))
         {
             yield return ChangesMessages.NftablesUnavailable(worker);
         }

@@ -1,4 +1,3 @@
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Packages;
 
@@ -8,9 +7,6 @@ namespace ClusterPanel.Core.Changes;
 internal static class AdoptionObstacles
 {
     private const int OldestMinor = 16;
-
-    /// <summary>Programs whose absence is only a risk: a take-over brings them, and health needs no tar.</summary>
-    public static IReadOnlyList<string> MayBeMissing => [.. HostTools.OfPanel, "tar"];
 
     public static IEnumerable<Message> Of(FoundCluster cluster) =>
         cluster.NamesWhere(n => n.Makers.Contains("ClusterPanel")) is [_, ..] managed
@@ -27,9 +23,9 @@ internal static class AdoptionObstacles
         yield return (cluster.NamesWhere(n => n.Runtime is null), AdoptionMessages.RuntimeUnknown);
         yield return (cluster.NamesWhere(n => n.IsMaster && n.Administrator is null), AdoptionMessages.KubeconfigUnusable);
         yield return (cluster.NamesWhere(n => n.HasPanelData), AdoptionMessages.PanelDataInTheWay);
-        foreach (var lacking in cluster.All(n => n.Lacks).Except(MayBeMissing))
+        foreach (var lacking in cluster.All(NeededButMissing))
         {
-            yield return (cluster.NamesWhere(n => n.Lacks.Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
+            yield return (cluster.NamesWhere(n => NeededButMissing(n).Contains(lacking)), nodes => AdoptionMessages.Lacks(nodes, lacking));
         }
 
         foreach (var path in cluster.All(n => n.MovedPaths))
@@ -44,6 +40,9 @@ internal static class AdoptionObstacles
             AdoptionMessages.NodeNameInvalid
         );
     }
+
+    // The absence of the other programs is only a risk: a take-over brings them, and health needs no tar.
+    private static IEnumerable<string> NeededButMissing(FoundNode node) => node.Lacks.Except([.. node.ToolsOfPanel, "tar"]);
 
     private static IEnumerable<Message> FindInCluster(FoundCluster cluster)
     {

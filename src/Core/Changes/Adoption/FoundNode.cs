@@ -76,6 +76,9 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
     /// <summary>The files and programs that the panel needs and does not find.</summary>
     public IEnumerable<string> Lacks => Values["lacks"];
 
+    /// <summary>The programs that a take-over would bring to this node.</summary>
+    public IReadOnlyList<string> ToolsOfPanel => Host.Facts is { } facts ? HostTools.OfPanelFor(facts) : [];
+
     /// <summary>The programs on it that balance requests to the API.</summary>
     public IEnumerable<string> Balancers => Values["balancer"];
 

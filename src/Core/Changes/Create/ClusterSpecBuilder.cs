@@ -279,7 +279,7 @@ public static class ClusterSpecBuilder
         List<FieldError> errors
     )
     {
-        var facts = worker.Facts!.With(HostTools.OfPanel);
+        var facts = worker.Facts!.WithToolsOfPanel();
         var kind = facts.Choose(request, package);
         if (!facts.CanServe(kind, package))
         {

@@ -101,7 +101,7 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
         var ours = ContainerRuntimes.All.Select(r => r.Program).Where(host.IsOurs).ToList();
         var facts = host.Facts with { Runtimes = [], Commands = [.. host.Facts.Commands.Except(ours)] };
         var request = new ClusterRequest(spec with { LoadBalancer = node.LoadBalancer });
-        var subject = new PreflightSubject(session.Host, facts.With(HostTools.OfPanel), node.Role, input.Package, request, []);
+        var subject = new PreflightSubject(session.Host, facts.WithToolsOfPanel(), node.Role, input.Package, request, []);
         foreach (var check in host.Started(spec) is null ? Checks.Append(new RuntimeCheck()) : Checks)
         {
             Add(check.Key, check.Judge(subject) is { Blocks: true } finding ? finding.Fix : null);

@@ -67,16 +67,18 @@ internal sealed record ToolsCheck() : PreflightCheck("tools")
             return Found(ToolMessages.FromPanel(fromPanel));
         }
 
-        return missing.Count == 0
-            ? Found(fromPackage.Count == 0 ? PreflightMessages.AllInstalled : PreflightMessages.ToolsInPackage(fromPackage))
-            : Found(string.Join(", ", missing))
-                .Fails(
-                    PreflightMessages.ToolsMissing(
-                        missing.Select(c => Packages.GetValueOrDefault(c, c)).Distinct(),
-                        [.. missing.Intersect(PossiblyInPackage)]
-                    )
-                )
-                .Offers(DistributionPackages.Install(subject.Facts, [.. Installable.Intersect(missing)]));
+        if (missing.Count == 0)
+        {
+            return Found(fromPackage.Count == 0 ? PreflightMessages.AllInstalled : PreflightMessages.ToolsInPackage(fromPackage));
+        }
+
+        var advice = PreflightMessages.ToolsMissing(
+            missing.Select(c => Packages.GetValueOrDefault(c, c)).Distinct(),
+            [.. missing.Intersect(PossiblyInPackage)]
+        );
+        return Found(string.Join(", ", missing))
+            .Fails(missing.Intersect(HostTools.All).Any() ? ToolMessages.OrBuildTools(advice, subject.Facts) : advice)
+            .Offers(DistributionPackages.Install(subject.Facts, [.. Installable.Intersect(missing)]));
     }
 
     // Every selection, because the request decides which are needed.

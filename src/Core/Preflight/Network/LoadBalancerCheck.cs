@@ -2,6 +2,7 @@ using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.LoadBalancing;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -19,22 +20,23 @@ internal sealed record LoadBalancerCheck() : PreflightCheck("load-balancer")
         return (kind, subject.Facts.CanServe(kind, subject.Package)) switch
         {
             (LoadBalancerKind.Ipvs, true) => Found("IPVS"),
-            (LoadBalancerKind.Ipvs, false) => Found(PreflightMessages.NoIpvs).Fails(PreflightMessages.IpvsMissing).Offers(Offer(subject)),
+            (LoadBalancerKind.Ipvs, false) => Fail(subject, PreflightMessages.NoIpvs, PreflightMessages.IpvsMissing),
             (_, true) => Found("nftables"),
-            _ => Found(PreflightMessages.None).Fails(PreflightMessages.LoadBalancerMissing).Offers(Offer(subject)),
+            _ => Fail(subject, PreflightMessages.None, PreflightMessages.LoadBalancerMissing),
         };
     }
 
     public override IEnumerable<HostFix> Fixes(Host host, HostFacts facts) =>
         Enum.GetValues<LoadBalancerKind>().SelectMany(kind => Install(facts, kind));
 
-    // For the load balancer that the host would get with both commands.
-    private static IReadOnlyList<HostFix> Offer(PreflightSubject subject)
+    private Finding Fail(PreflightSubject subject, Message measured, Message advice)
     {
-        var facts = subject.Facts;
-        var complete = facts.With(["ipvsadm", "nft"]);
+        // Commands help only if the kernel supports the load balancer that the host would get with both.
+        var complete = subject.Facts.With(["ipvsadm", "nft"]);
         var kind = complete.Choose(subject.Request, subject.Package);
-        return complete.CanServe(kind, subject.Package) ? Install(facts, kind) : [];
+        return complete.CanServe(kind, subject.Package)
+            ? Found(measured).Fails(ToolMessages.OrBuildTools(advice, subject.Facts)).Offers(Install(subject.Facts, kind))
+            : Found(measured).Fails(advice);
     }
 
     private static IReadOnlyList<HostFix> Install(HostFacts facts, LoadBalancerKind kind) =>

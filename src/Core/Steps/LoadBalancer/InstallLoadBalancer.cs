@@ -96,13 +96,16 @@ internal sealed class InstallLoadBalancer : IStep
         }
 
         // The plan of a panel without the program has no such commands.
-        if (
-            context.HasCommand(HasProgram)
-            && await context.WhyNotAsync(HasProgram) is { } architecture
-            && BundledPrograms.Balancer.For(architecture) is { } program
-        )
+        if (context.HasCommand(HasProgram) && await context.WhyNotAsync(HasProgram) is { } machine)
         {
-            await context.ChangeAsync(StartProgram, input: program);
+            if (BundledPrograms.Balancer.For(machine) is { } program)
+            {
+                await context.ChangeAsync(StartProgram, input: program);
+            }
+            else if (BundledPrograms.ArchitectureOf(machine) is { } architecture)
+            {
+                await context.SayAsync(ToolMessages.BalancerNotBuilt(architecture));
+            }
         }
 
         await context.UntilAsync(ForTheVip, CheckVip);

@@ -140,6 +140,20 @@ public sealed class ToolsCheckTests
         Assert.Equal(balancer, new LoadBalancerCheck().Judge(subject).Measured.English);
     }
 
+    [Theory]
+    [InlineData("arm64", "curl", true)]
+    [InlineData("arm64", "flock", false)]
+    [InlineData("riscv64", "curl", false)]
+    public void Tools_PanelWasBuiltWithoutThem_SaysHowToGetThemIfThatHelps(string architecture, string command, bool helps)
+    {
+        var facts = Samples.Facts(1) with { Architecture = architecture, Commands = [.. Samples.Facts(1).Commands.Except([command])] };
+
+        var result = Judge(new ToolsCheck(), facts.WithToolsOfPanel(), NodeRole.Worker);
+
+        Assert.Equal(Verdict.Failed, result.Verdict);
+        Assert.Equal(helps, result.Fix!.English.Contains($"{architecture} hosts: to get them, run build/tools", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Tools_EveryRequiredOne_IsChecked()
     {

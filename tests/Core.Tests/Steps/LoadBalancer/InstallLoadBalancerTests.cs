@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Steps;
+
 namespace ClusterPanel.Core.Tests.Steps;
 
 public sealed class InstallLoadBalancerTests
@@ -40,6 +42,15 @@ public sealed class InstallLoadBalancerTests
         _bench.On("h4", "installed", "right").On("h4", "program", "riscv64").Run();
 
         Assert.Empty(_bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_PanelWasBuiltForTheOtherArchitecture_KeepsTheScriptAndSaysHowToGetTheProgram()
+    {
+        _bench.On("h4", "installed", "right").On("h4", "program", "aarch64").Run();
+
+        Assert.Empty(_bench.Changes);
+        Assert.Contains(ToolMessages.BalancerNotBuilt("arm64").English, _bench.Store.LogTexts);
     }
 
     [Fact]
