@@ -9,6 +9,21 @@ missing_packages() {
   done
 }
 
+has_apt() { command -v dpkg-query > /dev/null && command -v apt-get > /dev/null; }
+
+# is_yes ANSWER: to a question whose default is yes
+is_yes() { [[ $1 =~ ^(y|Y|yes)?$ ]]; }
+
+# install_packages NAME…
+install_packages() {
+  local as_root=(env DEBIAN_FRONTEND=noninteractive)
+  [ "$(id -u)" = 0 ] || as_root=(sudo "${as_root[@]}")
+  # sudo would drop this variable.
+  [ -z "${APT_CONFIG:-}" ] || as_root+=("APT_CONFIG=$APT_CONFIG")
+  "${as_root[@]}" apt-get -q update
+  "${as_root[@]}" apt-get -q install -y --no-install-recommends "$@"
+}
+
 # need_packages yes|ask NAME…: installs missing packages; with "ask", only after a confirmation
 need_packages() {
   local how=$1 missing answer
@@ -19,12 +34,9 @@ need_packages() {
   echo "Missing packages: ${missing[*]}"
   if [ "$how" = ask ]; then
     read -r -p "Install them now? [Y/n] " answer || answer=n
-    case $answer in "" | y | Y | yes) ;; *) echo "The script cannot continue without these packages." >&2; return 1 ;; esac
+    is_yes "$answer" || { echo "The script cannot continue without these packages." >&2; return 1; }
   fi
-  local sudo=
-  [ "$(id -u)" = 0 ] || sudo=sudo
-  $sudo apt-get -q update
-  $sudo env DEBIAN_FRONTEND=noninteractive apt-get -q install -y --no-install-recommends "${missing[@]}"
+  install_packages "${missing[@]}"
 }
 
 # debian_mirror: the Debian mirror that apt on this machine uses, not one with security updates only. Otherwise debootstrap's default.
@@ -38,6 +50,8 @@ debian_mirror() {
     }')
   [ -n "$mirror" ] || mirror=$(cat /etc/apt/sources.list /etc/apt/sources.list.d/*.list 2> /dev/null | awk '
     /^deb / && !/security/ { for (i = 2; i <= NF; i++) if ($i ~ /^[a-z+]+:/) { print $i; exit } }')
+  # Debian's cloud images name a file that lists mirrors.
+  case $mirror in mirror+file:*) mirror=$(awk '/^[a-z]+:/ { print $1; exit }' "${mirror#mirror+file:}" 2> /dev/null) || : ;; esac
   case $mirror in "" | *ubuntu*) mirror=$(sed -n 's/^DEF_MIRROR="\(.*\)"$/\1/p' /usr/sbin/debootstrap 2> /dev/null) || : ;; esac
   [ -n "$mirror" ] || { echo "apt's sources have no Debian mirror. Install debootstrap, or set CLUSTERPANEL_LAB_MIRROR." >&2; return 1; }
   echo "$mirror"
@@ -63,12 +77,15 @@ use_sdk() {
   return 1
 }
 
+sdk_package=dotnet-sdk-10.0
+apt_offers_sdk() { apt-cache show $sdk_package > /dev/null 2>&1; }
+
 # need_sdk yes|ask: an SDK that satisfies global.json. Installs one where the distribution has it; otherwise says where it comes from.
 need_sdk() {
-  local version output sdks reason package=dotnet-sdk-10.0
+  local version output sdks reason
   ! use_sdk || return 0
-  if apt-cache show $package >/dev/null 2>&1; then
-    need_packages "$1" $package
+  if apt_offers_sdk; then
+    need_packages "$1" $sdk_package
     ! use_sdk || return 0
   fi
   version=$(sed -n 's/.*"version": "\([^"]*\)".*/\1/p' global.json)

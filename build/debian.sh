@@ -23,7 +23,7 @@ download_debian() {
     apt-get -qq -o APT::Architecture="$architecture" -o APT::Architectures="$architecture" -o APT::Sandbox::User=root \
       -o Acquire::Languages=none -o Dir::Etc::SourceList="$work/sources.list" -o Dir::Etc::SourceParts=- -o Debug::NoLocking=1 \
       -o Dir::State::Status="$work/status" -o Dir::State::Lists="$work/lists" -o Dir::Cache="$work/cache" \
-      -o Dir::Cache::Archives="$work/packages" "$@"
+      -o Dir::Cache::Archives="$work/packages" -o Acquire::IndexTargets::deb::DEP-11::DefaultEnabled=false "$@"
   }
   debian update
   (cd "$work/packages" && debian "$@")
