@@ -81,6 +81,7 @@ part_installed() {
   if [ "$mode" = full ]; then architectures+=(arm64) suites+=(bullseye trixie); fi
   run_as_test "fresh clone" tests/start/run "$run_folder"
   run_as_test "choice of the SDK" tests/start/sdk
+  run_as_test "programs of the start" tests/start/programs
   for architecture in "${architectures[@]}"; do run_as_test "package for $architecture" tests/package/contents "$architecture"; done
   for suite in "${suites[@]}"; do
     if [ ! -s "$run_folder/master.key" ]; then
