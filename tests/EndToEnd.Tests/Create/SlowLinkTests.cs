@@ -13,6 +13,7 @@ public sealed class SlowLinkTests
     public async Task Wizard_TwoMastersReceiveSixMegabits_SaysHowLongAndSucceeds()
     {
         await using var scenario = await Scenario.BeginAsync(3);
+        using var api = await scenario.ApiAsync();
         await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         await UpgradeLab.RegisterAsync(scenario, await RealPackage.OfAsync("1.34"));
         await Task.WhenAll(Masters[1..].Select(h => scenario.Lab.SlowAsync(h, 6)));

@@ -52,7 +52,8 @@ internal sealed class TransferForecast(int width, TimeProvider time)
         lock (_lock)
         {
             var measured = _running.Values.Where(u => u.BytesPerSecond > 0).ToList();
-            if (measured.Count == 0)
+            // Without the rate of an upload that is still being measured, the time would come out too long.
+            if (measured.Count == 0 || _running.Values.Any(u => u.IsBeingMeasured))
             {
                 return null;
             }
@@ -83,6 +84,8 @@ internal sealed class TransferForecast(int width, TimeProvider time)
 
         /// <summary>0 until the upload has run long enough.</summary>
         public double BytesPerSecond { get; private set; }
+
+        public bool IsBeingMeasured => BytesPerSecond == 0 && Elapsed >= WarmUp;
 
         public void See(UploadProgress progress)
         {

@@ -13,7 +13,7 @@ public sealed class TransferForecastTests
     private const long FastBytesPerSecond = 100_000_000;
 
     [Theory]
-    [InlineData(3, "h2 h3", "At 6.0 Mbit/s, the transfers to all hosts need about 7 min more.")]
+    [InlineData(3, "h2 h3", "At 12.0 Mbit/s, the transfers to all hosts need about 7 min more.")]
     [InlineData(6, "h1 h2 h3 h4 h5 h6", "At 12.0 Mbit/s, the transfers to all hosts need about 20 min more.")]
     [InlineData(9, "h1", "At 6.0 Mbit/s, the transfers to all hosts need about 7 min more.")]
     public void Upload_TakesOverFiveMinutes_SaysOnceHowLongAndWhatIsFaster(int hosts, string slow, string forecast)
