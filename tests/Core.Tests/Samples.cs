@@ -200,6 +200,7 @@ internal static class Samples
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
         optional.Run(new LoadImages()).On(odd.Members[0]);
         optional.Run(new HardenHost()).On(odd.Members[0]);
+        optional.Run(new DisableFloatingIps()).On(odd.Members[0]);
         foreach (var ip in SharedIp.All)
         {
             IStep[] ofAddress = [new CheckFloatingIp(ip), new InstallFloatingIp(ip), new MoveFloatingIp(ip), new RemoveFloatingIp(ip)];

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 
@@ -10,6 +11,9 @@ internal abstract class ChangePlanner
 
     /// <summary>Name of the action in the audit log.</summary>
     public abstract string Action { get; }
+
+    /// <summary>The role that plans and starts the change.</summary>
+    public virtual Role NeededRole(ClusterChange change) => Kind.NeededRole();
 
     /// <summary>The action for which the user must enter the password again, or null if this is not necessary.</summary>
     public virtual Message? Confirms => null;

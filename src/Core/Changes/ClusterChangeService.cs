@@ -200,7 +200,7 @@ public sealed class ClusterChangeService
     private async Task<Actor> RequireAsync(ClusterChange change, CancellationToken cancellationToken)
     {
         var actor = await _access.RequireAsync(Role.Operator, cancellationToken);
-        var role = change.NewPlanner(_services).Kind.NeededRole();
+        var role = change.NewPlanner(_services).NeededRole(change);
         return role > Role.Operator ? await _access.RequireAsync(role, cancellationToken) : actor;
     }
 
@@ -226,6 +226,7 @@ public sealed class ClusterChangeService
         {
             Difference = SettingsDifference.Of(cluster.Spec, plan.Spec) is { Length: > 0 } difference ? difference : plan.Difference,
         };
+        plan = await LeftBehind.AnnounceAsync(cluster, plan, _clusters, cancellationToken);
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);

@@ -36,6 +36,10 @@ public sealed record ClusterMember(
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? GeneratedName { get; init; }
 
+    /// <summary>True for a host that was not cleaned, if its plan has said that the panel switches off its floating IPs later.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SwitchesOffOnReturn { get; init; }
+
     /// <summary>The name that a host has as a node.</summary>
     // kubeadm converts the hostname to lowercase (GetHostname in kubeadm's node utilities). A capital would create another Node.
     public static string NodeNameOf(HostFacts facts) => facts.HostName.ToLowerInvariant();

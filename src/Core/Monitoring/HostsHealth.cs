@@ -38,6 +38,15 @@ public sealed record HostsHealth(
     /// <summary>The responding members that hold the gateway IP.</summary>
     public IReadOnlyList<ClusterMember> GatewayIpHolders { get; init; } = [];
 
+    /// <summary>The machines that answer for a floating IP although they do not share it, by that address.</summary>
+    public IReadOnlyDictionary<string, Responder> Strangers { get; init; } = new Dictionary<string, Responder>();
+
+    /// <summary>What runs on the hosts of <see cref="ReachableNotCleaned"/>.</summary>
+    public IReadOnlyList<ReturnedHost> Returned { get; init; } = [];
+
+    /// <summary>What runs on a host that left without being cleaned, or null if it does not respond.</summary>
+    public ReturnedHost? ReturnedAs(ClusterMember left) => Returned.FirstOrDefault(r => r.Host.HostId == left.HostId);
+
     /// <summary>What the responding members see of the things that their pods depend on.</summary>
     public IReadOnlyList<PodSurroundings> Surroundings { get; init; } = [];
 

@@ -26,13 +26,16 @@ internal static class HostsHealthScript
                     member.Role == NodeRole.ControlPlane ? ApiServer
                     : spec.HasLoadBalancer(member) ? LoadBalancer
                     : ""
-                ) + string.Concat(SharedBy(spec, member).Select(ip => "\n" + ShellScript.Text("floating-ip-health", ("NAME", ip.Name))))
+                ) + string.Concat(SharedBy(spec, member).Select(ip => "\n" + OfAddress(ip, spec, member)))
             ),
             ("PODS", PodProbes.Script(spec, member, last)),
             ("CAUSES", NodeCauses.Script(spec, member)),
             ("PUT_ASIDE", HostDirectories.PutAside),
             ("READ_LINES", HostsFile.Read)
         );
+
+    private static string OfAddress(SharedIp ip, ClusterSpec spec, ClusterMember member) =>
+        ShellScript.Text("floating-ip-health", ("NAME", ip.Name), ("ADDRESS", ip.AddressIn(spec)!), ("OWN", member.Address));
 
     private static string LoadBalancer { get; } =
         ShellScript.Text(
@@ -73,7 +76,8 @@ internal static class HostsHealthScript
             Peers = SharedBy(spec, member)
                 .Where(ip => lines[ip.Name].Any())
                 .ToDictionary(ip => ip, ip => lines[ip.Name].First().Split(' ').Where(Ipv4Networks.IsIPv4).ToHashSet()),
-            HoldsGatewayIp = lines["holds"].Contains(SharedIp.Gateway.Name),
+            Holds = [.. SharedIp.All.Where(ip => lines["holds"].Contains(ip.Name))],
+            Responders = SharedBy(spec, member).ToDictionary(ip => ip, ip => Responder.Parse(lines[$"answers-{ip.Name}"].FirstOrDefault())),
             Surroundings = PodProbes.Parse(spec, member, lines),
         };
     }

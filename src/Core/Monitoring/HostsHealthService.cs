@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -13,10 +14,24 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
     {
         var spec = cluster.Spec;
         var etcd = RunAsync(spec.ControlPlane, MonitoringMessages.ReadEtcdMembers, _ => EtcdHealthScript.Text, cancellationToken);
-        var reachable = ReachAsync(spec.NotCleaned, cancellationToken);
+        var left = ReadReturnedAsync(cluster, spec.NotCleaned, cancellationToken);
         var nodes = await ReadNodesAsync(spec, spec.Members, cancellationToken);
-        return Combine(spec, last, nodes, await etcd, await reachable, time.GetUtcNow());
+        return Combine(spec, last, nodes, await etcd, await left, time.GetUtcNow());
     }
+
+    /// <summary>Reads these hosts that left without being cleaned.</summary>
+    internal Task<IReadOnlyList<(ClusterMember Member, ReturnedHost? Answer, HostException? Error)>> ReadReturnedAsync(
+        Cluster cluster,
+        IEnumerable<ClusterMember> hosts,
+        CancellationToken cancellationToken
+    ) =>
+        reader.RunAsync(
+            hosts,
+            MonitoringMessages.CheckReachability,
+            _ => ReturnedHost.Script(cluster.Spec),
+            (host, result) => ReturnedHost.Parse(cluster, host, result),
+            cancellationToken
+        );
 
     /// <summary>Reads these members.</summary>
     internal Task<IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)>> ReadNodesAsync(
@@ -41,7 +56,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
         HostsHealth? last,
         IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)> nodes,
         IReadOnlyList<(ClusterMember Member, CommandResult? Result, HostException? Error)> etcdResults,
-        IReadOnlyList<(ClusterMember Member, Message? Why)> notCleaned,
+        IReadOnlyList<(ClusterMember Member, ReturnedHost? Answer, HostException? Error)> notCleaned,
         DateTimeOffset now
     )
     {
@@ -53,7 +68,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             [.. readings.Select(n => n.Balancer).OfType<BalancerState>()],
             [.. readings.Select(n => n.Drift).Where(d => d.What.Count > 0)],
             [.. nodes.Where(n => n.Error is not null).Select(n => (n.Member, n.Error!.Reason))],
-            [.. notCleaned.Where(l => l.Why is null).Select(l => l.Member.HostId)],
+            [.. notCleaned.Where(l => l.Error is null).Select(l => l.Member.HostId)],
             now
         );
         var data = Data(etcdResults, last);
@@ -61,11 +76,13 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
         data.ForEach(d => commitIndexes[d.Master.HostId] = d.CommitIndex ?? commitIndexes.GetValueOrDefault(d.Master.HostId));
         health = health with
         {
-            UnreachableNotCleaned = [.. notCleaned.Where(l => l.Why is not null).Select(l => (l.Member, l.Why!))],
+            UnreachableNotCleaned = [.. notCleaned.Where(l => l.Error is not null).Select(l => (l.Member, l.Error!.Reason))],
+            Returned = [.. notCleaned.Select(l => l.Answer).OfType<ReturnedHost>()],
             MayBeOff = [.. nodes.Where(n => n.Error is { MayBeOff: true }).Select(n => n.Member.HostId)],
             Exits = [.. readings.SelectMany(n => n.Exits)],
             WithoutDns = [.. readings.Where(n => n.LacksDns).Select(n => n.Drift.Node)],
-            GatewayIpHolders = [.. readings.Where(n => n.HoldsGatewayIp).Select(n => n.Drift.Node)],
+            GatewayIpHolders = [.. readings.Where(n => n.Holds.Contains(SharedIp.Gateway)).Select(n => n.Drift.Node)],
+            Strangers = AddressAnswers.FindStrangers(spec, readings),
             Surroundings = [.. readings.Select(n => n.Surroundings)],
             ForeignEtcd = Foreign(spec, etcdResults, data),
             LastEtcd = last?.LastEtcd,
@@ -180,7 +197,8 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             OtherAddresses = reading.OtherAddresses,
             LacksDns = reading.LacksDns,
             Peers = reading.Peers,
-            HoldsGatewayIp = reading.HoldsGatewayIp,
+            Holds = reading.Holds,
+            Responders = reading.Responders,
             Surroundings = PodProbes.Clean(reading.Surroundings, redactor),
         };
 

@@ -121,4 +121,10 @@ internal static class MonitoringMessages
     public static Message NewestEtcdDataUnknown(IEnumerable<ClusterMember> notReported) => Texts.Get([Names(notReported)]);
 
     private static Message Names(IEnumerable<ClusterMember> members) => string.Join(", ", members.Select(m => m.HostName));
+
+    public static Message ReturnedHostHolds(string address) => Texts.Get([address]);
+
+    public static Message ReturnedHostServesOldData => Texts.Get();
+
+    public static Message ReturnedHostCanTakeAddress => Texts.Get();
 }

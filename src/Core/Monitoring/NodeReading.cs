@@ -20,7 +20,11 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>The addresses of the nodes with which it shares an address.</summary>
     public Dictionary<SharedIp, HashSet<string>> Peers { get; init; } = [];
 
-    public bool HoldsGatewayIp { get; init; }
+    /// <summary>The shared addresses that it has.</summary>
+    public IReadOnlyList<SharedIp> Holds { get; init; } = [];
+
+    /// <summary>The other machine that has answered its question for each address that it shares, or null.</summary>
+    public Dictionary<SharedIp, Responder?> Responders { get; init; } = [];
 
     /// <summary>True if no name resolves through the Service of the cluster's DNS.</summary>
     public bool LacksDns { get; init; }

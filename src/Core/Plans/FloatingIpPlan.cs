@@ -35,6 +35,23 @@ internal static class FloatingIpPlan
         return plan.Build(kind.Text(input.Spec.Name)) with { Warning = loses ? warning : null };
     }
 
+    /// <summary>Computes the plan that keeps hosts that have left from taking the addresses.</summary>
+    /// <param name="hosts">Hosts that were not cleaned.</param>
+    /// <param name="foreign">Those of them that bear the mark of another panel.</param>
+    /// <param name="isOptional">True to give a host up after 30 seconds.</param>
+    public static Plan BuildSwitchOff(
+        Cluster cluster,
+        IReadOnlyList<ClusterMember> hosts,
+        IReadOnlyList<ClusterMember> foreign,
+        bool isOptional
+    )
+    {
+        var plan = new PlanBuilder(new(cluster.Id, cluster.Spec, null));
+        plan.Run(new ClaimFromOtherPanel()).On(foreign);
+        plan.Run(new DisableFloatingIps()).On(hosts).Optional(isOptional);
+        return plan.Build(FloatingIpMessages.SwitchOffPlan(PlanMessages.Names(hosts), cluster.Name));
+    }
+
     /// <summary>On those of the nodes that share it. One by one, so that the address always has a holder.</summary>
     public static StageBuilder Share(this PlanBuilder plan, SharedIp ip, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new InstallFloatingIp(ip)).On(nodes.Where(m => ip.IsSharedBy(plan.Input.Spec, m))).OneByOne().Optional();

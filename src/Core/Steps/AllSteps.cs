@@ -43,6 +43,7 @@ public static class AllSteps
             .. SharedIp.All.Select(ip => new InstallFloatingIp(ip)),
             .. SharedIp.All.Select(ip => new MoveFloatingIp(ip)),
             .. SharedIp.All.Select(ip => new RemoveFloatingIp(ip)),
+            new DisableFloatingIps(),
             new JoinWorker(),
             new ConfigureKubectl(),
             new PassOnAdminKubeconfig(),

@@ -48,6 +48,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.Remove => $"clean --{(member?.Role == NodeRole.Worker ? "node" : "master")} {member?.Address}"
                 + (finding.Code == "Health.HostDead" ? $" --powered-off {member?.Address}" : ""),
             Remedy.Clean => $"clean-host {node}",
+            Remedy.SwitchOffFloatingIps => $"switch-off-ips {node}",
             Remedy.RevertEdits => $"revert {string.Join(' ', edits.Select(e => e.Id).DefaultIfEmpty("ID"))}",
             Remedy.SpreadDns => "spread-dns",
             Remedy.RecoverEtcd => "recover-etcd",

@@ -80,6 +80,14 @@ internal sealed class RemedyCommands(ClientCommands commands)
                 (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)) },
                 "clean-host worker1"
             ),
+            New(
+                "switch-off-ips",
+                "Switch the floating IPs off on hosts that have left a cluster while they were off",
+                "nodes/switch-off-ips",
+                [_nodes],
+                (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)), accept = s.Accepted },
+                "switch-off-ips master1"
+            ),
             New("spread-dns", "Let the cluster's DNS survive the loss of a node", "dns/spread", [], (_, _) => new { }, "spread-dns"),
             New("free-etcd", "Free space in etcd's database, and disarm its alarm", "etcd/free-space", [], (_, _) => new { }, "free-etcd"),
             commands.New(

@@ -131,6 +131,25 @@ public sealed class RestoreTests
         Assert.Distinct(plan.Stages.Select(s => s.Key));
     }
 
+    [Theory]
+    [InlineData("", "used 02:00:00:00:00:09 10.0.0.77", null)]
+    [InlineData("", "", Samples.FloatingIp)]
+    [InlineData("ours yes\nused h1", "used 02:00:00:00:00:01", Samples.FloatingIp)]
+    public async Task OntoOtherHosts_AnotherMachineAnswersForTheFloatingIp_GoesWithoutItAndSaysSo(string ofH1, string ofH6, string? kept)
+    {
+        var spec = _bench.Cluster.Spec with { FloatingIp = Samples.FloatingIp };
+        _bench.Cluster.Spec = spec;
+        var restore = await RestoreOfAsync(spec) with { MasterHostIds = [Samples.HostId(6)] };
+        Answer(FloatingIpUse.Script(SharedIp.Api, spec, "10.0.0.11"), ofH1);
+        Answer(FloatingIpUse.Script(SharedIp.Api, spec, "10.0.0.16"), ofH6);
+
+        var plan = await _bench.PlanAsync(restore);
+
+        Assert.Equal((kept, kept is not null), (plan.Spec.FloatingIp, plan.Stages.Any(s => s.Step == "floating-ip")));
+        const string Warning = "Another machine answers for 10.0.0.100: 02:00:00:00:00:09. The restored cluster therefore goes without";
+        Assert.Equal(kept is null, plan.Warning!.English.Contains(Warning, StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task BackupFromBeforeAnUpgrade_EveryNodeIsNewer_AllGetItsPackageAndThePlanSaysSo()
     {

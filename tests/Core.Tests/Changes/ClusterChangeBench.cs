@@ -23,7 +23,7 @@ internal sealed class ClusterChangeBench
 
     public ClusterChangeBench()
     {
-        var clusters = new FakeClusterStore();
+        var clusters = Clusters;
         clusters.Clusters.Add(Cluster);
         Store = new FakeDeploymentStore(Time, clusters);
         var hosts = new FakeHostStore(Enumerable.Range(1, 8).Select(Samples.Host));
@@ -61,6 +61,8 @@ internal sealed class ClusterChangeBench
     public FakeImageStore Images { get; } = new();
 
     public Cluster Cluster { get; } = Samples.Cluster();
+
+    public FakeClusterStore Clusters { get; } = new();
 
     public FakeAccess Access { get; } = new();
 

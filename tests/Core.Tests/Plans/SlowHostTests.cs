@@ -99,6 +99,7 @@ public sealed class SlowHostTests
             DeploymentKind.SpreadDns,
             DeploymentKind.ChangeFloatingIp,
             DeploymentKind.ChangeGatewayIp,
+            DeploymentKind.SwitchOffFloatingIps,
             // It has the same stage as a repair.
             DeploymentKind.ChangeImages,
         ];

@@ -50,6 +50,7 @@ internal static class ShellTexts
             ["health-freed-space"] = Core.Changes.RejoinSpace.FreedScript("/var/lib/etcd", Samples.Package()),
             ["health-encryption"] = Core.Kubeadm.EncryptionManifest.Script,
             ["health-node-since"] = Core.Changes.NodeSince.Script(Samples.Spec()),
+            ["health-returned-host"] = ReturnedHost.Script(Samples.Spec()),
             ["health-lost-masters"] = EtcdText.Responding(["10.0.0.12", "10.0.0.13"]),
             ["health-master"] = HostsHealthScript.Node(
                 Samples.Spec() with

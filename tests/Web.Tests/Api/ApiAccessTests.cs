@@ -87,6 +87,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /clusters/{id:guid}/nodes/rebuild"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/labels"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/clean"] = Role.Operator,
+        ["POST /clusters/{id:guid}/nodes/switch-off-ips"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/preflight"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/{name}/give-up"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/{name}/replace"] = Role.Operator,

@@ -27,6 +27,7 @@ internal static class BadNodes
         """{"planHash":"0","hosts":["worker1"],"labels":["disk=ssd","gpu=true:NoSchedule"]}"""
     );
     public static readonly ApiRequest Clean = ApiRequest.Post("/clusters/{prod}/nodes/clean", """{"planHash":"0","hosts":["left1"]}""");
+    public static readonly ApiRequest SwitchOff = Clean.At("/clusters/{prod}/nodes/switch-off-ips");
     public static readonly ApiRequest Reset = ApiRequest.Post(
         "/clusters/{prod}/reset",
         """{"planHash":"0","name":"prod","leaveOut":["worker2"]}"""
@@ -254,6 +255,7 @@ internal static class BadNodes
                 {
                     Repair.With("hosts", s.Json).Bad($"repaired: {s.What}", "hosts"),
                     Clean.With("hosts", s.Json).Bad($"cleaned: {s.What}", "hosts"),
+                    SwitchOff.With("hosts", s.Json).Bad($"switched off: {s.What}", "hosts"),
                     Label.With("hosts", s.Json).Bad($"labeled: {s.What}", "hosts"),
                     Label.With("labels", s.Json).Bad($"labels of nodes: {s.What}", "labels"),
                     Reset.With("leaveOut", s.Json).Bad($"skipped by the reset: {s.What}", "leaveOut"),
@@ -275,6 +277,8 @@ internal static class BadNodes
             Label.Without("planHash").Bad("labeled: no hash", "planHash"),
             Clean.With("hosts", "[]").Bad("cleaned: none", "hosts"),
             Clean.With("hosts", "[\"worker1\"]").Bad("cleaned: a member", "hosts"),
+            SwitchOff.With("hosts", "[]").Bad("switched off: none", "hosts"),
+            SwitchOff.With("hosts", "[\"worker1\"]").Bad("switched off: a member", "hosts"),
             Reset.Without("name").Bad("name of the reset: missing", "name"),
             Reset.WithText("name", "half").Bad("name of the reset: another cluster's", "name"),
             Reset.WithText("name", "PROD").Bad("name of the reset: in capitals", "name"),

@@ -99,6 +99,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var (withRoom, unread) = await check.RunAsync(input.Spec.Members.Intersect(nodes.Cleaned), change, cancellationToken);
         await check.CheckSpaceAsync(nodes.Added.Take(1), change, cancellationToken);
         nodes = nodes with { WithRoom = withRoom };
+        var (withAddresses, withoutAddress) = await RestoredAddresses.CheckAsync(input.Spec, nodes, services.Members, cancellationToken);
+        input = input.With(withAddresses);
         var files = archive.Master.OwnerFiles.Select(f => f.Path).Except(SettingFiles.Paths(input.Spec)).ToList();
         var images = (then.Images ?? [])
             .Where(i => input.Spec.Images?.Any(p => p.Name == i.Name && services.Images.PathOf(p) is not null) != true)
@@ -110,6 +112,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MaxNamed)) : null,
                 input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.AboutRuntime(spec, input.Spec),
                 images.Count > 0 ? ImageMessages.NotRestored(images.Select(i => i.Name)) : null,
+                withoutAddress,
                 unread
             ),
         };

@@ -87,4 +87,7 @@ public enum DeploymentKind
 
     /// <summary>Updates the pod network.</summary>
     UpdatePodNetwork,
+
+    /// <summary>Switches the floating IPs off on hosts that left without being cleaned.</summary>
+    SwitchOffFloatingIps,
 }

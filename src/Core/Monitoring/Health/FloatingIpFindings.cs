@@ -2,11 +2,36 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
-/// <summary>A floating IP without a holder, or with several.</summary>
+/// <summary>A floating IP without a holder, with several, or for which another machine answers.</summary>
 internal static class FloatingIpFindings
 {
     // The nodes are read at different moments, so a move can look like either.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(10);
+
+    public static IEnumerable<HealthFinding> JudgeStrangers(Readings readings)
+    {
+        if (readings.View.Health is not { } health)
+        {
+            yield break;
+        }
+
+        foreach (var ip in SharedIp.All)
+        {
+            var key = $"{ip.Name}/stranger";
+            var address = ip.AddressIn(readings.Spec) ?? "";
+            // A returned host has a finding of its own, with a remedy.
+            var isExplained = health.Returned.Any(r => r.Holds.Contains(address));
+            if (
+                health.Strangers.TryGetValue(address, out var stranger)
+                && !isExplained
+                && readings.Counts(key, readings.HostsSeenAt, Delay)
+            )
+            {
+                var name = stranger.NameAmong(readings.Spec.Members.Concat(readings.Spec.NotCleaned));
+                yield return new(key, HealthLevel.Degraded, FloatingIpMessages.StrangerAnswers(ip.Text, address, name));
+            }
+        }
+    }
 
     public static IEnumerable<HealthFinding> JudgeApi(Readings readings, IReadOnlyList<MasterProbe> probes)
     {

@@ -20,7 +20,7 @@ public static class HealthJudge
     /// <param name="now">The current time.</param>
     public static HealthReport Judge(Cluster cluster, ClusterView view, CertificateLimits limits, DateTimeOffset now)
     {
-        var returned = UpkeepFindings.JudgeReturnedHosts(cluster.Spec, view);
+        var returned = ReturnedHostFindings.Of(cluster.Spec, view);
         if (cluster.Status != ClusterStatus.Ready)
         {
             return HealthReport.NotRead with { Findings = [.. returned] };
@@ -172,6 +172,7 @@ public static class HealthJudge
             .. state is null ? [] : pods.All(),
             .. state is null ? [] : network.JudgePods(state).Concat(network.JudgeOldCounts(state)),
             .. network.JudgeBalancers(masters.Probes),
+            .. FloatingIpFindings.JudgeStrangers(readings),
             .. FloatingIpFindings.JudgeApi(readings, masters.Probes),
             .. FloatingIpFindings.JudgeGateway(readings),
             .. state is null ? [] : WorkFindings.Of(readings, explained.Count > 0, pods.HasLostTraffic),

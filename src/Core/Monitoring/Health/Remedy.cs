@@ -48,4 +48,7 @@ public enum Remedy
 
     /// <summary>Spread the cluster's DNS over nodes.</summary>
     SpreadDns,
+
+    /// <summary>Switch the floating IPs off on the finding's host, which has left the cluster.</summary>
+    SwitchOffFloatingIps,
 }

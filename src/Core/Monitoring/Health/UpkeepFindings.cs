@@ -65,15 +65,6 @@ internal static class UpkeepFindings
         }
     }
 
-    public static IEnumerable<HealthFinding> JudgeReturnedHosts(ClusterSpec spec, ClusterView view) =>
-        spec
-            .NotCleaned.Where(m => view.IsBack(spec, m))
-            .Select(m => new HealthFinding($"not-cleaned/{m.HostId}", HealthLevel.Healthy, MonitoringMessages.NotCleanedHostIsBack(m))
-            {
-                Remedy = Remedy.Clean,
-                HostId = m.HostId,
-            });
-
     // After a later change, such as one of the settings, a stopped upgrade can no longer be resumed.
     private static List<ClusterMember> NotUpgraded(ClusterSpec spec, ClusterView view) =>
         view is { Error: null, State: { } state } && view.Deployment?.Deployment.EndedAt < view.NodesBeganAt

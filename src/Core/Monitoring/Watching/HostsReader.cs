@@ -19,7 +19,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
     private static readonly TimeSpan UsualPatience = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan PatienceAfterFailure = TimeSpan.FromSeconds(2);
     private readonly ConcurrentDictionary<Guid, Answers<NodeReading>> _workers = new();
-    private readonly ConcurrentDictionary<Guid, Answers<CommandResult>> _notCleaned = new();
+    private readonly ConcurrentDictionary<Guid, Answers<ReturnedHost>> _notCleaned = new();
 
     /// <summary>Reads all hosts. Only one call may run at a time.</summary>
     public async Task<HostsHealth> ReadAsync(Cluster cluster, CancellationToken cancellationToken)
@@ -29,7 +29,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
         KeepOnly(_notCleaned, spec.NotCleaned);
         using var window = new SemaphoreSlim(MemberReader.Width);
         var etcd = Task.WhenAll(spec.ControlPlane.Select(m => UnlessSilentAsync(cluster.Id, m, ReadEtcdAsync, cancellationToken)));
-        var left = Task.WhenAll(spec.NotCleaned.Select(m => LatestAsync(_notCleaned, m, ReachAsync, window, cancellationToken)));
+        var left = Task.WhenAll(spec.NotCleaned.Select(m => LatestAsync(_notCleaned, m, ReadLeftAsync, window, cancellationToken)));
         var nodes = Task.WhenAll(
             spec.Members.Select(m =>
                 m.Role == NodeRole.ControlPlane
@@ -38,14 +38,7 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
             )
         );
         await Task.WhenAll(etcd, left, nodes);
-        var health = HostsHealthService.Combine(
-            spec,
-            views.Of(cluster.Id).Health,
-            await nodes,
-            await etcd,
-            [.. (await left).Select(l => (l.Member, l.Error?.Reason))],
-            time.GetUtcNow()
-        );
+        var health = HostsHealthService.Combine(spec, views.Of(cluster.Id).Health, await nodes, await etcd, await left, time.GetUtcNow());
 
         // The previous answer of a slow worker can show what a deployment did, which must not count as read after it.
         var drifting = (await nodes).IntersectBy(health.Drift.Select(d => d.Node.HostId), n => n.Member.HostId);
@@ -59,6 +52,9 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
                 result => HostsHealthService.ReadNode(spec, member, result) with { BeganAt = began },
                 token
             );
+
+        Task<(ClusterMember, ReturnedHost?, HostException?)> ReadLeftAsync(ClusterMember host, CancellationToken token) =>
+            ReturnedHost.ReadAsync(connections, cluster, host, token);
     }
 
     private static void KeepOnly<T>(ConcurrentDictionary<Guid, T> answers, IEnumerable<ClusterMember> members)
@@ -73,9 +69,6 @@ public sealed class HostsReader(NodeConnections connections, ClusterViews views,
         ClusterMember master,
         CancellationToken cancellationToken
     ) => connections.RunAsync(master, MonitoringMessages.ReadEtcdMembers, EtcdHealthScript.Text, result => result, cancellationToken);
-
-    private Task<(ClusterMember, CommandResult?, HostException?)> ReachAsync(ClusterMember left, CancellationToken cancellationToken) =>
-        connections.RunAsync(left, MonitoringMessages.CheckReachability, "true", result => result, cancellationToken);
 
     // The probe of a master finds out sooner that it is silent, and also notices its return.
     private async Task<(ClusterMember Member, T? Answer, HostException? Error)> UnlessSilentAsync<T>(

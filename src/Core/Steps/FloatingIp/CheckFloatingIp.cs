@@ -20,14 +20,55 @@ internal sealed class CheckFloatingIp(SharedIp ip) : IStep
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) => [PlanUse(ip, input.Spec, target)];
 
-    public Task RunAsync(StepContext context) => RequireAsync(ip, context, mayRespond: false);
-
-    public static async Task RequireAsync(SharedIp ip, StepContext context, bool mayRespond)
+    public async Task RunAsync(StepContext context)
     {
-        var node = context.Target.HostName;
-        if (FloatingIpUse.Parse(node, await context.FetchAsync(ReadUse)).Obstacle(ip, context.Spec, node, mayRespond) is { } why)
+        var use = await ReadAsync(context, context.Target);
+        ThrowIfAny(context, use.Obstacle(ip, context.Spec, context.Target.HostName, mayRespond: false));
+    }
+
+    /// <summary>The same in a cluster that may already have the address. Only a node that shares it may answer for it.</summary>
+    public async Task RunInClusterAsync(StepContext context)
+    {
+        var use = await ReadAsync(context, context.Target);
+        ThrowIfAny(context, use.Obstacle(ip, context.Spec, context.Target.HostName, mayRespond: true));
+        // A node whose keepalived runs only gets other peers, without which it would hold the address beside them.
+        if (use is { UsedBy: { } user, IsRunning: false, HoldsAsMember: false } && !await PeerHoldsAsync(context))
         {
-            throw context.Failure(FloatingIpMessages.CheckTitle(ip.Text), why, FailureKind.Configuration);
+            var other = use.Responder?.NameAmong(context.Spec.Members.Concat(context.Spec.NotCleaned)) ?? user;
+            ThrowIfAny(context, FloatingIpMessages.NotTaken(other, ip.AddressIn(context.Spec)!, context.Target.NodeName));
+        }
+    }
+
+    private static async Task<FloatingIpUse> ReadAsync(StepContext context, ClusterMember node) =>
+        FloatingIpUse.Parse(node.HostName, await context.FetchAsync(ReadUse, node));
+
+    private async Task<bool> PeerHoldsAsync(StepContext context)
+    {
+        // A master that the plan replaces shares the address until it leaves.
+        var nodes = context.Spec with { Members = [.. context.Masters, .. context.Spec.Workers] };
+        foreach (var peer in ip.NodesIn(nodes).Where(m => m.HostId != context.Target.HostId))
+        {
+            try
+            {
+                if ((await ReadAsync(context, peer)).HoldsAsMember)
+                {
+                    return true;
+                }
+            }
+            catch (HostException)
+            {
+                // A peer that the panel cannot reach has not learned of the target either, so both would hold the address.
+            }
+        }
+
+        return false;
+    }
+
+    private void ThrowIfAny(StepContext context, Message? obstacle)
+    {
+        if (obstacle is not null)
+        {
+            throw context.Failure(Title, obstacle, FailureKind.Configuration);
         }
     }
 }

@@ -26,7 +26,7 @@ internal static class FloatingIpMessages
 
     public static Message PodNetworkCouldTakeIt(string node, string device) => Texts.Get([node, device]);
 
-    public static Message ProgramMissing => Texts.Get();
+    public static Message ProgramMissing(string machine) => Texts.Get([machine]);
 
     public static Message OwnPodNetwork => Texts.Get();
 
@@ -81,4 +81,24 @@ internal static class FloatingIpMessages
     public static Message NoGatewayHolder(string address, IEnumerable<string> nodes) => Texts.Get([address, nodes]);
 
     public static Message GatewayHolders(string address, IEnumerable<string> nodes) => Texts.Get([address, nodes]);
+
+    public static Message NotTaken(string other, string address, string node) => Texts.Get([other, address, node]);
+
+    public static Message RestoredWithout(string address, string other, Message what) => Texts.Get([address, other, what]);
+
+    public static Message StrangerAnswers(Message what, string address, string other) => Texts.Get([what, address, other]);
+
+    public static Message SwitchedOffOnReturn(Message hosts) => Texts.Get([hosts]);
+
+    public static Message OfferedOnReturn(Message hosts) => Texts.Get([hosts]);
+
+    public static Message OtherPanelsHosts(Message hosts) => Texts.Get([hosts]);
+
+    public static Message SwitchOffPlan(Message hosts, string cluster) => Texts.Get([hosts, cluster]);
+
+    public static Message SwitchOffTitle => Texts.Get();
+
+    public static Message CheckUnitsOff => Texts.Get();
+
+    public static Message SwitchOffUnits => Texts.Get();
 }

@@ -58,10 +58,10 @@ internal sealed class InstallFloatingIp(SharedIp ip) : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        // A restore can choose masters in another subnet.
+        // A restore can choose masters in another subnet, and another machine can have got the address since the plan was made.
         if (!await context.HoldsAsync(IsInstalled))
         {
-            await CheckFloatingIp.RequireAsync(ip, context, mayRespond: true);
+            await new CheckFloatingIp(ip).RunInClusterAsync(context);
         }
 
         var present = await context.ReadAsync(Program);

@@ -68,6 +68,7 @@ public sealed class ClusterWatch(
         foreach (var watched in _watched.Values)
         {
             watched.TakeRequests(now);
+            watched.LookForReturns(now, cancellationToken);
             BeginDeploymentAndJudgement(watched, now, cancellationToken);
         }
 

@@ -45,6 +45,7 @@ internal sealed class WatchedCluster(
     private static readonly TimeSpan AskedEdits = TimeSpan.FromSeconds(90);
 
     private readonly ReturnedWorkers _returned = new();
+    private readonly ReturnWatch _returns = new(new(connections, panel), scopes, logger);
     private Dictionary<Guid, PeriodicReading> _masters = [];
     private HostsReader? _hosts;
     private (int Version, string Activity, bool KeepsWorkers)? _followed;
@@ -132,6 +133,15 @@ internal sealed class WatchedCluster(
             {
                 Edits.Request();
             }
+        }
+    }
+
+    /// <summary>The temporary panel of a command starts no deployment unasked.</summary>
+    public void LookForReturns(DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        if (!work.IsLimited)
+        {
+            _returns.BeginLooks(Cluster, now, cancellationToken);
         }
     }
 

@@ -62,8 +62,12 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
             lease,
             async db =>
             {
-                (await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken)).Begin(spec, neededPackageId);
-                await db.SaveReservingAsync(lease.ClusterId, spec, cancellationToken);
+                // Other kinds leave the record to a stopped deployment, which still needs its package.
+                if (await db.Deployments.WhereSuperseding().AnyAsync(d => d.Id == lease.DeploymentId, cancellationToken))
+                {
+                    (await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken)).Begin(spec, neededPackageId);
+                    await db.SaveReservingAsync(lease.ClusterId, spec, cancellationToken);
+                }
             },
             cancellationToken
         );

@@ -51,4 +51,5 @@ internal enum Remedy
     Rebuild,
     RevertEdits,
     SpreadDns,
+    SwitchOffFloatingIps,
 }

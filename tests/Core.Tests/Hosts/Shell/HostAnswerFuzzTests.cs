@@ -67,6 +67,18 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void ReturnedHost_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check([$"owner {Samples.PanelId} {Samples.ClusterId}\napi-server runs\nunit floating-ip\naddress 10.0.0.11\n"], answer =>
+            ReturnedHost.Parse(Samples.Cluster(), Samples.Spec().Members[0], FakeSessions.Ok(answer))
+        );
+
+    [Fact]
+    public void FloatingIpUse_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["machine x86_64\ninterface eth0\nours yes\nsubnet 10.0.0.0/24\nused 02:00:00:00:00:09 10.0.0.15\n"], answer =>
+            FloatingIpUse.Parse("h1", FakeSessions.Ok(answer)).Responder?.NameAmong([])
+        );
+
+    [Fact]
     public void NodeSince_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["owner a b\nkubelet v1.34.3\nage 86400\n"], answer =>
             HostAnswer.Read("h1", "it", answer, Core.Changes.NodeSince.Parse)

@@ -74,6 +74,29 @@ public sealed class FloatingIpFindingsTests
         _cluster.Is(HealthLevel.Healthy);
     }
 
+    // The lines of h1 to h3, with | between them.
+    [Theory]
+    [InlineData("holds floating-ip\nanswers-floating-ip 02:00:00:00:00:09 10.0.0.15||", "h5 (02:00:00:00:00:09)")]
+    [InlineData("holds floating-ip\nanswers-floating-ip 02:00:00:00:00:09 10.0.0.77||", "10.0.0.77 (02:00:00:00:00:09)")]
+    [InlineData("|answers-floating-ip 02:00:00:00:00:09 |", "02:00:00:00:00:09")]
+    [InlineData("holds floating-ip|answers-floating-ip 02:00:00:00:00:01|answers-floating-ip 02:00:00:00:00:01", null)]
+    [InlineData("holds floating-ip\nanswers-floating-ip 02:00:00:00:00:02|holds floating-ip|", null)]
+    [InlineData("answers-floating-ip 02:00:00:00:00:03|answers-floating-ip 02:00:00:00:00:03", null)]
+    [InlineData("holds floating-ip\nanswers-floating-ip <b>||", null)]
+    public void Judge_MachineAnswersThatDoesNotShareTheAddress_IsNamedOnceItHasLasted(string answers, string? name)
+    {
+        var spec = _cluster.Cluster.Spec;
+        var readings = answers.Split('|').Select((lines, i) => HostsHealthScript.ParseNode(spec, spec.Members[i], lines));
+        Hold("h1");
+        _cluster.Hosts(h => h with { Strangers = AddressAnswers.FindStrangers(spec, [.. readings]) });
+        _cluster.Is(HealthLevel.Healthy);
+
+        _cluster.Pass(30);
+
+        string[] findings = name is null ? [] : [FloatingIpMessages.StrangerAnswers(SharedIp.Api.Text, Samples.FloatingIp, name).English];
+        _cluster.Is(name is null ? HealthLevel.Healthy : HealthLevel.Degraded, findings);
+    }
+
     private void HoldGatewayIp(string holders) =>
         _cluster.View = _cluster.View with
         {

@@ -163,6 +163,25 @@ public abstract class PackageStoreTests(IDatabases databases) : DatabaseTests(da
         Assert.StartsWith($"\"Add nodes to {cluster.Name}\" needs this package", conflict.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task Delete_OtherWorkHasRunWhileItsDeploymentIsStopped_IsStillRefused()
+    {
+        var (cluster, _) = await Panel.AddClusterAsync();
+        await Panel.Leases.SucceedAsync((await Panel.Leases.ClaimAsync("me", Stop))!, cluster.Spec, null, Stop);
+        await RunAsync(DeploymentKind.AddNodes, Sending(cluster.Spec), cluster.Spec.PackageId, DeploymentStatus.Failed);
+        await RunAsync(DeploymentKind.SwitchOffFloatingIps, Sample.Plan(cluster), null, DeploymentStatus.Canceled);
+
+        await Assert.ThrowsAsync<ConflictException>(() => Panel.Packages.DeleteAsync(cluster.Spec.PackageId, TestPanel.Seeded, Stop));
+
+        async Task RunAsync(DeploymentKind kind, Plan plan, Guid? neededPackageId, DeploymentStatus status)
+        {
+            await ChangeAsync(cluster, kind, plan);
+            var lease = (await Panel.Leases.ClaimAsync("me", Stop))!;
+            await Panel.Leases.BeginAsync(lease, cluster.Spec, neededPackageId, Stop);
+            await Panel.Leases.FinishAsync(lease, status, "no", Stop);
+        }
+    }
+
     // After the repair, the cluster itself needs no package.
     [Fact]
     public async Task Delete_DeploymentNeedsItAfterItHasWaited_NamesTheDeployment()

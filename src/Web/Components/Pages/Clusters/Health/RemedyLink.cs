@@ -20,6 +20,10 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
             Remedy.Rebuild when host is not null => new(T("Rebuild {0}", host.NodeName), $"{root}/nodes/{host.HostId}/rebuild"),
             Remedy.RevertEdits => new(T("Revert the edit"), $"{root}/settings"),
             Remedy.Clean when host is not null => new(T("Clean {0}", host.NodeName), $"{root}/nodes/{host.HostId}/clean"),
+            Remedy.SwitchOffFloatingIps when host is not null => new(
+                T("Switch off floating IPs"),
+                $"{root}/nodes/{host.HostId}/switch-off-ips"
+            ),
             Remedy.SpreadDns => new(T("Spread DNS"), $"{root}/dns/spread"),
             Remedy.RecoverEtcd => new(T("Recover etcd"), $"{root}/etcd/recover"),
             Remedy.FreeSpace => new(T("Free space in etcd"), $"{root}/etcd/free-space"),
