@@ -20,17 +20,20 @@ public static class ChangeRuntimePlan
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> workers, WorkerWave wave, DrainOptions drain)
     {
         var plan = new PlanBuilder(input);
+        var work = new TurnWork
+        {
+            Prepare = plan.AddContainerd,
+            Limits = new(),
+            // The pods of a single node have no other place.
+            Drain = input.Spec.Members.Count > 1 ? drain : null,
+            Change = plan.Switch,
+        };
+
         plan.SendPackageTo(input.Spec.Members);
-
-        var ofWorkers = plan.Then().AddContainerd().Concat(plan.Switch(new(wave.MaxUnavailable), drain)).ToList();
-        ofWorkers.ForEach(stage => stage.On(workers).OneByOne());
-        ofWorkers.Find(stage => stage.HasWork)?.StartsWave(wave);
-
+        plan.ThenWaveOf(workers, wave, work with { Limits = new(wave.MaxUnavailable) });
         foreach (var master in input.Spec.ControlPlane)
         {
-            plan.Then().AddContainerd().ForEach(stage => stage.InTurnOf(master));
-            plan.Then().Unlist(master);
-            plan.Then().Switch(new(), drain).ForEach(stage => stage.InTurnOf(master));
+            plan.ThenTurnOf(master, work);
         }
 
         plan.Then().ListAllMasters();
@@ -40,26 +43,22 @@ public static class ChangeRuntimePlan
         return plan.Build(RuntimeChangeMessages.Title(input.Spec.Name));
     }
 
-    private static List<StageBuilder> AddContainerd(this PlanBuilder plan) =>
-        [
-            plan.Run(new MountDataDirectory(ContainerRuntimes.Of(RuntimeKind.Docker))).When(plan.Input.Spec.DataDirectory is not null),
-            plan.WriteProxy([]),
-            plan.Run(new AddContainerd()),
-            plan.WriteRegistries([]),
-            plan.Run(new ImportImages()),
-            plan.Run(new CopyDockerImages()),
-            plan.LoadImages([]),
-        ];
+    private static void AddContainerd(this PlanBuilder plan, Turn turn)
+    {
+        var docker = ContainerRuntimes.Of(RuntimeKind.Docker);
+        turn.Add(plan.Run(new MountDataDirectory(docker))).When(plan.Input.Spec.DataDirectory is not null);
+        turn.Add(plan.WriteProxy(turn.Nodes));
+        turn.Add(plan.Run(new AddContainerd()));
+        turn.Add(plan.WriteRegistries(turn.Nodes));
+        turn.Add(plan.Run(new ImportImages()));
+        turn.Add(plan.Run(new CopyDockerImages()));
+        turn.Add(plan.LoadImages(turn.Nodes));
+    }
 
-    private static List<StageBuilder> Switch(this PlanBuilder plan, MaintenanceLimits limits, DrainOptions drain) =>
-        [
-            plan.Run(new EnterMaintenance(), limits).Cordons(),
-            // The pods of a single node have no other place.
-            plan.Run(new DrainNode(), drain).When(plan.Input.Spec.Members.Count > 1),
-            plan.Run(new SwitchToContainerd()),
-            plan.WriteRegistries([]).Suffixed("-without-docker").Titled(RuntimeChangeMessages.RemoveDockerLogins),
-            plan.Harden([]),
-            plan.Run(new UncordonNode()),
-            plan.Run(new VerifyNode()),
-        ];
+    private static void Switch(this PlanBuilder plan, Turn turn)
+    {
+        turn.Add(plan.Run(new SwitchToContainerd()));
+        turn.Add(plan.WriteRegistries(turn.Nodes).Suffixed("-without-docker")).Titled(RuntimeChangeMessages.RemoveDockerLogins);
+        turn.Add(plan.Harden(turn.Nodes));
+    }
 }

@@ -21,36 +21,29 @@ public static class MaintainNodesPlan
             StayCordoned = work.OnlyDrains ? [.. nodes.Select(m => m.NodeName)] : [],
         };
         var plan = new PlanBuilder(input);
-        foreach (var (index, master) in nodes.Masters().Index())
+        var ofWorkers = new TurnWork
         {
-            // Between two masters, the load balancers use all of them, because the deployment can pause there for days.
-            var turn = $"-{index + 1}";
-            plan.Then(mayPause: true).Unlist(master, $"lists-without{turn}", when: !work.OnlyDrains).UndoneBy($"lists-with{turn}");
-            plan.Then().Enter(work, limits with { MaxUnavailable = null }).On(master).OneByOne().Suffixed(turn);
-            plan.MoveFrom(SharedIp.Gateway, master).Suffixed(turn);
-            plan.Maintain(work).ForEach(stage => stage.On(master).OneByOne().Suffixed(turn));
-            plan.Then().ListAllMasters().Named($"lists-with{turn}").When(!work.OnlyDrains);
+            Limits = limits,
+            Drain = work.Drain,
+            Change = turn => plan.Maintain(turn, work),
+            OnlyDrains = work.OnlyDrains,
+            Uncordons = work.Cordons,
+        };
+        var ofMasters = ofWorkers with { Limits = limits with { MaxUnavailable = null }, MayPause = true };
+
+        foreach (var master in nodes.Masters().Index())
+        {
+            plan.ThenTurnOf(master.Item, ofMasters, name: $"{master.Index + 1}");
         }
 
-        plan.Then().Enter(work, limits).On(nodes.Workers()).StartsWave(wave);
-        plan.MoveFrom(SharedIp.Gateway, nodes.Workers());
-        plan.Maintain(work).ForEach(stage => stage.On(nodes.Workers()).AtOnce(wave.AtOnce));
+        plan.ThenWaveOf(nodes.Workers(), wave, ofWorkers);
         plan.ThenSpreadDns().When(work.Drain is not null || work.Restart is not null);
         return plan.Build(PlanMessages.MaintainNodes(nodes, work, input.Spec));
     }
 
-    private static StageBuilder Enter(this PlanBuilder plan, MaintenanceWork work, MaintenanceLimits limits)
+    private static void Maintain(this PlanBuilder plan, Turn turn, MaintenanceWork work)
     {
-        var stage = plan.Run(new EnterMaintenance(), limits);
-        return work.Cordons ? stage.Cordons() : stage.Titled(PlanMessages.CheckBeforeMaintenance);
+        turn.Add(plan.Run(new RunCommand(), work.Command)).When(work.Command is not null);
+        turn.Add(plan.Run(new RestartHost(), work.Restart)).When(work.Restart is not null);
     }
-
-    private static List<StageBuilder> Maintain(this PlanBuilder plan, MaintenanceWork work) =>
-        [
-            plan.Run(new DrainNode(), work.Drain).When(work.Drain is not null),
-            plan.Run(new RunCommand(), work.Command).When(work.Command is not null),
-            plan.Run(new RestartHost(), work.Restart).When(work.Restart is not null),
-            plan.Run(new VerifyNode()).When(!work.OnlyDrains),
-            plan.Run(new UncordonNode()).When(work.Cordons && !work.OnlyDrains),
-        ];
 }

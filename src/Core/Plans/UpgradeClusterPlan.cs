@@ -14,7 +14,8 @@ namespace ClusterPanel.Core.Plans;
 /// <summary>
 /// Upgrades a cluster, over several minor versions if necessary. For each version, it runs the checks, sends package and images to all
 /// hosts while nothing changes, and saves snapshots of etcd. Then it upgrades one master after the other, each removed from the workers'
-/// load balancers in the meantime, and the workers in a wave. The next version starts only after this one was verified.
+/// load balancers in the meantime, and the workers in a wave. Each node is verified in its turn, and the next version starts
+/// only after the whole cluster was verified.
 /// </summary>
 public static class UpgradeClusterPlan
 {
@@ -113,15 +114,11 @@ public static class UpgradeClusterPlan
             .Suffixed("-add-ons")
             .When(knowsValidity && !KubeadmAddOn.All.All(a => a.IsIn(input.Spec)));
 
-        var cordon = plan.Then().Run(new EnterMaintenance(), new MaintenanceLimits(wave.MaxUnavailable)).On(workers).StartsWave(wave);
-        cordon.Cordons().Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
-        plan.CheckEdits(edits, workers, isUpgrade: true).Suffixed("-workers");
-        plan.MoveFrom(SharedIp.Gateway, workers);
-        plan.UpdateWorkers(update, wave, drain);
-        plan.Run(new UpgradeNode(), drain).On(workers).AtOnce(wave.AtOnce).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
+        plan.ThenUpgradeWorkers(workers, wave, drain, edits, update);
 
         plan.Then().UpdateKubectl().On(masters);
         plan.Harden(all);
+        // Again, because later turns and the hardening can have disturbed a node since its own turn.
         plan.Run(new VerifyNode()).On(all);
         plan.Run(new UnpinOldImages()).On(all).When(ImagePins.ExistIn(input.Spec));
         plan.Run(new VerifyUpgrade()).On(masters);
@@ -131,7 +128,6 @@ public static class UpgradeClusterPlan
         return plan.Stages();
     }
 
-    // Clients would notice that an API server or its etcd restarts, so the workers' load balancers skip that master.
     private static void UpgradeMasters(
         this PlanBuilder plan,
         IReadOnlyList<ClusterMember> masters,
@@ -151,27 +147,92 @@ public static class UpgradeClusterPlan
 
         foreach (var master in masters)
         {
-            var nextLeader = master == masters[^1] ? masters[0] : masters[^1];
-            plan.Then().CheckEdits(edits, [master], isUpgrade: true).InTurnOf(master).When(master != masters[0]);
-            plan.Then().Run(new MoveDnsPods()).InTurnOf(master).When(plan.Input.Spec.Members.Count > 1);
-            plan.Then().Unlist(master);
-            // Before kubeadm writes the configuration of the next kubelet, because this can restart the present one.
-            if (update.Nodes.Contains(master))
-            {
-                plan.UpdateMaster(master, update, drain);
-            }
+            plan.ThenUpgradeMaster(master, masters, drain, edits, update);
+        }
+    }
 
-            plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);
-            // kubeadm replaces its add-ons with the first master, and from 1.28 on with the last.
-            if (master == masters[plan.Input.Spec.Version.IsAtLeast(1, 28) ? ^1 : 0])
-            {
-                plan.PatchKubeadmAddOns(master, isUpgrade: true);
-            }
+    private static void ThenUpgradeMaster(
+        this PlanBuilder plan,
+        ClusterMember master,
+        IReadOnlyList<ClusterMember> masters,
+        DrainOptions drain,
+        EditHandling? edits,
+        PartsUpdate update
+    )
+    {
+        var updatesRuntime = update.Nodes.Contains(master);
+        var ofRuntime = plan.RuntimeWork(update, drain);
+        // UpgradeNode drains and uncordons the master itself. Only an update of the runtime needs an earlier drain.
+        var work = new TurnWork
+        {
+            Prepare = Prepare,
+            Limits = updatesRuntime ? ofRuntime.Limits : null,
+            Drain = updatesRuntime ? ofRuntime.Drain : null,
+            Change = Upgrade,
+            Uncordons = false,
+        };
+        var stages = plan.ThenTurnOf(master, work);
+        if (updatesRuntime)
+        {
+            stages.GatewayMove.Named(UpdatePartsPlan.GatewayMoveKey(master));
+        }
 
-            plan.KeepEtcdRunning().InTurnOf(master);
-            plan.Run(new KeepCertificateValidity()).InTurnOf(master);
-            plan.MoveFrom(SharedIp.Gateway, master).Suffixed($"-{master.HostName}");
-            plan.Run(new UpgradeNode(), drain).InTurnOf(master);
+        void Prepare(Turn turn)
+        {
+            turn.Add(plan.CheckEdits(edits, [master], isUpgrade: true)).When(master != masters[0]);
+            turn.Add(plan.Then().Run(new MoveDnsPods())).When(plan.Input.Spec.Members.Count > 1);
+        }
+
+        void Upgrade(Turn turn)
+        {
+            // Before kubeadm writes the configuration of the next kubelet, because the update can restart the present one.
+            turn.Add(plan.UpdateRuntime(update)).When(updatesRuntime);
+            plan.ThenUpgradeControlPlane(master, masters);
+            plan.MoveFrom(SharedIp.Gateway, master).Suffixed(turn.Suffix).When(updatesRuntime);
+            turn.Add(plan.Run(new UpgradeNode(), drain));
+        }
+    }
+
+    private static void ThenUpgradeControlPlane(this PlanBuilder plan, ClusterMember master, IReadOnlyList<ClusterMember> masters)
+    {
+        var nextLeader = master == masters[^1] ? masters[0] : masters[^1];
+        plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);
+        // kubeadm replaces its add-ons with the first master, and from 1.28 on with the last.
+        if (master == masters[plan.Input.Spec.Version.IsAtLeast(1, 28) ? ^1 : 0])
+        {
+            plan.PatchKubeadmAddOns(master, isUpgrade: true);
+        }
+
+        plan.KeepEtcdRunning().InTurnOf(master);
+        plan.Run(new KeepCertificateValidity()).InTurnOf(master);
+    }
+
+    private static void ThenUpgradeWorkers(
+        this PlanBuilder plan,
+        IReadOnlyList<ClusterMember> workers,
+        WorkerWave wave,
+        DrainOptions drain,
+        EditHandling? edits,
+        PartsUpdate update
+    )
+    {
+        var work = new TurnWork
+        {
+            Limits = new(wave.MaxUnavailable),
+            Change = Upgrade,
+            Uncordons = false,
+        };
+        var stages = plan.ThenWaveOf(workers, wave, work);
+        stages.Entry.Named("cordon-workers").Titled(PlanMessages.CordonWorkers);
+        stages.Verification.Suffixed("-workers");
+
+        void Upgrade(Turn turn)
+        {
+            plan.CheckEdits(edits, workers, isUpgrade: true).Suffixed("-workers");
+            // UpgradeNode drains and uncordons a worker itself. Only an update of the runtime needs an earlier drain.
+            plan.Run(new DrainNode(), drain).On(update.Nodes.Workers()).AtOnce(wave.AtOnce);
+            plan.UpdateRuntime(update).On(update.Nodes.Workers()).AtOnce(wave.AtOnce);
+            turn.Add(plan.Run(new UpgradeNode(), drain)).Named("upgrade-workers").Titled(PlanMessages.UpgradeWorkers);
         }
     }
 

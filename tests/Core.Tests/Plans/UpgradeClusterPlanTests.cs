@@ -44,6 +44,7 @@ public sealed class UpgradeClusterPlanTests
                 "lists-with-all",
                 "cordon-workers",
                 "upgrade-workers",
+                "verify-node-workers",
                 "kubectl",
                 "verify-node",
                 "unpin-images",
@@ -64,6 +65,7 @@ public sealed class UpgradeClusterPlanTests
                 $"etcd-probes-{name}",
                 $"keep-certificate-validity-{name}",
                 $"upgrade-node-{name}",
+                $"verify-node-{name}",
             ];
     }
 
