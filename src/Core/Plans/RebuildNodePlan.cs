@@ -34,10 +34,7 @@ public static class RebuildNodePlan
         plan.Ahead().CheckBeforeJoin(hasRoom && drain is not null && edits is not { Values.Count: > 0 } ? [old] : []);
         plan.Run(new CheckRoomForEtcd()).On(master);
         leaving.Then().Run(new SnapshotEtcd()).On(master);
-        leaving.Then().Run(new DrainNode(), drain).On(old).When(drain is not null);
-        leaving.Then().UnlistRemovedMasters().When(master.Count > 0);
-        leaving.MoveFrom(SharedIp.Api, old);
-        leaving.MoveFrom(SharedIp.Gateway, old);
+        leaving.ThenRetire([old], drain, unlistsMasters: master.Count > 0);
         leaving.Then().Run(new RemoveEtcdMember()).On(master);
         plan.Run(new SetEtcdDataAside()).On(master);
         // In this order, so that no pod starts elsewhere while it still runs here.

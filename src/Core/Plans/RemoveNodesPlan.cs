@@ -28,10 +28,7 @@ public static class RemoveNodesPlan
         var masters = leaving.Masters();
         var responding = leaving.Where(m => !plan.Input.Spec.IsNotCleaned(m.HostId)).ToList();
         plan.Run(new SnapshotEtcd()).On(masters).OneByOne();
-        plan.Then().Run(new DrainNode(), drain).On(responding);
-        plan.Then().UnlistRemovedMasters().When(masters.Count > 0);
-        plan.MoveFrom(SharedIp.Api, responding);
-        plan.MoveFrom(SharedIp.Gateway, responding);
+        plan.ThenRetire(responding, drain, unlistsMasters: masters.Count > 0);
         plan.Then().Run(new RemoveEtcdMember()).On(masters).OneByOne();
         plan.Run(new DeleteNode()).On(leaving);
         plan.Run(new CleanHost(leaving)).On(responding);

@@ -37,6 +37,18 @@ internal static class NodeTurns
         return stages;
     }
 
+    /// <summary>Drains nodes that leave the cluster, and takes them out of the load balancers and shared addresses.</summary>
+    /// <param name="nodes">The leaving nodes that respond.</param>
+    /// <param name="drain">How the nodes are drained, or null to leave their pods where they are.</param>
+    /// <param name="unlistsMasters">True if a master leaves, even one that does not respond.</param>
+    public static void ThenRetire(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes, DrainOptions? drain, bool unlistsMasters)
+    {
+        plan.Then().Run(new DrainNode(), drain).On(nodes).When(drain is not null);
+        plan.Then().UnlistRemovedMasters().When(unlistsMasters);
+        plan.MoveFrom(SharedIp.Api, nodes);
+        plan.MoveFrom(SharedIp.Gateway, nodes);
+    }
+
     private static TurnStages LeaveAndReturn(this PlanBuilder plan, Turn turn, TurnWork work)
     {
         var entry = turn.Add(plan.Enter(work.Limits));
