@@ -59,6 +59,7 @@ internal static class PlansWithTransfers
             Hardening = new(HardeningLevel.Standard) { KubernetesMinor = 25 },
             FloatingIp = Samples.FloatingIp,
             GatewayIp = Samples.GatewayIp,
+            WorkloadsOnMasters = true,
             AddOns = [new("shop", [])],
             Images = [FakeImageStore.Image("shop:1.0")],
         };
