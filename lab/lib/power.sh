@@ -150,7 +150,7 @@ purge() { # [--image]
   wait
   outside_end
   bridge_down
-  rm -f "$LAB_DIR/.outside.lock"
+  rm -f "$LAB_DIR"/.outside.{lock,users}
   rmdir "$HOSTS" 2> /dev/null || true
   [ -z "$(all_hosts)" ] || die "something is left in $HOSTS"
   ! grep -qF " $HOSTS/" /proc/self/mounts || die "something is still mounted under $HOSTS"
