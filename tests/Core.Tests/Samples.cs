@@ -207,7 +207,14 @@ internal static class Samples
             Array.ForEach(ofAddress, s => optional.Run(s).On(odd.Members[0]));
         }
 
-        return plan.Stages();
+        var withGateway = odd with { AddOns = [new("traefik", []) { IsGateway = true }] };
+        var gateway = plan.For(new(ClusterId, withGateway, input.Package));
+        foreach (var part in AllParts.InOrder.Where(p => p is AddOnsPart or KeepalivedPart or AddressPart))
+        {
+            gateway.Run(new RepairPart(part)).On(odd.Members[0]);
+        }
+
+        return plan.Stages().Concat(TestClusterPlan.Build(gateway.Input, odd.Members[0]).Stages);
     }
 
     public static IEnumerable<Stage> BuildStages(string version, int masters)

@@ -232,7 +232,7 @@ public sealed class ClusterChangeService
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
         var replacedWarning =
             !planner.Kind.SupersedesStopped() ? null
-            : current is { CanRetry: true } ? ChangesMessages.StoppedDeploymentReplaced(current.Kind, cluster)
+            : current is { IsHalfway: true } ? ChangesMessages.StoppedDeploymentReplaced(current.Kind, cluster)
             : current is { Status: DeploymentStatus.Waiting } ? ChangesMessages.WaitingDeploymentOutdated(current.Kind, cluster)
             : null;
         var added = plan

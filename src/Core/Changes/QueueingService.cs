@@ -62,7 +62,7 @@ public sealed class QueueingService(IDeploymentStore store, TimeProvider time)
         if (
             actor == Actor.Panel
             && kind.SupersedesStopped()
-            && await store.FindCurrentAsync(cluster.Id, cancellationToken) is { CanRetry: true } stopped
+            && await store.FindCurrentAsync(cluster.Id, cancellationToken) is { IsHalfway: true } stopped
         )
         {
             throw new ConflictException(ChangesMessages.StoppedDeploymentReplaced(stopped.Kind, cluster));

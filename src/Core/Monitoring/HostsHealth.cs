@@ -33,7 +33,13 @@ public sealed record HostsHealth(
     public IReadOnlyList<ProgramExit> Exits { get; init; } = [];
 
     /// <summary>Members on which no name resolves through the Service of the cluster's DNS.</summary>
-    public IReadOnlyList<ClusterMember> WithoutDns { get; init; } = [];
+    public IReadOnlyList<ClusterMember> WithoutDns => [.. FailedParts.Where(f => f.Part is DnsPart).Select(f => f.Node)];
+
+    /// <summary>A network policy that can keep hosts from the pods of the DNS, or null. It is looked for only after a failure.</summary>
+    public string? DnsPolicy { get; init; }
+
+    /// <summary>The parts that have failed their tests.</summary>
+    internal IReadOnlyList<FailedPart> FailedParts { get; init; } = [];
 
     /// <summary>The responding members that hold the gateway IP.</summary>
     public IReadOnlyList<ClusterMember> GatewayIpHolders { get; init; } = [];

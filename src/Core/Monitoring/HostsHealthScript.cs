@@ -28,6 +28,7 @@ internal static class HostsHealthScript
                     : ""
                 ) + string.Concat(SharedBy(spec, member).Select(ip => "\n" + OfAddress(ip, spec, member)))
             ),
+            ("PARTS", PartProbes.Script(spec, member, last)),
             ("PODS", PodProbes.Script(spec, member, last)),
             ("CAUSES", NodeCauses.Script(spec, member)),
             ("PUT_ASIDE", HostDirectories.PutAside),
@@ -72,7 +73,8 @@ internal static class HostsHealthScript
             },
             Exits = NodeCauses.Exits(spec, member, lines),
             OtherAddresses = NodeCauses.OtherAddresses(lines),
-            LacksDns = lines["dns"].Any(),
+            FailedParts = PartTests.Parse(spec, member, lines),
+            DnsPolicy = NetworkPolicies.Parse(lines),
             Peers = SharedBy(spec, member)
                 .Where(ip => lines[ip.Name].Any())
                 .ToDictionary(ip => ip, ip => lines[ip.Name].First().Split(' ').Where(Ipv4Networks.IsIPv4).ToHashSet()),

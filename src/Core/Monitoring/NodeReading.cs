@@ -26,8 +26,11 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>The other machine that has answered its question for each address that it shares, or null.</summary>
     public Dictionary<SharedIp, Responder?> Responders { get; init; } = [];
 
-    /// <summary>True if no name resolves through the Service of the cluster's DNS.</summary>
-    public bool LacksDns { get; init; }
+    /// <summary>The tests that have failed on it. Some are about other nodes.</summary>
+    public IReadOnlyList<FailedPart> FailedParts { get; init; } = [];
+
+    /// <summary>A network policy that can keep hosts from the pods of the DNS, or null.</summary>
+    public string? DnsPolicy { get; init; }
 
     /// <summary>What it sees of the things that its pods depend on.</summary>
     public PodSurroundings Surroundings { get; init; } = new(Drift.Node);

@@ -3,6 +3,7 @@
 for unit in @UNITS@; do
   echo "unit $unit $(systemctl is-active "$unit") $(systemctl is-enabled "$unit" 2>/dev/null)"
 done
+@PARTS@
 @OF_ITS_ROLE@
 @PODS@
 @CAUSES@

@@ -87,4 +87,6 @@ internal static class StoreMessages
     public static Message TargetNameTaken(string name) => Texts.Get([name]);
 
     public static Message TargetInUse(string name, IEnumerable<string> users) => Texts.Get([name, users]);
+
+    public static Message TestStartsAnew(string cluster) => Texts.Get([cluster]);
 }

@@ -20,6 +20,7 @@ internal static class DeploymentsApi
         group.MapGet("/{id:guid}", FindAsync).WithSummary("Get a deployment");
         group.MapGet("/{id:guid}/plan", PlanAsync).WithSummary("Get the plan that the deployment runs");
         group.MapGet("/{id:guid}/stages", StagesAsync).WithSummary("Get the state of each stage on each host");
+        group.MapGet("/{id:guid}/tests", TestsAsync).WithSummary("Get the results of a test of the cluster; empty for other deployments");
         group.MapGet("/{id:guid}/logs", LogsAsync).WithSummary("Get the log lines after a sequence number");
         group.MapPost("/{id:guid}/cancel", CancelAsync).WithSummary("Stop the deployment: no new steps start, running commands finish");
         group.MapPost("/{id:guid}/stop", StopAsync).WithSummary("Stop the deployment and its running commands");
@@ -70,6 +71,20 @@ internal static class DeploymentsApi
             await deployments.ReadPlanAsync(id, cancellationToken),
             await deployments.ListAttemptsAsync(id, cancellationToken)
         );
+    }
+
+    private static async Task<IReadOnlyList<TestAnswer>> TestsAsync(
+        Guid id,
+        DeploymentService deployments,
+        CancellationToken cancellationToken
+    )
+    {
+        var results = Core.Steps.TestResult.Of(
+            await RequireAsync(id, deployments, cancellationToken),
+            await deployments.ReadPlanAsync(id, cancellationToken),
+            await deployments.ListAttemptsAsync(id, cancellationToken)
+        );
+        return [.. results.Select(r => new TestAnswer(r.Node.NodeName, r.Test, r.Outcome.ToContract(), r.Why?.English))];
     }
 
     private static async Task<LogAnswer> LogsAsync(

@@ -25,9 +25,10 @@ internal sealed class DoctorCommand(ClientCommands commands)
         commands.New(
             "doctor",
             "Print what is wrong with a cluster and what heals it; exit with 1 unless it is healthy",
-            [_bundle, WhatIfCommand.NewOption(), commands.Flags.Cluster],
-            WhatIfCommand.Or(RunAsync),
+            [_bundle, ClusterTestCommand.NewOption(), WhatIfCommand.NewOption(), commands.Flags.Cluster],
+            ClusterTestCommand.Or(WhatIfCommand.Or(RunAsync)),
             "doctor",
+            "doctor --test",
             "doctor --bundle report.tar.gz"
         );
 
@@ -51,6 +52,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.SwitchOffFloatingIps => $"switch-off-ips {node}",
             Remedy.RevertEdits => $"revert {string.Join(' ', edits.Select(e => e.Id).DefaultIfEmpty("ID"))}",
             Remedy.SpreadDns => "spread-dns",
+            Remedy.TestCluster => "doctor --test",
             Remedy.RecoverEtcd => "recover-etcd",
             Remedy.FreeSpace => "free-etcd",
             Remedy.Upgrade => $"upgrade --version {cluster.Version}",

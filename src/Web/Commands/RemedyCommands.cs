@@ -28,7 +28,7 @@ internal sealed class RemedyCommands(ClientCommands commands)
         [
             New(
                 "repair",
-                "Correct the configuration drift of nodes",
+                "Correct the configuration drift of nodes, and heal the parts that fail their tests",
                 "nodes/repair",
                 [_nodes],
                 (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)) },

@@ -11,7 +11,8 @@ public sealed class ContinuingRoleTests
 {
     private static readonly FakeTimeProvider Time = new(Samples.Now);
 
-    public static TheoryData<DeploymentKind> Kinds => [.. Enum.GetValues<DeploymentKind>()];
+    // Nobody can resume a test.
+    public static TheoryData<DeploymentKind> Kinds => [.. Enum.GetValues<DeploymentKind>().Except([DeploymentKind.TestCluster])];
 
     [Theory]
     [MemberData(nameof(Kinds))]

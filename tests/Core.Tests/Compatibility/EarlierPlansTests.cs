@@ -26,8 +26,10 @@ public sealed class EarlierPlansTests
 
             var needed = Commands(stage, new PlanInput(Samples.ClusterId, plan.Spec, package));
 
-            // SaveBackup runs this command only if the plan has it.
-            var required = needed.Where(c => (stage.Step, c.Key) != ("save-backup", "joined"));
+            // Their steps run these commands only if the plan has them.
+            var required = needed.Where(c =>
+                (stage.Step, c.Key) is not (("save-backup", "joined") or ("verify-node", "trial-pod" or "policy"))
+            );
             Assert.Empty(Names(required).Except(Names(stage.Hosts[0].Commands)));
         });
 

@@ -61,6 +61,7 @@ public sealed class NodeTurnTests
             DeploymentKind.ChangeFloatingIp,
             DeploymentKind.ChangeGatewayIp,
             DeploymentKind.SwitchOffFloatingIps,
+            DeploymentKind.TestCluster,
             DeploymentKind.ChangeImages,
         ];
 

@@ -100,6 +100,7 @@ public sealed class SlowHostTests
             DeploymentKind.ChangeFloatingIp,
             DeploymentKind.ChangeGatewayIp,
             DeploymentKind.SwitchOffFloatingIps,
+            DeploymentKind.TestCluster,
             // It has the same stage as a repair.
             DeploymentKind.ChangeImages,
         ];

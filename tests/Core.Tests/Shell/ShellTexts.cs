@@ -45,6 +45,7 @@ internal static class ShellTexts
             ["detached-forget"] = Samples.Fence.Guard(Unit.Forget()),
             ["detached-list"] = BackgroundUnit.ListStarted(BackgroundUnit.Prefix(Samples.DeploymentId, "kubeadm-init", "h1", 1)),
             ["facts"] = HostFactsScript.Command.Script,
+            ["dns-query"] = ShellScript.Text("dns-query", ("ADDRESS", "10.96.0.10")),
             ["health-etcd"] = EtcdHealthScript.Text,
             ["health-rejoining-host"] = Core.Changes.RejoiningHost.Script(Samples.Spec() with { DataDirectory = "/data" }),
             ["health-freed-space"] = Core.Changes.RejoinSpace.FreedScript("/var/lib/etcd", Samples.Package()),

@@ -204,6 +204,11 @@ public sealed partial class FakeDeploymentStore(TimeProvider time, FakeClusterSt
     public async Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken) =>
         Deployment.Current(await ListAsync(clusterId, int.MaxValue, cancellationToken));
 
+    public async Task<Deployment?> FindLastTestAsync(Guid clusterId, CancellationToken cancellationToken) =>
+        (await ListAsync(clusterId, int.MaxValue, cancellationToken)).FirstOrDefault(d =>
+            d is { Kind: DeploymentKind.TestCluster, Status: DeploymentStatus.Succeeded or DeploymentStatus.Failed }
+        );
+
     public async Task<IReadOnlyDictionary<(Guid ClusterId, DeploymentStatus Status), int>> CountAsync(
         CancellationToken cancellationToken
     ) => (await ListAsync(null, int.MaxValue, cancellationToken)).CountBy(d => (d.ClusterId, d.Status)).ToDictionary();

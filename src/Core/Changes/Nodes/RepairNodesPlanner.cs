@@ -36,6 +36,14 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         var package = needs.With(NodeFaults.Firewall) is []
             ? null
             : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
+        // Without a package, the repair still does the rest, and its last test names the images.
+        var withoutImages = reached.SelectMany(r => r.Answer!.FailedParts).Where(f => f.Part is ImagesPart).Select(f => f.Node).ToList();
+        if (withoutImages.Count > 0 && await services.Joining.PackageAsync(cluster.Spec, cancellationToken) is { Obstacle: null } source)
+        {
+            package = source;
+            needs = needs with { WithoutImages = withoutImages };
+        }
+
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
         return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, package), nodes, edits, needs) with
         {

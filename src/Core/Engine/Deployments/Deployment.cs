@@ -69,6 +69,11 @@ public sealed class Deployment
     /// <summary>True if the deployment does not continue by itself.</summary>
     public bool HasEnded => IsFinished && Status != DeploymentStatus.Waiting;
 
-    /// <summary>True if the deployment can be resumed.</summary>
-    public bool CanRetry => Status is DeploymentStatus.Failed or DeploymentStatus.Canceled or DeploymentStatus.Interrupted;
+    /// <summary>True if the deployment can be resumed. A test has removed its pods, and can only start anew.</summary>
+    public bool CanRetry =>
+        Status is DeploymentStatus.Failed or DeploymentStatus.Canceled or DeploymentStatus.Interrupted
+        && Kind != DeploymentKind.TestCluster;
+
+    /// <summary>True if it has stopped with work that another deployment would give up. A user's repair leaves none.</summary>
+    public bool IsHalfway => CanRetry && (Kind != DeploymentKind.RepairNodes || CreatedBy == Access.Actor.Panel.Name);
 }

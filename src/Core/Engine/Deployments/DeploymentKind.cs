@@ -90,4 +90,7 @@ public enum DeploymentKind
 
     /// <summary>Switches the floating IPs off on hosts that left without being cleaned.</summary>
     SwitchOffFloatingIps,
+
+    /// <summary>Tries on every node what applications need.</summary>
+    TestCluster,
 }

@@ -21,7 +21,8 @@ public static class DeploymentKinds
                 or DeploymentKind.Restore
                 or DeploymentKind.RenewCertificates
                 or DeploymentKind.TakeOverCluster
-                or DeploymentKind.SpreadDns;
+                or DeploymentKind.SpreadDns
+                or DeploymentKind.TestCluster;
 
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>

@@ -35,6 +35,9 @@ public interface IDeploymentStore
     /// <summary>The <see cref="Deployment.Current"/> deployment of a cluster, or null.</summary>
     Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken);
 
+    /// <summary>The newest test of a cluster that has succeeded or failed, or null.</summary>
+    Task<Deployment?> FindLastTestAsync(Guid clusterId, CancellationToken cancellationToken);
+
     /// <summary>Deployments of one cluster or of all clusters, newest first.</summary>
     Task<IReadOnlyList<Deployment>> ListAsync(Guid? clusterId, int take, CancellationToken cancellationToken);
 

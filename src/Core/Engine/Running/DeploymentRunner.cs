@@ -312,6 +312,8 @@ public sealed class DeploymentRunner(
         var last = plan.Stages.SelectMany(s => s.Hosts.Select(h => run.LastAttempt(s.Key, h.Member.HostId)));
         List<Message> lines = remarks.Count == 0 ? [] : [Message.Join(" ", remarks)];
         lines.AddRange(last.Where(a => a?.Status == StepStatus.Succeeded).Select(a => a!.Activity).OfType<Message>());
+        // Each node repeats what could not be tested in the whole cluster.
+        lines = [.. lines.DistinctBy(line => line.English)];
         var reason = lines.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join("\n", lines));
         await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, cancellationToken);
         await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, cancellationToken);

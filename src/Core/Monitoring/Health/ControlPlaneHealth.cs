@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
+using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -52,6 +53,22 @@ internal sealed class ControlPlaneHealth
                 && hosts.Etcd.Any(e => e.Member.Serves(probe.Master.Address) && !e.Member.Healthy)
             )
         );
+
+    /// <summary>A rebuild, or what takes its place. The other masters must keep the quorum, and all be healthy for a new member.</summary>
+    public Remedy RebuildOf(ClusterMember member)
+    {
+        if (member.Role == NodeRole.Worker)
+        {
+            return Remedy.Rebuild;
+        }
+
+        if (Probes.Count == 1)
+        {
+            return Remedy.Backups;
+        }
+
+        return Probes.Any(p => p.Master.HostId != member.HostId && LacksEtcd(p)) ? Remedy.Diagnose : Remedy.Rebuild;
+    }
 
     /// <summary>The finding if the cluster's API does not work, or null.</summary>
     public HealthFinding? Outage()

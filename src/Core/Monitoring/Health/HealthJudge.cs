@@ -171,6 +171,7 @@ public static class HealthJudge
         found.AddRange([
             .. state is null ? [] : pods.All(),
             .. state is null ? [] : network.JudgePods(state).Concat(network.JudgeOldCounts(state)),
+            .. new PartFindings(readings).OfOtherNodes(explained.Except(nodes.Unsteady.Select(m => m.NodeName)).ToHashSet()),
             .. network.JudgeBalancers(masters.Probes),
             .. FloatingIpFindings.JudgeStrangers(readings),
             .. FloatingIpFindings.JudgeApi(readings, masters.Probes),

@@ -9,6 +9,9 @@ internal sealed class HealthMemory
     /// <summary>The keys of those alarms that have included configuration drift, which only SSH can read.</summary>
     public HashSet<string> Drifted { get; } = [];
 
+    /// <summary>The keys of those alarms that have outlasted a failed repair.</summary>
+    public HashSet<string> Unrepaired { get; } = [];
+
     /// <summary>Since when the readings show each trouble that counts only if it lasts, by key.</summary>
     public Dictionary<string, DateTimeOffset> Suspicions { get; } = [];
 

@@ -33,7 +33,7 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
         {
             yield return new(StalledKey, HealthLevel.Degraded, HealthMessages.BalancersStalled(stalled))
             {
-                Remedy = Remedy.Diagnose,
+                Remedy = readings.RepairOr(Remedy.Diagnose, StalledKey, stalled[0]),
                 HostId = stalled[0].HostId,
             };
         }

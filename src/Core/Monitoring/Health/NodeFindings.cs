@@ -14,9 +14,13 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     private readonly ILookup<string, NodeState> _nodes = (state?.Nodes ?? []).ToLookup(n => n.Name);
     private readonly Dictionary<Guid, NodeDrift> _drift = readings.View.Drift(readings.Spec).ToDictionary(d => d.Node.HostId);
     private readonly ExitFindings _exits = new(readings);
+    private readonly PartFindings _parts = new(readings);
 
     /// <summary>The members so far whose failure a deployment explains.</summary>
     public List<ClusterMember> Restarting { get; } = [];
+
+    /// <summary>The masters so far whose only finding is an unsteady etcd, which explains no other failure on them.</summary>
+    public List<ClusterMember> Unsteady { get; } = [];
 
     public HealthFinding? Of(ClusterMember member)
     {
@@ -28,6 +32,11 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         if (Drift(member) is not null)
         {
             readings.Memory.Drifted.Add(Readings.KeyOf(member));
+        }
+        else if (probe is { Error: null } && probe.Stalls.AreTrouble(readings.Now, readings.IsAlarm(Readings.KeyOf(member))))
+        {
+            Unsteady.Add(member);
+            return Degraded(member, HealthMessages.EtcdUnsteady(member), Remedy.Diagnose);
         }
 
         if (failed is null && node is not { Ready: not true })
@@ -73,6 +82,16 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             };
         }
 
+        if (failed.Select(_parts.Of).FirstOrDefault(parts => parts.Count > 0) is [var first, ..] failures)
+        {
+            return outage with
+            {
+                Text = outage.Text + " " + HealthMessages.NodeDrifted(new(first.Node, failures.ConvertAll(f => f.Fault.Text))),
+                Remedy = _parts.RemedyOf(outage.Key, failures, rebuild: Remedy.Backups),
+                HostId = first.Node.HostId,
+            };
+        }
+
         // Without a quorum, no master can be rebuilt.
         return failed.Select(_exits.Of).FirstOrDefault(e => e is { Words.Length: > 0 }) is { } exit
             ? outage with
@@ -99,6 +118,14 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             return Degraded(member, text + " " + noAccess, Remedy.CheckAccess);
         }
 
+        // Missing images and the like do not explain why a program exits.
+        var failures = Drift(member) is null ? _parts.Of(member) : [];
+        if (failures.Count > 0 && (_exits.Of(member) is null || failures.Exists(f => f.Part is MasterFilesPart or RuntimePart)))
+        {
+            var remedy = _parts.RemedyOf(Readings.KeyOf(member), failures, Rebuild(member));
+            return Degraded(member, Message.Join(" ", [text, .. failures.Select(f => f.Fault.Text)]), remedy);
+        }
+
         if (failed is not null && _exits.IsEtcdSilent(failed) && Drift(member) is null && _exits.Of(member) is not { IsStaticPod: false })
         {
             return JudgeSilentEtcd(member, node);
@@ -113,7 +140,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         return Degraded(
             member,
             text + " " + CauseMessages.Condition(node.WhyNotReady),
-            node.Ready is null ? Remedy.Diagnose : Rebuild(member)
+            node.Ready is null ? Remedy.Diagnose : readings.RepairOr(Rebuild(member), Readings.KeyOf(member), member)
         );
     }
 
@@ -122,7 +149,14 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     {
         var exit = _exits.Of(master) is { Program: ChangedComponents.Etcd } own ? own : new(master, ChangedComponents.Etcd, "");
         var isShort = node is not null && (node.Troubles & ~NodeTroubles.NetworkUnavailable) != NodeTroubles.None;
-        return Degraded(master, HealthMessages.EtcdMemberFailed(master) + " " + _exits.Describe(exit), RemedyOf(exit, hasLasted: !isShort));
+        var remedy = RemedyOf(exit, hasLasted: !isShort);
+        // An etcd that has not exited hangs, and a restart is milder.
+        if (remedy == Remedy.Rebuild && _exits.Of(master) is not { Program: ChangedComponents.Etcd })
+        {
+            remedy = readings.RepairOr(remedy, Readings.KeyOf(master), master);
+        }
+
+        return Degraded(master, HealthMessages.EtcdMemberFailed(master) + " " + _exits.Describe(exit), remedy);
     }
 
     private HealthFinding WithCause(ClusterMember member, Message text, ProgramExit? exit)
@@ -217,10 +251,5 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     private Remedy RemedyOf(ProgramExit exit, bool hasLasted = false) =>
         _exits.RemedyOf(exit, hasLasted) is var remedy && remedy == Remedy.Rebuild ? Rebuild(exit.Node) : remedy;
 
-    // The other masters must keep the quorum, and etcd accepts a member only while all are healthy.
-    private Remedy Rebuild(ClusterMember member) =>
-        member.Role == NodeRole.Worker ? Remedy.Rebuild
-        : masters.Probes.Count == 1 ? Remedy.Backups
-        : masters.Probes.Any(p => p.Master.HostId != member.HostId && masters.LacksEtcd(p)) ? Remedy.Diagnose
-        : Remedy.Rebuild;
+    private Remedy Rebuild(ClusterMember member) => masters.RebuildOf(member);
 }

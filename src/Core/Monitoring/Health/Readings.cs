@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -75,6 +76,24 @@ internal sealed class Readings
     /// <summary>True if that alarm has included configuration drift.</summary>
     public bool HasDrifted(string key) => IsAlarm(key) && Before.Drifted.Contains(key);
 
+    /// <summary>A repair, unless one of that node has failed while the finding lasted.</summary>
+    public Remedy RepairOr(Remedy next, string key, ClusterMember node)
+    {
+        // A panel that has just started does not know how old a finding is.
+        var since = Before.Alarms.GetValueOrDefault(key, View.Report.ReadAt is null ? DateTimeOffset.MinValue : Now);
+        var hasJustFailed =
+            View.Deployment is { Deployment: { Kind: DeploymentKind.RepairNodes, Status: DeploymentStatus.Failed } repair, Plan: { } plan }
+            && plan.Stages[0].Includes(node)
+            && since <= repair.EndedAt;
+        if (!hasJustFailed && !Before.Unrepaired.Contains(key))
+        {
+            return Remedy.Repair;
+        }
+
+        Memory.Unrepaired.Add(key);
+        return next;
+    }
+
     /// <summary>The report with this judgement's memory.</summary>
     public HealthReport Remember(HealthReport report)
     {
@@ -84,6 +103,7 @@ internal sealed class Readings
         }
 
         Memory.Drifted.UnionWith(Memory.Alarms.Keys.Where(HasDrifted));
+        Memory.Unrepaired.UnionWith(Before.Unrepaired.Intersect(Memory.Alarms.Keys));
         return report with { Memory = Memory };
     }
 

@@ -51,4 +51,7 @@ public enum Remedy
 
     /// <summary>Switch the floating IPs off on the finding's host, which has left the cluster.</summary>
     SwitchOffFloatingIps,
+
+    /// <summary>Test the cluster again.</summary>
+    TestCluster,
 }

@@ -33,6 +33,11 @@ internal static class UpkeepFindings
             };
         }
 
+        if (view.FailedTest is { } test)
+        {
+            yield return test.Finding;
+        }
+
         if (BackupFindings.Of(view.Backups, now) is { } backups)
         {
             yield return backups;
@@ -48,7 +53,7 @@ internal static class UpkeepFindings
             yield return onNode;
         }
 
-        if (view.Deployment?.Deployment is { CanRetry: true, StartedAt: not null } stopped)
+        if (view.Deployment?.Deployment is { IsHalfway: true, StartedAt: not null } stopped)
         {
             yield return new(HealthFinding.DeploymentKey, HealthLevel.Healthy, HealthMessages.ChangeStopped(stopped))
             {

@@ -17,6 +17,12 @@ public sealed record MasterProbe(ClusterMember Master, ApiServerState Api, DateT
     /// <summary>False if its etcd has no quorum or has an alarm. Null if it does not say.</summary>
     public bool? IsEtcdHealthy { get; init; }
 
+    /// <summary>True if its etcd has needed seconds for its answer, or has given none in time.</summary>
+    public bool IsEtcdSlow { get; init; }
+
+    /// <summary>What this probe and the earlier ones have seen of that.</summary>
+    public EtcdStalls Stalls { get; init; } = EtcdStalls.None;
+
     /// <summary>Changes with the serving certificates of its API server and etcd. Null if it does not say.</summary>
     public string? CertificatesHash { get; init; }
 

@@ -23,16 +23,29 @@ public sealed class MasterProber(NodeConnections connections, Func<ClusterView> 
     public async Task ProbeAsync(ClusterSpec spec, ClusterMember master, CancellationToken cancellationToken)
     {
         var again = time.GetUtcNow() + SecondLook;
-        var probe = await LookAsync(spec, master, cancellationToken);
+        var stalls = view().ProbeOf(master)?.Stalls ?? EtcdStalls.None;
+        var probe = WithStalls(await LookAsync(spec, master, cancellationToken), stalls);
         if (!probe.IsGood && !probe.Agrees(view().ProbeOf(master)))
         {
             var pause = again - time.GetUtcNow();
             await Task.Delay(pause > TimeSpan.Zero ? pause : TimeSpan.Zero, time, cancellationToken);
-            probe = await LookAsync(spec, master, cancellationToken);
+            probe = WithStalls(await LookAsync(spec, master, cancellationToken), probe.Stalls);
         }
 
         report(probe);
     }
+
+    // A deployment restarts etcd on purpose, and loads its host.
+    private MasterProbe WithStalls(MasterProbe probe, EtcdStalls earlier) =>
+        probe with
+        {
+            Stalls = view().Deployment is { Deployment.IsFinished: false }
+                ? earlier with
+                {
+                    Since = null,
+                }
+                : earlier.After(probe, time.GetUtcNow()),
+        };
 
     // The less the other nodes confirm that a master is dead, the longer it may take. A deployment restarts API servers on purpose.
     private TimeSpan PatienceIf(ApiServerState seen) =>

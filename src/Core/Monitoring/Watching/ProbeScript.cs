@@ -1,3 +1,4 @@
+using System.Globalization;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 
@@ -28,6 +29,9 @@ internal static class ProbeScript
         return new(master, api, beganAt)
         {
             LacksEtcd = lines["lacks"].Any(),
+            IsEtcdSlow =
+                double.TryParse(lines["etcd-seconds"].FirstOrDefault(), CultureInfo.InvariantCulture, out var seconds)
+                && seconds >= EtcdStalls.Shortest.TotalSeconds,
             HoldsFloatingIp = lines["holds"].Any(),
             CertificatesHash = lines["certificates"].FirstOrDefault(),
             IsEtcdHealthy = lines["etcd"].FirstOrDefault() switch

@@ -51,12 +51,18 @@ internal static partial class WorkFindings
         var workloads = view.State?.Workloads ?? [];
         var shouldResolve =
             workloads.Any(w => w is { Kind: SystemWorkloadKind.Dns, Ready: > 0 }) && workloads.All(w => w.Ready >= w.Wanted);
-        if (shouldResolve && !hasLostTraffic && view.Health?.WithoutDns is [var first, ..] nodes && IsUnexplained(DnsKey))
+        if (
+            shouldResolve
+            && !hasLostTraffic
+            && view.Health is { DnsPolicy: null, WithoutDns: [var first, ..] nodes }
+            && IsUnexplained(DnsKey)
+        )
         {
             if (readings.Counts(DnsKey, readings.HostsSeenAt, Delay))
             {
                 yield return Degraded(DnsKey, CauseMessages.DnsSilent(HealthMessages.Names(nodes))) with
                 {
+                    Remedy = readings.RepairOr(Remedy.Diagnose, DnsKey, first),
                     HostId = first.HostId,
                 };
             }

@@ -5,9 +5,9 @@ fi
 # By name, because earlier versions of the panel keep their database and backups in the same folder. The mark goes last.
 empty_own() {
   for name in admin-login certificates command-starts containerd-needs-restart copied-images.tar docker-was-disabled fix fixes \
-    found-kubelet images kubelet kubelet-flags package proxy-needs-restart put-aside record recovery registries resolver restart restore \
-    run runtime-settings settings snapshots state.now sysctl-conf verify-backup before installed kubeadm spared writing data-directory \
-    lease.taken-over lease lock; do
+    found-kubelet images kubelet kubelet-flags package pinned proxy-needs-restart put-aside record recovery registries resolver restart \
+    restore run runtime-settings settings snapshots state.now sysctl-conf verify-backup before installed kubeadm spared writing \
+    data-directory lease.taken-over lease lock; do
     for own in "$1/$name"*; do case ${own##*/} in "$name" | "$name.new") is_mount "$own" || delete "$own" ;; esac; done
   done
   delete "$1"/added-for-*

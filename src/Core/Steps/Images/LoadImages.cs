@@ -11,6 +11,9 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Gives a node the <see cref="ClusterSpec.Images"/> that it lacks, and removes those that the cluster no longer has.</summary>
 internal sealed class LoadImages : IStep
 {
+    /// <summary>The node's list of the archives and names that it has got.</summary>
+    public const string Record = Folder + "/loaded";
+
     private const string Folder = HostDirectories.Root + "/images";
 
     private static readonly ReadCommand Compare = new("compare");

@@ -35,13 +35,12 @@ internal sealed class AwaitRepair : IStep
         });
         var master = await context.HealthyControlPlaneAsync();
         var first = await context.ReadAsync(ReadCondition, master);
-        await UntilAsync(context, async () =>
-            await context.ReadAsync(ReadCondition, master) is [not "True", var since, var message]
+        await UntilAsync(context, async () => await context.ReadAsync(ReadCondition, master) is [not "True", var since, var message]
             && since == first.ElementAtOrDefault(1)
-            && !(context.Spec.HasOwnNetwork && message.Contains("NetworkPluginNotReady", StringComparison.Ordinal))
+            // The pod network has its remedy in a later stage.
+            && !message.Contains("NetworkPluginNotReady", StringComparison.Ordinal)
                 ? (await FindExitAsync(context))?.Text ?? CauseMessages.Condition(message)
-                : null
-        );
+                : null);
     }
 
     // The cause is known, so the failure is no timeout with a likely one.

@@ -9,7 +9,7 @@ using ClusterPanel.Core.Networking;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Verifies a node with facts that are newer than the step: its Lease was renewed, it is Ready, and cluster DNS responds to it. A worker
+/// Verifies a node with facts that are newer than the step: its Lease was renewed, it is Ready, and a new pod resolves a name. A worker
 /// reaches the API server through the virtual IP. A master's etcd responds, its API server can read the logs of pods, and no client on the
 /// master uses another master's API server.
 /// Until the user has installed the pod network, it checks what is possible without one.
@@ -19,6 +19,7 @@ internal sealed class VerifyNode : IStep
     // A time has 27 characters.
     private const int MaxWordLength = 64;
 
+    private static readonly TimeSpan DnsPatience = TimeSpan.FromMinutes(4);
     private static readonly ReadCommand ReadNode = new("node");
     private static readonly ReadCommand<(Outcome, string)> OwnEtcd = new("etcd", Parse);
     private static readonly ChangeCommand RestartKubelet = new("restart-kubelet");
@@ -57,11 +58,7 @@ internal sealed class VerifyNode : IStep
                     AllowLogs.Plan(NodeStepMessages.AllowPodLogs, KubeletAccess.Grant),
                 ],
             .. Own(input.Spec, [.. HostSnapshot.PlanRestore, HostSnapshot.PlanSave(NodeStepMessages.ReadHostRecord)]),
-            QueryDns.Plan(
-                NodeStepMessages.QueryDns,
-                ShellScript.Text("dns-query", ("ADDRESS", DnsAddress(input.Spec))),
-                input: NodeStepMessages.DnsQuery
-            ),
+            .. input.Spec.IsSimulator ? [PlanQuery(input.Spec)] : TrialPod.Plan(input.Spec),
         ];
 
     public async Task RunAsync(StepContext context)
@@ -124,11 +121,18 @@ internal sealed class VerifyNode : IStep
         if (!hasNetwork)
         {
             await context.SayAsync(NodeStepMessages.PodNetworkMissing(context.Target));
+            context.Remark(TrialMessages.NoNetwork);
         }
-        else if (context.Spec is { WithoutCoreDns: false, WithoutKubeProxy: false })
+        else if (TrialPod.IsPlanned(context))
         {
-            // What replaces one of them can come later, or have another address.
+            var trial = await TrialPod.RunAsync(context, master, DnsPatience, []);
+            context.Remark(trial.Failure is null ? trial.NotTested : throw context.Failure(TrialMessages.Try, trial.Failure));
+        }
+        else if (DnsPart.IsIn(context.Spec))
+        {
+            // The simulator runs no pods, and plans of version 1.1 start none. Their hosts ask instead.
             await WaitForDnsAsync(context);
+            context.Remark(context.Spec.IsSimulator ? TrialMessages.Simulator : null);
         }
 
         if (context.Spec.Adopted is null)
@@ -160,6 +164,13 @@ internal sealed class VerifyNode : IStep
     // If any node is Ready, the network is installed, and this node only waits for its pod.
     private static PlannedCommand PlanOwnNetwork(ClusterMember target) =>
         NetworkIsMissing.Plan(NodeStepMessages.CheckOwnPodNetwork, KubeadmText.NodeScript("own-network-state", target)).OnAnyMaster();
+
+    private static PlannedCommand PlanQuery(ClusterSpec spec) =>
+        QueryDns.Plan(
+            NodeStepMessages.QueryDns,
+            ShellScript.Text("dns-query", ("ADDRESS", DnsAddress(spec))),
+            input: NodeStepMessages.DnsQuery
+        );
 
     // If the host has lost its record, the rest of it must not replace the panel's copy.
     private static async Task SaveRecordAsync(StepContext context)
@@ -213,7 +224,7 @@ internal sealed class VerifyNode : IStep
         var services = Ipv4Networks.Parse(context.Spec.ServiceSubnet);
         var name = $"kubernetes.default.svc.{context.Spec.DnsDomain}";
         await context.UntilAsync(
-            new Wait(NodeStepMessages.DnsResponse(context.Target), TimeSpan.FromMinutes(4), NodeStepMessages.DnsStartingOrBlocked),
+            new Wait(NodeStepMessages.DnsResponse(context.Target), DnsPatience, NodeStepMessages.DnsStartingOrBlocked),
             async () =>
             {
                 try

@@ -104,10 +104,15 @@ public sealed class ClusterWatch(
     private static ReadingPace? UnlessOverdue(PeriodicReading reading, ReadingPace pace, DateTimeOffset now) =>
         reading.Began != default && now - reading.Began > HealthJudge.MaxAge / 2 ? null : pace;
 
-    private Attention AttentionFor(WatchedCluster watched, DateTimeOffset now) =>
-        watched.IsShown(now) ? _shown
-        : watched.IsUnsettled(now) ? _unsettled
-        : _quiet;
+    private Attention AttentionFor(WatchedCluster watched, DateTimeOffset now)
+    {
+        if (watched.IsShown(now) || watched.View.Probes.Any(p => p.Stalls.AreRecent(now)))
+        {
+            return _shown;
+        }
+
+        return watched.IsUnsettled(now) ? _unsettled : _quiet;
+    }
 
     private async Task FollowCatalogAsync(DateTimeOffset now)
     {

@@ -295,7 +295,8 @@ internal sealed class WatchedCluster(
             current = new(found, plan, plan is null ? [] : await deployments.ListAttemptsAsync(found.Id, cancellationToken));
         }
 
-        Set(v => v with { Deployment = current, PanelNode = panel.Server.Among(cluster.Spec.Members) });
+        var test = await FailedTest.FindAsync(Cluster.Id, View.FailedTest, deployments, cancellationToken);
+        Set(v => v with { Deployment = current, FailedTest = test, PanelNode = panel.Server.Among(cluster.Spec.Members) });
         _judged = cluster;
     }
 

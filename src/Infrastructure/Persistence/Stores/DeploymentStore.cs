@@ -97,6 +97,17 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
             ?? await own.WhereSuperseding().FirstOrDefaultAsync(cancellationToken);
     }
 
+    public async Task<Deployment?> FindLastTestAsync(Guid clusterId, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        return await db
+            .Deployments.AsNoTracking()
+            .Where(d => d.ClusterId == clusterId && d.Kind == DeploymentKind.TestCluster)
+            .Where(d => d.Status == DeploymentStatus.Succeeded || d.Status == DeploymentStatus.Failed)
+            .OrderByDescending(d => d.CreatedAt)
+            .FirstOrDefaultAsync(cancellationToken);
+    }
+
     public async Task<Deployment?> FindAsync(Guid id, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
@@ -313,6 +324,11 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
     {
         var deployment = await db.Deployments.SingleOrDefaultAsync(d => d.Id == id, cancellationToken)
             ?? throw new ConflictException(StoreMessages.DeploymentRemoved);
+        if (deployment.Kind == DeploymentKind.TestCluster)
+        {
+            throw new ConflictException(StoreMessages.TestStartsAnew(deployment.ClusterName));
+        }
+
         if (!deployment.CanRetry)
         {
             throw new ConflictException(

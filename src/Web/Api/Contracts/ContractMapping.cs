@@ -103,6 +103,8 @@ internal static partial class ContractMapping
 
     public static partial PackageFileState ToContract(this Core.Packages.PackageFileState state);
 
+    public static partial TestOutcome ToContract(this Core.Steps.TestOutcome outcome);
+
     [MapEnumValue(Core.Engine.CommandKind.Read, CommandKind.Look)]
     [MapEnumValue(Core.Engine.CommandKind.Background, CommandKind.Detached)]
     public static partial CommandKind ToContract(this Core.Engine.CommandKind kind);

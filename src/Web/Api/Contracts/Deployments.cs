@@ -155,3 +155,19 @@ internal enum LineSource
     Output,
     Error,
 }
+
+/// <summary>One test on one node.</summary>
+/// <param name="Node">Name of the node.</param>
+/// <param name="Test">parts, pod, name, transfer, service or gateway. Later versions can add tests.</param>
+/// <param name="Outcome">What the test has shown.</param>
+/// <param name="Why">Why it has failed or was not tested, or null.</param>
+internal sealed record TestAnswer(string Node, string Test, TestOutcome Outcome, string? Why);
+
+/// <summary>What a test has shown on a node.</summary>
+internal enum TestOutcome
+{
+    Pending,
+    Passed,
+    Failed,
+    NotTested,
+}

@@ -52,4 +52,5 @@ internal enum Remedy
     RevertEdits,
     SpreadDns,
     SwitchOffFloatingIps,
+    TestCluster,
 }

@@ -68,7 +68,9 @@ public sealed class FileChangeTests
 
         foreach (var (plan, start) in plans)
         {
-            var files = Assert.Single(plan.Stages.TakeWhile(s => s.Step != start.Key), s => s.Step == "master-files");
+            var files = Assert.Single(plan.Stages.TakeWhile(s => s.Step != start.Key), s =>
+                s.Step is "master-files" or "repair-part-master-files"
+            );
             Assert.Equal(spec.ControlPlane, files.Hosts.Select(h => h.Member));
         }
     }

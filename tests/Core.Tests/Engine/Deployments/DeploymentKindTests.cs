@@ -21,7 +21,7 @@ public sealed class DeploymentKindTests
     [Fact]
     public void SupersedesStopped_EveryKindThatChangesNodes_IsTrue() =>
         Assert.Equal(
-            [DeploymentKind.BackUp, DeploymentKind.SpreadDns, DeploymentKind.SwitchOffFloatingIps],
+            [DeploymentKind.BackUp, DeploymentKind.SpreadDns, DeploymentKind.SwitchOffFloatingIps, DeploymentKind.TestCluster],
             Enum.GetValues<DeploymentKind>().Where(k => !k.SupersedesStopped())
         );
 }

@@ -73,6 +73,15 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void PartTests_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(
+            [
+                "part images h1 missing pause:3\npart add-ons h1 short a Deployment b\npart floating-ip h2 address 10.0.0.9 6443\npolicy a/b\n",
+            ],
+            answer => HostsHealthScript.ParseNode(Samples.Spec(), Samples.Spec().Members[0], answer)
+        );
+
+    [Fact]
     public void FloatingIpUse_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["machine x86_64\ninterface eth0\nours yes\nsubnet 10.0.0.0/24\nused 02:00:00:00:00:09 10.0.0.15\n"], answer =>
             FloatingIpUse.Parse("h1", FakeSessions.Ok(answer)).Responder?.NameAmong([])

@@ -55,7 +55,7 @@ public sealed class CauseTests
     {
         _cluster.Nodes(_cluster.View.State!.Nodes.Select(n => n.Name == "h4" ? n with { Ready = false, WhyNotReady = "no CNI" } : n));
 
-        Assert.Equal(Remedy.Rebuild, _cluster.Is(Degraded, "Worker h4 is not Ready. Its condition says \"no CNI\".")!.Remedy);
+        Assert.Equal(Remedy.Repair, _cluster.Is(Degraded, "Worker h4 is not Ready. Its condition says \"no CNI\".")!.Remedy);
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed class CauseTests
     public void Judge_NoNameResolves_CountsUnlessTheOwnerHasRemovedTheDns(bool hasDns, HealthLevel level)
     {
         _cluster.Pods(hasDns ? SystemWorkloadKind.Dns : SystemWorkloadKind.KubeProxy, 2, 2);
-        _cluster.Hosts(h => h with { WithoutDns = [_cluster[4]] });
+        _cluster.Reports(4, "part dns h4 silent");
         _cluster.Is(Healthy);
 
         _cluster.Pass(30);

@@ -53,11 +53,11 @@ public sealed class DamagedEtcdTests
 
     [Theory]
     [InlineData("etcd", "", null, NodeTroubles.None, Remedy.Rebuild)]
-    [InlineData("kube-apiserver", "context deadline exceeded", null, NodeTroubles.None, Remedy.Rebuild)]
+    [InlineData("kube-apiserver", "context deadline exceeded", null, NodeTroubles.None, Remedy.Repair)]
     [InlineData("kube-apiserver", "context deadline exceeded", false, NodeTroubles.None, Remedy.Diagnose)]
     [InlineData("etcd", "", null, NodeTroubles.DiskPressure, Remedy.Diagnose)]
     [InlineData("etcd", "fatal error: out of memory", null, NodeTroubles.None, Remedy.Diagnose)]
-    public void Judge_EtcdFailsForHalfAMinute_OffersARebuildUnlessTheCauseIsOutside(
+    public void Judge_EtcdFailsForHalfAMinute_OffersARebuildUnlessItHangsOrTheCauseIsOutside(
         string program,
         string words,
         bool? answer,
@@ -88,6 +88,7 @@ public sealed class DamagedEtcdTests
             Probes = [.. _cluster.View.Probes.Select(p => p.LacksEtcd ? p with { IsEtcdHealthy = null } : p)],
             Report = HealthReport.NotRead,
         };
+        _cluster.Hosts(h => h with { Exits = [new(_cluster[2], "etcd", "")] });
         _cluster.Is(HealthLevel.Unknown);
 
         _cluster.Pass(30);

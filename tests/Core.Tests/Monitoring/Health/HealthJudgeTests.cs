@@ -202,7 +202,7 @@ public sealed class HealthJudgeTests
             "The load balancer on h4 cannot reach the running API server on h2. Check the network and the firewall for port 6443."
         );
         _cluster.Hosts(h => h with { Balancers = [h.Balancers[0] with { Age = TimeSpan.FromMinutes(1) }] });
-        _cluster.Is(Degraded, "The load balancer on h4 no longer checks the masters. Restart clusterpanel-apilb.service there.");
+        _cluster.Is(Degraded, "The load balancer on h4 no longer checks the masters.");
     }
 
     [Theory]

@@ -3,6 +3,7 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Tests.Monitoring;
 
@@ -45,6 +46,10 @@ internal sealed class JudgedCluster
             State = View.Error is null ? View.State! with { ReadAt = Now } : View.State,
             Health = readsHosts ? View.Health! with { BeganAt = Now, ReadAt = Now } : View.Health,
         };
+        if (readsHosts)
+        {
+            Hosts(h => h with { FailedParts = [.. h.FailedParts.Select(f => f with { SeenAt = Now })] });
+        }
     }
 
     /// <summary>Judges the cluster, asserts its health and all its findings, and returns the first one.</summary>
@@ -71,6 +76,13 @@ internal sealed class JudgedCluster
     public void Nodes(IEnumerable<NodeState> nodes) => View = View with { State = View.State! with { Nodes = [.. nodes] } };
 
     public void Hosts(Func<HostsHealth, HostsHealth> change) => View = View with { Health = change(View.Health!) };
+
+    /// <summary>The tests of parts that a host runs print these lines, and all others nothing.</summary>
+    public void Reports(int host, params string[] lines)
+    {
+        var failed = PartTests.Parse(Cluster.Spec, this[host], HostAnswer.Lines(string.Join('\n', lines)));
+        Hosts(h => h with { FailedParts = [.. failed.Select(f => f with { SeenAt = Now })] });
+    }
 
     public void Pods(SystemWorkloadKind kind, int wanted, int ready, params string[] failing) =>
         View = View with { State = View.State! with { Workloads = [new(kind, wanted, ready) { FailingNodes = failing }] } };

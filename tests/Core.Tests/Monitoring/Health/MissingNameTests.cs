@@ -6,7 +6,6 @@ using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Changes;
-using ClusterPanel.Core.Tests.Pki;
 using ClusterPanel.Core.Tests.Steps;
 
 namespace ClusterPanel.Core.Tests.Monitoring;
@@ -44,7 +43,10 @@ public sealed class MissingNameTests
         var spec = Samples.Spec() with { Adopted = adopted is null ? null : new("kubeadm", adopted) };
         var redactor = new Redactor();
         redactor.Add(["kubernetes"]);
-        var result = new CommandResult(0, $"file {ApiServer}\n{Bare}{TestCluster.One.Authority.Certificate}", "") { Redactor = redactor };
+        var result = new CommandResult(0, $"file {ApiServer}\n{Bare}{Pki.TestCluster.One.Authority.Certificate}", "")
+        {
+            Redactor = redactor,
+        };
 
         Assert.Equal([missing, ""], CertificateScript.Parse(spec.Members[0], result, spec).Select(c => string.Join(' ', c.MissingNames)));
     }
@@ -145,7 +147,7 @@ public sealed class MissingNameTests
 
     private static string Issue(string names)
     {
-        using var authority = CertificateAuthority.Open(TestCluster.One.Authority);
+        using var authority = CertificateAuthority.Open(Pki.TestCluster.One.Authority);
         return authority.Issue(new("server", null, CertificateUsage.Server, names.Split(' ')), Samples.Now, 99, Samples.Keys).Certificate;
     }
 

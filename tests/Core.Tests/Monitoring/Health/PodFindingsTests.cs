@@ -25,13 +25,25 @@ public sealed class PodFindingsTests
     public void Judge_PacketsOfNodesAreDropped_NamesThemAndThePortsButNotTheDns(string cut, string expected)
     {
         See(from => "port 8472/udp\n" + Try(from, '1') + Try(from, '4'));
-        _cluster.Hosts(h => h with { WithoutDns = [_cluster[5]] });
+        _cluster.Reports(5, "part dns h5 silent");
 
         Lasts(30);
 
         _cluster.Is(Degraded, expected + Ports);
         string Try(char from, char to) =>
             from == to ? "" : $"pod 10.9.0.{to} {(cut.Any(c => c == from || c == to) ? "lost" : "reached")}\n";
+    }
+
+    [Fact]
+    public void Judge_PolicyLetsOnlyPodsReachTheDns_IsHealthy()
+    {
+        See(_ => "pod 10.9.0.1 lost\npod 10.9.0.4 lost");
+        _cluster.Reports(5, "part dns h5 silent");
+        _cluster.Hosts(h => h with { DnsPolicy = "networkpolicy/dns-from-pods" });
+
+        Lasts(300);
+
+        _cluster.Is(Healthy);
     }
 
     [Fact]
@@ -60,9 +72,9 @@ public sealed class PodFindingsTests
     }
 
     [Theory]
-    [InlineData("", "", Remedy.Diagnose)]
-    [InlineData("leaked addresses", " Pods that are gone still hold its addresses.", Remedy.Repair)]
-    public void Judge_SandboxesKeepFailing_QuotesKubelet(string seen, string cause, Remedy remedy)
+    [InlineData("", "")]
+    [InlineData("leaked addresses", " Pods that are gone still hold its addresses.")]
+    public void Judge_SandboxesKeepFailing_QuotesKubelet(string seen, string cause)
     {
         See(_ => seen);
         Work(w => w with { FailedSandboxes = [new("h3", "a/b", "anything")] });
@@ -70,7 +82,7 @@ public sealed class PodFindingsTests
         Lasts(30);
         Lasts(30);
 
-        Assert.Equal(remedy, _cluster.Is(Degraded, "No new pod starts on h3. For a/b, kubelet says \"anything\"." + cause)!.Remedy);
+        Assert.Equal(Remedy.Repair, _cluster.Is(Degraded, "No new pod starts on h3. For a/b, kubelet says \"anything\"." + cause)!.Remedy);
     }
 
     [Fact]

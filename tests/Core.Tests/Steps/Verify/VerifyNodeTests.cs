@@ -9,14 +9,14 @@ namespace ClusterPanel.Core.Tests.Steps;
 public sealed class VerifyNodeTests : IAsyncDisposable
 {
     private readonly FakeDns _dns = new("10.96.0.1");
-    private readonly StepBench _worker = new StepBench("verify-node", "h4")
+    private readonly StepBench _worker = new StepBench("verify-node", "h4", Simulated)
         .On("h1", "api-ready", "")
         .On("h4", "vip-ready", "")
         .On("h4", "record", "there")
         .On("h4", "machine", "abc")
         .On("h4", "read-record", MachineSnapshot.Printed(MachineSnapshot.Of("abc")))
         .On("h1", "node", "True 10:00:00", "True 10:00:10");
-    private readonly StepBench _master = new StepBench("verify-node", "h2")
+    private readonly StepBench _master = new StepBench("verify-node", "h2", Simulated)
         .On("h2", "connections", "")
         .On("h2", "logs", "right\n")
         .On("h2", "record", "there")
@@ -31,8 +31,11 @@ public sealed class VerifyNodeTests : IAsyncDisposable
         _master.Sessions.OnForward = _worker.Sessions.OnForward;
     }
 
+    // Its hosts ask the DNS themselves, as in earlier plans. TrialPodTests has the pod of other clusters.
+    private static ClusterSpec Simulated(ClusterSpec spec) => spec with { IsSimulator = true };
+
     private static StepBench WorkerOfOwnNetwork() =>
-        new StepBench("verify-node", "h4", spec => spec with { CniManifest = ClusterSpec.OwnNetwork })
+        new StepBench("verify-node", "h4", spec => Simulated(spec) with { CniManifest = ClusterSpec.OwnNetwork })
             .On("h1", "api-ready", "")
             .On("h4", "vip-ready", "")
             .On("h4", "record", "there")

@@ -16,7 +16,6 @@ internal static class NodeCauses
 
     public static string Script(ClusterSpec spec, ClusterMember member)
     {
-        var question = ClusterDns.Question($"kubernetes.default.svc.{spec.DnsDomain}").Select(b => $"\\{Convert.ToString(b, 8)}");
         string[] parts =
         [
             ShellScript.Text(
@@ -29,13 +28,6 @@ internal static class NodeCauses
             ),
             spec.Adopted is null ? ContainerRuntimes.Of(spec).Health(spec) : "",
             ExitsScript(spec, member),
-            spec.WithoutCoreDns || spec.WithoutKubeProxy
-                ? ""
-                : ShellScript.Text(
-                    "dns-health",
-                    ("ADDRESS", Ipv4Networks.Parse(spec.ServiceSubnet).AddressAt(10)),
-                    ("QUESTION", string.Concat(question))
-                ),
         ];
         return string.Join('\n', parts.Where(p => p.Length > 0));
     }

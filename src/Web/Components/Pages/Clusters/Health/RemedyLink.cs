@@ -25,6 +25,7 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
                 $"{root}/nodes/{host.HostId}/switch-off-ips"
             ),
             Remedy.SpreadDns => new(T("Spread DNS"), $"{root}/dns/spread"),
+            Remedy.TestCluster => new(T("Test again"), $"{root}/test"),
             Remedy.RecoverEtcd => new(T("Recover etcd"), $"{root}/etcd/recover"),
             Remedy.FreeSpace => new(T("Free space in etcd"), $"{root}/etcd/free-space"),
             Remedy.RenewCertificates => new(T("Renew certificates"), $"{root}/certificates/renew"),

@@ -14,7 +14,7 @@ start_trial_pod() {
   cat > ${trial_file%/*}/.clusterpanel.partial <<POD
 apiVersion: v1
 kind: Pod
-metadata: {name: $trial_name, namespace: kube-system}
+metadata: {name: $trial_name, namespace: kube-system, labels: {clusterpanel.io/trial: pod}}
 spec:
   hostNetwork: $2
   priorityClassName: system-node-critical

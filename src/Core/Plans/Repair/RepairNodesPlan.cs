@@ -21,6 +21,9 @@ public static class RepairNodesPlan
         plan.Run(new InstallTools()).On(nodes).Optional();
         plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
         plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
+        plan.Repair<RuntimePart>(nodes);
+        plan.BringImagesBack(needs.WithoutImages);
+
         plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));
         plan.Run(new OpenFirewall()).On(needs.With(NodeFaults.Firewall));
         plan.Run(new AcceptPodPackets()).On(needs.With(NodeFaults.Forwarding));
@@ -28,9 +31,13 @@ public static class RepairNodesPlan
         plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))
             .On(needs.ExpiredKubelets)
             .Suffixed("-expired");
-        plan.WriteMissingFiles(nodes);
+        plan.Repair<KubeletPart>(nodes);
+        plan.Repair<MasterFilesPart>(nodes);
+        plan.Repair<EtcdPart>(nodes);
+        plan.Repair<ControlPlanePart>(nodes);
         plan.Run(new ConfigureKernel()).On(nodes);
         plan.Run(new ConfigureApiServerName()).On(nodes);
+        plan.Repair<BalancerPart>(nodes);
         plan.Run(new InstallLoadBalancer()).On(nodes.Workers());
         plan.Run(new AwaitRepair()).On(nodes);
         plan.Run(new RegisterNode()).On(nodes);
@@ -41,12 +48,19 @@ public static class RepairNodesPlan
         plan.WriteRegistries(nodes).OneByOne();
         plan.WriteProxy(nodes).OneByOne();
         plan.Harden(nodes);
-        plan.Run(new VerifyKubeletPort()).On(nodes);
-        plan.Run(new VerifyNode()).On(nodes);
         plan.LoadImages(nodes);
+        plan.Repair<KubeProxyPart>(nodes);
+        plan.Repair<PodNetworkPart>(nodes);
+        plan.Repair<DnsPart>(nodes);
+        plan.Repair<AddOnsPart>(nodes);
+        plan.Repair<KeepalivedPart>(nodes);
         plan.Share(SharedIp.Api, nodes).Optional(false);
         plan.Share(SharedIp.Gateway, nodes).Optional(false);
+        plan.Repair<AddressPart>(nodes);
         plan.StoreEdits(edits, nodes[0]);
+        plan.Run(new VerifyKubeletPort()).On(nodes);
+        plan.Run(new TestParts(endsRepair: true)).On(nodes);
+        plan.Run(new VerifyNode()).On(nodes);
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));
     }
@@ -57,5 +71,26 @@ public static class RepairNodesPlan
         var plan = new PlanBuilder(input);
         plan.UpdateLoadBalancers(PlanMessages.UpdateReturnedWorkers).On(workers);
         return plan.Build(PlanMessages.UpdateLoadBalancers(workers, input.Spec));
+    }
+
+    // Other repairs have no package.
+    private static void BringImagesBack(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes)
+    {
+        if (nodes.Count > 0)
+        {
+            plan.SendPackageTo(nodes, withPrograms: false);
+            plan.Run(new ImportImages()).On(nodes);
+            plan.FreeDisks(nodes);
+        }
+    }
+
+    // One by one, so that no two masters or holders of an address restart together.
+    private static void Repair<T>(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes)
+        where T : NodePart
+    {
+        foreach (var part in AllParts.InOrder.OfType<T>())
+        {
+            plan.Run(new RepairPart(part)).On(nodes.Where(node => AllParts.Has(plan.Input.Spec, node, part))).OneByOne();
+        }
     }
 }

@@ -14,6 +14,9 @@ public sealed record RepairNeeds(
     /// <summary>The nodes on which pods that are gone still hold addresses.</summary>
     public IReadOnlyList<ClusterMember> LeakingAddresses { get; init; } = [];
 
+    /// <summary>The nodes that get the package's images again.</summary>
+    public IReadOnlyList<ClusterMember> WithoutImages { get; init; } = [];
+
     /// <summary>The nodes with a fault.</summary>
     public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];
 }

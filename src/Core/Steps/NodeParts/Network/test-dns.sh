@@ -7,4 +7,4 @@ resolves() {
     [ "${10:-0}" -gt 0 ]
   ' @ADDRESS@ '@QUESTION@' 2> /dev/null
 }
-! command -v bash > /dev/null || resolves || resolves || echo "dns silent"
+! command -v bash > /dev/null || resolves || resolves || echo silent

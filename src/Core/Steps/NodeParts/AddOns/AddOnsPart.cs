@@ -1,0 +1,64 @@
+using System.Text;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>
+/// The add-ons have their objects, their workloads run, and the gateway may read its routes. The remedy creates what is missing from the
+/// master's copy of the manifest, and restarts the workloads. It changes no object that exists, except to add permissions.
+/// </summary>
+internal sealed class AddOnsPart : NodePart
+{
+    public override string Key => "add-ons";
+
+    public override Message Name => NodePartMessages.AddOns;
+
+    public override bool IsOfCluster => true;
+
+    public override bool IsOn(ClusterSpec spec, ClusterMember node) => node.Role == NodeRole.ControlPlane && spec.AddOns is [_, ..];
+
+    public override string Test(ClusterSpec spec, ClusterMember node) =>
+        ShellScript.Text(
+            "test-add-ons",
+            ("KUBECTL", KubeadmText.Kubectl),
+            ("NAMES", string.Join(' ', Names(spec))),
+            ("GATEWAY", ShellText.Quote(spec.AddOns?.FirstOrDefault(a => a.IsGateway)?.Name ?? ""))
+        );
+
+    public override PartFault? Explain(string word, string details) =>
+        (word, details.Split(' ', 2)) switch
+        {
+            ("missing", [var name, var what]) => new(NodePartMessages.AddOnLacks(name, what)) { Subject = name },
+            ("forbidden", [var name, var what]) => new(NodePartMessages.GatewayForbidden(name, what.Split(' '))) { Subject = name },
+            ("short", [var name, var what]) => new(NodePartMessages.AddOnShort(name, what))
+            {
+                Subject = name,
+                CanFollowFromOtherNodes = true,
+            },
+            _ => null,
+        };
+
+    public override IReadOnlyList<PlannedCommand> PlanRemedy(ClusterSpec spec, ClusterMember node) =>
+        [
+            Remedy.Plan(
+                NodePartMessages.RestoreAddOn,
+                ShellScript.Text("restore-add-on", ("KUBECTL", KubeadmText.Kubectl)),
+                minutes: 10,
+                input: NodePartMessages.AddOnInput
+            ),
+        ];
+
+    public override async Task RemedyAsync(StepContext context, IReadOnlyList<PartFault> faults)
+    {
+        foreach (var name in Names(context.Spec).Intersect(faults.Select(f => f.Subject)))
+        {
+            await context.ChangeAsync(Remedy, input: Encoding.UTF8.GetBytes(name + "\n"));
+        }
+    }
+
+    private static IEnumerable<string> Names(ClusterSpec spec) => (spec.AddOns ?? []).Select(a => a.Name);
+}

@@ -1,0 +1,29 @@
+. add-on-objects-functions.sh
+columns=K:.kind,N:.metadata.name,S:.metadata.namespace,A:.spec.template.spec.serviceAccountName
+columns=$columns,R:.spec.replicas,D:.status.desiredNumberScheduled,U:.status.readyReplicas,V:.status.numberReady
+ask_for() {
+  awk '{ printf "---\napiVersion: %s\nkind: %s\nmetadata: {name: \"%s\", namespace: \"%s\"}\n", $1, $2, $3, $4 }' |
+    timeout 8 @KUBECTL@ get -f - --ignore-not-found --no-headers -o "custom-columns=$columns"
+}
+## Traefik is Ready without them, and answers 404.
+forbidden_routes() {
+  allowed=$(timeout 8 @KUBECTL@ auth can-i --list -n default --as "system:serviceaccount:$1") || return 0
+  for resource in ingresses.networking.k8s.io services endpointslices.discovery.k8s.io secrets; do
+    echo "$allowed" | grep -qE "^($resource|\*\.\*) .*(watch|\*)" || echo "${resource%%.*}"
+  done | xargs
+}
+names='@NAMES@' gateway=@GATEWAY@
+for name in $names; do
+  wanted=$(objects_of "$(manifest_of "$name")" < /dev/null)
+  ## Without any of its objects, the owner has removed the add-on.
+  found=$(echo "$wanted" | grep . | ask_for) || continue
+  [ "$found" ] || continue
+  if [ "$name" = "$gateway" ]; then
+    account=$(echo "$found" | awk '$1 == "DaemonSet" { print $3 ":" $4; exit }')
+    [ -z "$account" ] || forbidden_routes "$account" | sed -n "s/^./forbidden $name &/p"
+  fi
+  echo "$wanted" | awk '{ print $2, $3 }' | grep -vxF "$(echo "$found" | awk '{ print $1, $2 }')" | sed "s/^/missing $name /; q"
+  short=$(echo "$found" | awk '$7 + $8 < $5 + $6 { print $1, $2; exit }')
+  ## No restart brings back the pods of a node that is down.
+  [ -z "$short" ] || timeout 8 @KUBECTL@ get nodes | grep -q NotReady || echo "short $name $short"
+done

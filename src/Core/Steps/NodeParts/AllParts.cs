@@ -1,0 +1,32 @@
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>The parts that the panel tests.</summary>
+internal static class AllParts
+{
+    /// <summary>Each can need those before it. Add new ones here.</summary>
+    public static IReadOnlyList<NodePart> InOrder { get; } =
+    [
+        new DiskPart(),
+        new RuntimePart(),
+        new KubeletPart(),
+        new ImagesPart(),
+        new MasterFilesPart(),
+        new EtcdPart(),
+        new ControlPlanePart(),
+        new BalancerPart(),
+        new KubeProxyPart(),
+        new PodNetworkPart(),
+        new DnsPart(),
+        new AddOnsPart(),
+        .. SharedIp.All.Select(ip => new KeepalivedPart(ip)),
+        .. SharedIp.All.Select(ip => new AddressPart(ip)),
+    ];
+
+    public static IEnumerable<NodePart> On(ClusterSpec spec, ClusterMember node) => InOrder.Where(part => Has(spec, node, part));
+
+    /// <summary>The simulator's other programs have no endpoints.</summary>
+    public static bool Has(ClusterSpec spec, ClusterMember node, NodePart part) =>
+        part.IsOn(spec, node) && (!spec.IsSimulator || part is DnsPart);
+}

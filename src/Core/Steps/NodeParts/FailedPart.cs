@@ -1,0 +1,10 @@
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>A part that has failed its test on a node.</summary>
+internal sealed record FailedPart(ClusterMember Node, NodePart Part, PartFault Fault)
+{
+    /// <summary>When the reading began. A slow host keeps its previous reading.</summary>
+    public DateTimeOffset SeenAt { get; init; }
+}

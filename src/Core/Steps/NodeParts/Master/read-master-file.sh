@@ -1,0 +1,2 @@
+read -r path
+cat -- "$path"

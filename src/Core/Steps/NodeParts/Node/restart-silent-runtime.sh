@@ -1,0 +1,2 @@
+. restart-runtime-function.sh
+restart_runtime @UNIT@

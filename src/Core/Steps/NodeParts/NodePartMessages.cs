@@ -1,0 +1,112 @@
+namespace ClusterPanel.Core.Steps;
+
+internal static class NodePartMessages
+{
+    private static readonly MessageCatalog Texts = new(nameof(NodePartMessages));
+
+    public static Message Disk => Texts.Get();
+
+    public static Message Runtime => Texts.Get();
+
+    public static Message Images => Texts.Get();
+
+    public static Message MasterFiles => Texts.Get();
+
+    public static Message ControlPlane => Texts.Get();
+
+    public static Message Balancer => Texts.Get();
+
+    public static Message PodNetwork => Texts.Get();
+
+    public static Message Dns => Texts.Get();
+
+    public static Message AddOns => Texts.Get();
+
+    public static Message Keepalived(Message address) => Texts.Get([address]);
+
+    public static Message RepairTitle(Message part) => Texts.Get([part]);
+
+    public static Message TestPartsTitle => Texts.Get();
+
+    public static Message Test(Message part) => Texts.Get([part]);
+
+    public static Message TestFromOutside(Message part) => Texts.Get([part]);
+
+    public static Message PassesTest(Message part) => Texts.Get([part]);
+
+    public static Message Passes => Texts.Get();
+
+    public static Message NextIsDiagnosis => Texts.Get();
+
+    public static Message Restart(Message part) => Texts.Get([part]);
+
+    public static Message ReplacePod(Message part) => Texts.Get([part]);
+
+    public static Message RestartRefused => Texts.Get();
+
+    public static Message QuorumUnknown => Texts.Get();
+
+    public static Message BringFileBack => Texts.Get();
+
+    public static Message ReadFileOfOthers => Texts.Get();
+
+    public static Message ReadAllSecrets => Texts.Get();
+
+    public static Message PathInput => Texts.Get();
+
+    public static Message FileStays => Texts.Get();
+
+    public static Message KeysUncertain(string path) => Texts.Get([path]);
+
+    public static Message FileUncertain(string path) => Texts.Get([path]);
+
+    public static Message FindDnsPods => Texts.Get();
+
+    public static Message RestoreAddOn => Texts.Get();
+
+    public static Message AddOnInput => Texts.Get();
+
+    public static Message DiskSilent(string folder) => Texts.Get([folder]);
+
+    public static Message DiskReadOnly(string folder) => Texts.Get([folder]);
+
+    public static Message DiskFull(string folder) => Texts.Get([folder]);
+
+    public static Message DoesNotRespond(Message program) => Texts.Get([program]);
+
+    public static Message FailsHealthCheck(Message program) => Texts.Get([program]);
+
+    public static Message ImagesMissing(IEnumerable<string> images) => Texts.Get([images]);
+
+    public static Message FileMissing(string path) => Texts.Get([path]);
+
+    public static Message FileChanged(string path) => Texts.Get([path]);
+
+    public static Message KeysUnfit(string path) => Texts.Get([path]);
+
+    public static Message BalancerStalled => Texts.Get();
+
+    public static Message BalancerUnanswered(string endpoint) => Texts.Get([endpoint]);
+
+    public static Message ServiceUnanswered(string address) => Texts.Get([address]);
+
+    public static Message NetworkUnconfigured => Texts.Get();
+
+    public static Message PluginMissing(string path) => Texts.Get([path]);
+
+    public static Message DnsSilent => Texts.Get();
+
+    public static Message KeepalivedStalled(Message address) => Texts.Get([address]);
+
+    public static Message AddressClosed(Message name, string address, IEnumerable<string> ports) => Texts.Get([name, address, ports]);
+
+    public static Message GatewayClosed(IEnumerable<string> ports) => Texts.Get([ports]);
+
+    public static Message AddOnLacks(string name, string what) => Texts.Get([name, what]);
+
+    public static Message AddOnShort(string name, string what) => Texts.Get([name, what]);
+
+    public static Message GatewayForbidden(string name, IEnumerable<string> what) => Texts.Get([name, what]);
+
+    public static Message Address(Message name) => Texts.Get([name]);
+}

@@ -1,0 +1,17 @@
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>What a test has shown on a node.</summary>
+public enum TestOutcome
+{
+    /// <summary>The test has not ended.</summary>
+    Pending,
+
+    /// <summary>It works.</summary>
+    Passed,
+
+    /// <summary>It does not work.</summary>
+    Failed,
+
+    /// <summary>The test cannot tell.</summary>
+    NotTested,
+}

@@ -1,0 +1,10 @@
+namespace ClusterPanel.Core.Steps;
+
+/// <summary>What a trial pod has shown. Without both texts, it has passed.</summary>
+internal sealed record TrialResult
+{
+    public Message? Failure { get; init; }
+
+    /// <summary>What could not be tested, and why.</summary>
+    public Message? NotTested { get; init; }
+}

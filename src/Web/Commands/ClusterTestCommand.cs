@@ -1,0 +1,78 @@
+using System.CommandLine;
+using ClusterPanel.Web.Api.Contracts;
+
+namespace ClusterPanel.Web.Commands;
+
+/// <summary><c>clusterpanel doctor --test</c>: runs a test of the cluster, and prints its table.</summary>
+internal static class ClusterTestCommand
+{
+    private const string Flag = "--test";
+
+    public static Option<bool> NewOption() =>
+        Flags.Switch(Flag, "Instead, try new pods, names, pod traffic, a Service and the gateway on every node; exit with 1 if one fails");
+
+    /// <summary>Tests the cluster if the line has the flag, and otherwise runs the usual command.</summary>
+    public static Func<Session, Task> Or(Func<Session, Task> usual) =>
+        session => session.Line.GetValue<bool>(Flag) ? RunAsync(session) : usual(session);
+
+    // The flag is the consent, because the test changes nothing that stays.
+    private static async Task RunAsync(Session session)
+    {
+        if (session.Line.GetValue<string>("--bundle") is not null || session.Line.GetValue<string>("--what-if") is not null)
+        {
+            throw new CommandException($"{Flag} goes with neither --bundle nor --what-if. Run them one after the other.");
+        }
+
+        var (api, cluster) = (session.Api, await session.ClusterAsync());
+        var path = $"/clusters/{cluster.Id}/test";
+        var plan = await Terminal.WaitAsync(
+            "Checking the cluster, and planning…",
+            api.PostAsync<PlanAnswer>($"{path}?dryRun=true", new { })
+        );
+        (session with { Yes = true }).Approves(plan, plan.Warnings);
+        var test = await api.PostAsync<DeploymentAnswer>(path, new { planHash = plan.Hash });
+        api.Temporary?.WorkFor(test.ClusterId, test.Cluster);
+        test = await Terminal.WaitAsync("Testing…", EndAsync(api, test));
+        var results = await api.GetAsync<List<TestAnswer>>($"/deployments/{test.Id}/tests");
+        Print(results);
+        if (test.Status != DeploymentStatus.Succeeded)
+        {
+            var isExplained = results.Exists(r => r.Outcome == TestOutcome.Failed);
+            throw new CommandException(isExplained ? "" : $"{test.Reason}", CommandException.Failed);
+        }
+
+        Terminal.Print($"No test has failed. It took {(test.EndedAt - test.StartedAt)?.TotalSeconds:0} s.", "green");
+    }
+
+    private static async Task<DeploymentAnswer> EndAsync(PanelClient api, DeploymentAnswer test)
+    {
+        while (!test.Finished)
+        {
+            await api.PauseAsync();
+            test = await api.WatchAsync<DeploymentAnswer>($"/deployments/{test.Id}");
+        }
+
+        return test;
+    }
+
+    private static void Print(List<TestAnswer> results)
+    {
+        var columns = results.Select(r => r.Test.ToUpperInvariant()).Distinct();
+        var rows = results.GroupBy(r => r.Node, r => WordOf(r.Outcome)).Select(row => (object?[])[row.Key, .. row]);
+        Terminal.PrintTable(string.Join(' ', columns.Prepend("NODE")), rows);
+        foreach (var same in results.Where(r => r.Why is not null).GroupBy(r => (r.Outcome, r.Test, r.Why), r => r.Node))
+        {
+            var color = same.Key.Outcome == TestOutcome.Failed ? "red" : null;
+            Terminal.Print($"{same.Key.Test} on {string.Join(", ", same)}: {same.Key.Why}", color);
+        }
+    }
+
+    private static string WordOf(TestOutcome outcome) =>
+        outcome switch
+        {
+            TestOutcome.Passed => "passed",
+            TestOutcome.Failed => "FAILED",
+            TestOutcome.NotTested => "not tested",
+            _ => "-",
+        };
+}
