@@ -122,8 +122,8 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 "h5",
                 // Unlike Flannel's and Calico's, the lab's pod would write the file again.
                 "pkill -STOP -f '[h]ostgw'; rm -f /etc/cni/net.d/*; systemctl restart containerd",
-                "^Worker h5 is not Ready. Its condition says .*cni",
-                "Rebuild"
+                "^Worker h5 is not Ready. The pod network has no configuration",
+                "Repair"
             ),
             new(
                 "kubernetes/kubernetes#75788",
@@ -159,7 +159,7 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 "h1",
                 $"{Kubectl} -n kube-system set selector service kube-dns k8s-app=other",
                 "no name resolves through its Service",
-                "Diagnose"
+                "Repair"
             )
             {
                 ByHand = $"{Kubectl} -n kube-system set selector service kube-dns k8s-app=kube-dns",

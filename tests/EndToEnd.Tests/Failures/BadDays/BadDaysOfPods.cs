@@ -30,8 +30,9 @@ internal static class BadDaysOfPods
 
     public static IReadOnlyList<BadDay> All =>
         [
-            new("flannel-io/flannel#1067", "h5", $"iptables -w -I {Drop}", "^Pod traffic of h5 is lost .* firewalls", "Diagnose")
+            new("flannel-io/flannel#1067", "h5", $"iptables -w -I {Drop}", "^Pod traffic of h5 is lost .* firewalls", "Repair")
             {
+                RepairSays = "no answer from the cluster's DNS",
                 ByHand = $"iptables -w -D {Drop}",
             },
             new("kubernetes/kubeadm#1520", "h4", $"iptables -w -I {Reject}", "pods on h4: .* port 10250.*no route to host", "Diagnose")
@@ -59,7 +60,7 @@ internal static class BadDaysOfPods
                 "h2",
                 $"mv /opt/cni/bin/host-local /root/; {NewPod("new", "h2")}",
                 "^No new pod starts on h2.*host-local",
-                "Diagnose"
+                "Repair"
             )
             {
                 ByHand = "mv /root/host-local /opt/cni/bin/",

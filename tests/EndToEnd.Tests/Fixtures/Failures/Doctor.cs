@@ -25,6 +25,16 @@ internal sealed class Doctor(Scenario scenario, HttpClient api, Guid id)
         return watch.Elapsed.TotalSeconds;
     }
 
+    /// <summary>The same for any of the findings.</summary>
+    public async Task<double> HasAsync(string pattern, string remedy)
+    {
+        var watch = Stopwatch.StartNew();
+        await UntilAsync($"\"{pattern}\" with {remedy}", health =>
+            health["findings"]!.AsArray().Any(f => Regex.IsMatch($"{f!["text"]}", pattern) && $"{f["remedy"]}" == remedy)
+        );
+        return watch.Elapsed.TotalSeconds;
+    }
+
     /// <summary>Runs the first command that doctor prints, and returns its seconds.</summary>
     public async Task<double> HealsAsync()
     {
