@@ -25,7 +25,7 @@ internal static class TrialPod
     public static PlannedCommand[] Plan(ClusterSpec spec) =>
         spec.IsSimulator
             ? []
-            : [Try.Plan(TrialMessages.Try, Script("try-pod", spec), minutes: 8, input: TrialMessages.TryInput), NetworkPolicies.PlanOfDns];
+            : [Try.Plan(TrialMessages.Try, Script("try-pod", spec), minutes: 10, input: TrialMessages.TryInput), NetworkPolicies.PlanOfDns];
 
     public static bool IsPlanned(StepContext context) => context.HasCommand(Try);
 
@@ -42,19 +42,20 @@ internal static class TrialPod
         );
 
     /// <param name="master">A master whose API server is ready.</param>
-    /// <param name="patience">How long the name may take to resolve.</param>
+    /// <param name="patience">How long the pod may take to start, and the name to resolve.</param>
     /// <param name="dnsPods">Addresses that must answer too.</param>
     public static async Task<TrialResult> RunAsync(StepContext context, ClusterMember master, TimeSpan patience, string[] dnsPods)
     {
         var failure = await TryAsync(context, FirstPatience, dnsPods);
-        if (failure?.ExitCode == DoesNotResolve)
+        if (failure?.ExitCode == DoesNotResolve && await NetworkPolicies.FindAsync(context, master) is { } policy)
         {
-            if (await NetworkPolicies.FindAsync(context, master) is { } policy)
-            {
-                return new() { NotTested = TrialMessages.NameNotTested(policy) };
-            }
+            return new() { NotTested = TrialMessages.NameNotTested(policy) };
+        }
 
-            failure = patience > FirstPatience ? await TryAsync(context, patience - FirstPatience, dnsPods) : failure;
+        // A Node is Ready as soon as its pod network has a configuration, which can be minutes before that works.
+        if (failure?.ExitCode is DoesNotStart or DoesNotResolve && patience > FirstPatience)
+        {
+            failure = await TryAsync(context, patience - FirstPatience, dnsPods);
         }
 
         if (failure is not null)

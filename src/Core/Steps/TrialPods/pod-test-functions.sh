@@ -18,13 +18,13 @@ obstacle() {
     echo sandbox-image
   fi
 }
-## Ends the script with 10 after an obstacle, and with 11 if the pod does not start.
+## "start_test_pod SECONDS" ends the script with 10 after an obstacle, and with 11 if the pod does not start.
 start_test_pod() {
   sandbox_image=$(pod_sandbox_image) || :
   word=$(obstacle)
   [ -z "$word" ] || { echo "$word" >&2; exit 10; }
   mkdir -p "${trial_file%/*}"
-  start_trial_pod 60 false && return
+  start_trial_pod "$1" false && return
   ## Calico gives no address to a pod that the API server does not know.
   refusal="mirror pod.*$trial_name.*(forbidden|denied)"
   if journalctl -u kubelet --since "@$trial_start" --no-pager -q -o cat | grep -qiE "$refusal"; then

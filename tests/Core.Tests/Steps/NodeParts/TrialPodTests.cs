@@ -33,6 +33,14 @@ public sealed class TrialPodTests
     }
 
     [Fact]
+    public void VerifyNode_PodNetworkStartsSlowly_TriesAgain()
+    {
+        _worker.On("h4", "trial-pod", FakeSessions.Result(11, "", "calico/node is not running\n"), FakeSessions.Ok("")).Run();
+
+        Assert.Equal(["h4 trial-pod", "h4 trial-pod"], _worker.Changes);
+    }
+
+    [Fact]
     public void VerifyNode_NameDoesNotResolve_WaitsFourMinutesInAllAndFails()
     {
         var failure = _worker.On("h4", "trial-pod", NoAnswer).On("h1", "policy", "").RunFails();

@@ -22,7 +22,7 @@ internal sealed class AddressPart(SharedIp ip) : NodePart
     public override IEnumerable<ClusterMember> Testers(ClusterSpec spec, ClusterMember node)
     {
         var sharing = ip.NodesIn(spec);
-        return sharing.SkipWhile(m => m != node).Union(sharing).Union(spec.Members).Where(m => m != node);
+        return sharing.SkipWhile(m => m.HostId != node.HostId).Union(sharing).Union(spec.Members).Where(m => m.HostId != node.HostId);
     }
 
     public override string Test(ClusterSpec spec, ClusterMember node) =>

@@ -59,6 +59,6 @@ internal sealed class TestService(bool throughGateway) : IStep
     private static string GatewayAddress(StepContext context)
     {
         var nodes = Traefik.NodesIn(context.Spec);
-        return context.Spec.GatewayIp ?? (nodes.FirstOrDefault(m => m != context.Target) ?? context.Target).Address;
+        return context.Spec.GatewayIp ?? (nodes.FirstOrDefault(m => m.HostId != context.Target.HostId) ?? context.Target).Address;
     }
 }

@@ -63,7 +63,8 @@ internal sealed class TestTransfer : IStep
     private static async Task<List<Pod>> FindNextAsync(StepContext context)
     {
         var members = context.Members.ToList();
-        var ring = members.SkipWhile(m => m != context.Target).Union(members).Where(m => m != context.Target);
+        var own = members.FindIndex(m => m.HostId == context.Target.HostId);
+        var ring = members.Skip(own + 1).Concat(members.Take(own));
         List<Pod> pods = [];
         foreach (var node in ring.Take(MaxCandidates).TakeWhile(_ => pods.Count < 2))
         {

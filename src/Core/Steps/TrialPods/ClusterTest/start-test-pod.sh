@@ -6,7 +6,8 @@ mkdir -p $folder/www
 if gzip -d > $folder/busybox 2> /dev/null; then chmod 755 $folder/busybox; else rm $folder/busybox; fi
 printf . > $folder/www/small
 head -c 1000000 /dev/urandom > $folder/www/large
-start_test_pod
+start_test_pod 45
+
 echo "$trial_process" > $folder/process
 # The unit ends the pod also if the panel never returns.
 cat > $folder/serve <<SERVE
