@@ -190,10 +190,10 @@ internal sealed class WatchBench : IDisposable
         var own = $"etcd {EtcdCode}\ncertificates {CertificatesHash}";
         return FakeSessions.Ok(
             delay > command.Timeout ? throw new HostUnreachableException(host.Name, "No response.")
+            : Has("joined not") ? Node(spec, host)
             : spec.ControlPlane.FirstOrDefault(m => Has($"//{m.Address}:6443/readyz")) is { } master
                 ? $"api {ApiCodes.GetValueOrDefault(master.HostName, "200")}\n{(Has(":2381") ? own : "")}"
             : Has("echo quota") ? Etcd(spec)
-            : Has("joined not") ? Node(spec, host)
             : ""
         );
 

@@ -10,10 +10,11 @@ internal static class PartProbes
     public static string Script(ClusterSpec spec, ClusterMember member, ClusterView? view)
     {
         var asksForCluster = view is null || AsksForCluster(spec, view)?.HostId == member.HostId;
+        // The probes of masters ask etcd more often.
         var tests =
             from node in SharedIp.All.SelectMany(ip => ip.NodesIn(spec)).Prepend(member).DistinctBy(m => m.HostId)
             from part in AllParts.On(spec, node)
-            // The probes of masters ask etcd more often.
+
             where part is not EtcdPart && (asksForCluster || !part.IsOfCluster)
             where part.Testers(spec, node).FirstOrDefault(m => m == member || Responds(m, view))?.HostId == member.HostId
             select (part, node);

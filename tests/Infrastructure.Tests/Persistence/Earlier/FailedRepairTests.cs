@@ -104,7 +104,8 @@ public abstract class FailedRepairTests(IDatabases databases) : IAsyncLifetime
         await Panel.RunNextAsync(sessions);
 
         var deployment = (await Panel.Deployments.FindAsync(id, Stop))!;
-        Assert.Equal((DeploymentStatus.Succeeded, null), (deployment.Status, deployment.Reason?.English));
+        Assert.Equal(DeploymentStatus.Succeeded, deployment.Status);
+        Assert.Equal("New pods were not tested: the cluster has no pod network yet.", deployment.Reason?.English);
         Assert.Contains("register-node/restart-kubelet", ran);
         // In place of the check of the socket's annotation, which the step got later.
         Assert.Equal([":"], ran.Except(approved.Select(a => a.Key)));

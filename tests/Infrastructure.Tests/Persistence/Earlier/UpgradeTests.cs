@@ -184,7 +184,8 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
                     .Select(c => $"{w.Step}/{c.Key}")
             );
 
-        Assert.Empty(missing.Except(["send-package/fetch"]));
+        // Without the trial pod, the host asks the DNS, as it did then.
+        Assert.Empty(missing.Except(["send-package/fetch", "verify-node/trial-pod", "verify-node/policy"]));
     }
 
     [Fact]
