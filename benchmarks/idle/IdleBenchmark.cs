@@ -12,7 +12,7 @@ namespace ClusterPanel.Benchmarks;
 /// <summary>Measures the memory and CPU time of panels that only watch their clusters.</summary>
 internal static class IdleBenchmark
 {
-    // Arguments: folder with the keys and for the panels' data, minutes of the measurement (0 for only the pages).
+    // Arguments: folder with the keys and for the panels' data, minutes of the measurement (0 for only the pages), and --small.
     public static async Task RunAsync(string[] args)
     {
         const int Masters = 3;
@@ -25,8 +25,18 @@ internal static class IdleBenchmark
             Enumerable.Range(0, 1000).Where(i => i % ClusterSize < Masters).Select(i => Address(i + 1))
         );
         await File.WriteAllTextAsync(Path.Combine(folder, "nodes", "ca.crt"), servers.Kubeconfig.Authority);
-        await using var empty = await StartAsync("empty", 0, false);
         await using var small = await StartAsync("small", 1, false);
+        if (args.Contains("--small"))
+        {
+            await Task.Delay(TimeSpan.FromMinutes(5));
+            var used = small.ProcessorTime;
+            await Task.Delay(minutes);
+            Console.WriteLine("CPU with 1 cluster of 10 hosts: {0:0.00} %", (small.ProcessorTime - used) / minutes * 100);
+            await MeasureDeadMastersAsync("small", "1 cluster");
+            return;
+        }
+
+        await using var empty = await StartAsync("empty", 0, false);
         await using var large = await StartAsync("large", 100, false);
 
         // Reading every host for the first time needs a core for each of the two large panels.
@@ -52,7 +62,7 @@ internal static class IdleBenchmark
         var before = panels.Select(p => p.Panel.ProcessorTime).ToList();
         await Task.Delay(minutes);
         Console.WriteLine("{0,-32} {1,12} {2,18} {3,10} {4,7}", "panel", "memory, MiB", "without files, MiB", "peak, MiB", "CPU, %");
-        foreach (var ((what, panel), used) in panels.Zip(before))
+        foreach (var ((what, panel), earlier) in panels.Zip(before))
         {
             Console.WriteLine(
                 "{0,-32} {1,12} {2,18} {3,10} {4,7:0.0}",
@@ -60,7 +70,7 @@ internal static class IdleBenchmark
                 panel.MemoryMiB,
                 panel.OwnMemoryMiB,
                 panel.PeakMemoryMiB,
-                (panel.ProcessorTime - used) / minutes * 100
+                (panel.ProcessorTime - earlier) / minutes * 100
             );
         }
 
