@@ -79,4 +79,8 @@ internal static class BackupMessages
     public static Message FilesMissing(string master, string paths) => Texts.Get([master, paths]);
 
     public static Message EncryptionOverridden(string master) => Texts.Get([master]);
+
+    public static Message SnapshotTooLarge(string file, int gib) => Texts.Get([file, gib]);
+
+    public static Message FilesTooLarge(string file, int entries, int mib) => Texts.Get([file, entries, mib]);
 }

@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.IO.Compression;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -16,10 +17,8 @@ internal sealed class GzipContent : ReadStream
     /// <summary>Total length up to which files cannot fill a disk, because deflate needs at least 2 bits for 258 bytes.</summary>
     public const long AlwaysSafe = AlwaysAllowed / 1032;
 
-    // Programs and images shrink to a third, logs to a tenth. Deflate's limit is a thousandth.
-    private const int MaxRatio = 100;
-    private const long AlwaysAllowed = 512L * 1024 * 1024;
-    private const long MaxLength = 64L * 1024 * 1024 * 1024;
+    private const long AlwaysAllowed = (long)ArchiveLimits.AlwaysAllowedMiB << 20;
+    private const long MaxLength = (long)ArchiveLimits.UnpackedGiB << 30;
 
     private readonly Message _name;
     private readonly CancellationToken _cancellationToken;
@@ -43,18 +42,12 @@ internal sealed class GzipContent : ReadStream
 
     /// <summary>True if the content is much larger than any real package's, for its compressed size.</summary>
     public static bool IsBomb(long unpacked, long packed) =>
-        unpacked > MaxLength || (unpacked > AlwaysAllowed && unpacked / MaxRatio > packed);
+        unpacked > MaxLength || (unpacked > AlwaysAllowed && unpacked / ArchiveLimits.Ratio > packed);
 
     public override int Read(Span<byte> buffer)
     {
         _cancellationToken.ThrowIfCancellationRequested();
-
-        // Only TarReader requests more at once, to hold a file name of that length in memory.
-        if (buffer.Length > BufferSize)
-        {
-            throw new PackageProblemException(PackageFileMessages.NameTooLong(_name, buffer.Length / BufferSize));
-        }
-
+        ShortReads.Check(buffer.Length, _name);
         var count = _gzip.Read(buffer);
         Count += count;
         return IsBomb(Count, _packed.Count)

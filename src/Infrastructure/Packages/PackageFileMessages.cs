@@ -207,4 +207,14 @@ internal static class PackageFileMessages
     public static Message ManifestHasHooks(string file, IEnumerable<string> hooks) => Texts.Get([file, hooks]);
 
     public static Message ManifestHasKey(string file) => Texts.Get([file]);
+
+    public static Message NamesTooLong(Message archive, int mib) => Texts.Get([archive, mib]);
+
+    public static Message ListsTooDeep(Message archive, int most) => Texts.Get([archive, most]);
+
+    public static Message TooManyReferences(Message archive, int most) => Texts.Get([archive, most]);
+
+    public static Message TooManyImages(Message archive, int most) => Texts.Get([archive, most]);
+
+    public static Message ImagesTooLarge(long mib, int ratio, int gib) => Texts.Get([mib, ratio, gib]);
 }

@@ -1,4 +1,5 @@
 using System.Formats.Tar;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -13,8 +14,9 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
 
     private const string Images = "images/images.tar";
     private const string OldCni = "conf/calico.yaml";
-    private const int MaxEntries = 20_000;
+    private const int MaxEntries = ArchiveLimits.PackageEntries;
 
+    private readonly NameBudget _names = new(PackageFileMessages.Itself);
     private readonly Dictionary<string, string> _links = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _texts = new(StringComparer.Ordinal);
     private int _entries;
@@ -71,6 +73,7 @@ internal sealed class PackageLayout(Func<long> position, Func<string, bool> unpa
             throw new PackageProblemException(PackageFileMessages.TooManyFiles(MaxEntries));
         }
 
+        _names.Count(entry);
         if (
             entry.EntryType == TarEntryType.GlobalExtendedAttributes
             || EntryName.Clean(entry.Name, PackageFileMessages.Itself) is not { Length: > 0 } name

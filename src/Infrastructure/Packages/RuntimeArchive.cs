@@ -1,13 +1,14 @@
 using System.Formats.Tar;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
 /// <summary>Reads the container runtime's own archive inside a package, which hosts unpack as root.</summary>
 internal static partial class RuntimeArchive
 {
-    private const int MaxEntries = 10_000;
+    private const int MaxEntries = ArchiveLimits.RuntimeEntries;
 
     // Docker's archive also contains containerd.
     private static readonly string[] Daemons = ["usr/local/bin/containerd", "docker/dockerd"];

@@ -285,15 +285,5 @@ internal static class BadPackages
     }
 
     /// <summary>A header that announces a name of 64 MiB, in the form that GNU tar uses for long names.</summary>
-    private static byte[] LongName()
-    {
-        var header = new byte[512];
-        Encoding.ASCII.GetBytes("././@LongLink").CopyTo(header, 0);
-        Encoding.ASCII.GetBytes("0000644\00000000\00000000\000400000000\000000000000\0").CopyTo(header, 100);
-        header.AsSpan(148, 8).Fill((byte)' ');
-        header[156] = (byte)'L';
-        Encoding.ASCII.GetBytes("ustar  \0").CopyTo(header, 257);
-        Encoding.ASCII.GetBytes($"{Convert.ToString(header.Sum(b => b), 8).PadLeft(6, '0')}\0 ").CopyTo(header, 148);
-        return TarFiles.Gzip([.. header, .. new byte[64 * 1024 * 1024 + 1024]]);
-    }
+    private static byte[] LongName() => Bombs.Gzip(Bombs.Zeros("././@LongLink", 64, 'L'));
 }

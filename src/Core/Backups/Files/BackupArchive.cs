@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Backups;
 
@@ -15,9 +16,7 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
 
     private const string ManifestName = "backup.json";
     private const string SnapshotName = "etcd.db";
-
-    // The settings have up to 5 MiB of files, and the panel fetches up to 4 MiB from the master.
-    private const int MaxBytes = 32 << 20;
+    private const int MaxBytes = ArchiveLimits.BackupFilesMiB << 20;
 
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web)
     {
@@ -74,17 +73,37 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
     /// <exception cref="ConflictException">It is not a cluster's backup, or one of a later version.</exception>
     public static async Task<BackupArchive> ReadAsync(Stream from, string name, Func<Stream, long, Task>? snapshot)
     {
-        using var tar = new TarReader(from, leaveOpen: true);
+        // Names and headers count too, because TarReader keeps a name of any length in memory.
+        long allowed = MaxBytes;
+        using var limited = new ReadingStream(ReadWithinLimitAsync);
+        using var tar = new TarReader(limited, leaveOpen: true);
         var (archive, last) = BackupCipher.Checked(name, () => ReadHead(tar, name));
+        if (last.Length > (long)ArchiveLimits.UnpackedGiB << 30)
+        {
+            throw new ConflictException(BackupMessages.SnapshotTooLarge(name, ArchiveLimits.UnpackedGiB));
+        }
+
+        allowed = last.Length + MaxBytes;
         await (snapshot?.Invoke(last.DataStream!, last.Length) ?? Task.CompletedTask);
+        await limited.CopyToAsync(Stream.Null);
         return archive;
+
+        async ValueTask<int> ReadWithinLimitAsync(Memory<byte> buffer, CancellationToken cancellationToken)
+        {
+            var count = await from.ReadAsync(buffer[..Math.Min(buffer.Length, MaxBytes)], cancellationToken);
+            allowed -= count;
+            return allowed < 0 ? throw TooLarge(name) : count;
+        }
     }
+
+    private static ConflictException TooLarge(string name) =>
+        new(BackupMessages.FilesTooLarge(name, ArchiveLimits.BackupEntries, ArchiveLimits.BackupFilesMiB));
 
     private static (BackupArchive, TarEntry Snapshot) ReadHead(TarReader tar, string name)
     {
         Dictionary<string, byte[]> files = [];
         var total = 0L;
-        while (tar.GetNextEntry() is { } entry)
+        for (var entries = 1; tar.GetNextEntry() is { } entry; entries++)
         {
             if (entry is { Name: SnapshotName, Length: > 0 } && files.Remove(ManifestName, out var json))
             {
@@ -93,8 +112,13 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
                     : (new(JsonSerializer.Deserialize<BackupManifest>(json, Json)!, files), entry);
             }
 
-            total += entry.Length + entry.Name.Length;
-            files[entry.Name] = total <= MaxBytes ? new byte[entry.Length] : throw new InvalidDataException();
+            total += entry.Length;
+            if (total > MaxBytes || entries > ArchiveLimits.BackupEntries)
+            {
+                throw TooLarge(name);
+            }
+
+            files[entry.Name] = new byte[entry.Length];
             entry.DataStream?.ReadExactly(files[entry.Name]);
         }
 

@@ -71,11 +71,12 @@ internal static class BackupCipher
         }
     }
 
-    // The library ignores this byte, which the check of the integrity does not cover. Gpg does not.
+    // The library ignores the version, which the check of the integrity does not cover. Gpg does not. With Argon2, the file would choose
+    // how much memory its key takes.
     private static bool HasKnownVersion(byte[] header)
     {
         using var packets = new BcpgInputStream(new MemoryStream(header));
-        return packets.ReadPacket() is SymmetricKeyEncSessionPacket
+        return packets.ReadPacket() is SymmetricKeyEncSessionPacket { S2k.Type: <= S2k.SaltedAndIterated }
             && packets.ReadPacket() is SymmetricEncIntegrityPacket { Version: SymmetricEncIntegrityPacket.Version1 };
     }
 

@@ -1,5 +1,6 @@
 using System.Formats.Tar;
 using System.Text.Json;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Infrastructure.Packages;
 
@@ -9,7 +10,6 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
     /// <summary>The archive's path in a package.</summary>
     public const string Name = "kube/images/images.tar";
 
-    private const int MaxEntries = 100_000;
     private const int MaxDocumentLength = 4 * 1024 * 1024;
     private const int MaxTotalLength = 64 * 1024 * 1024;
 
@@ -26,6 +26,7 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
     private readonly Dictionary<string, ImageDocument> _documents = new(StringComparer.Ordinal);
     private readonly List<(string Name, long Length, bool HasRepetitions)> _skipped = [];
     private long _documentBytes;
+    private long _references;
     private long _packed;
     private long _unpacked;
 
@@ -56,20 +57,23 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
             throw new PackageProblemException(PackageFileMessages.ImagesCompressed(title));
         }
 
-        using var tar = new TarReader(content, leaveOpen: true);
+        var names = new NameBudget(title);
+        using var tar = new TarReader(new ShortReads(content, title, cancellationToken));
         for (var entries = 1; tar.GetNextEntry() is { } entry; entries++)
         {
-            if (entries > MaxEntries)
+            if (entries > ArchiveLimits.ImageEntries)
             {
-                throw new PackageProblemException(PackageFileMessages.TooManyImageFiles(title, MaxEntries));
+                throw new PackageProblemException(PackageFileMessages.TooManyImageFiles(title, ArchiveLimits.ImageEntries));
             }
 
+            names.Count(entry);
             if (entry.EntryType != TarEntryType.GlobalExtendedAttributes)
             {
                 archive.Add(entry, EntryName.Clean(entry.Name, title));
             }
         }
 
+        archive.CheckLimits();
         return archive;
     }
 
@@ -93,6 +97,25 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
     {
         var layers = _skipped.Where(l => l.HasRepetitions || !isCompressed).ToList();
         return layers.Sum(l => l.Length) > GzipContent.AlwaysSafe ? layers.Select(l => l.Name).ToHashSet(StringComparer.Ordinal) : [];
+    }
+
+    private void CheckLimits()
+    {
+        if (Math.Max(FromIndex.Count, FromDocker.Sum(image => Math.Max(1, image.Names.Count))) > ArchiveLimits.Images)
+        {
+            throw new PackageProblemException(PackageFileMessages.TooManyImages(title, ArchiveLimits.Images));
+        }
+
+        if (FromDocker.Sum(image => (long)Math.Max(1, image.Names.Count) * image.Parts.Count) > ArchiveLimits.References)
+        {
+            throw new PackageProblemException(PackageFileMessages.TooManyReferences(title, ArchiveLimits.References));
+        }
+
+        var walk = new ImageWalk(title, Document, cancellationToken);
+        foreach (var image in FromIndex)
+        {
+            walk.FilesOf(image.File);
+        }
     }
 
     private void Add(TarEntry entry, string name)
@@ -180,6 +203,12 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
                     break;
                 default:
                     _documents[name] = ImageDocument.Read(document.RootElement);
+                    _references += _documents[name].Children.Count + _documents[name].Parts.Count;
+                    if (_references > ArchiveLimits.References)
+                    {
+                        throw new PackageProblemException(PackageFileMessages.TooManyReferences(title, ArchiveLimits.References));
+                    }
+
                     break;
             }
         }

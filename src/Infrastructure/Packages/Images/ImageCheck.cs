@@ -62,7 +62,7 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
     {
         Require(name, reference, PackageFileMessages.ImageManifest);
         var document = archive.Document(reference.File);
-        if (document is null || depth > 3)
+        if (document is null || depth > ArchiveLimits.NestedLists)
         {
             throw new PackageProblemException(PackageFileMessages.ImageManifestInvalid(reference.File, archive.Title, name));
         }
@@ -74,9 +74,8 @@ internal sealed class ImageCheck(ImageArchive archive, string architecture)
         }
 
         // Lists name many platforms, but archives contain only some of them. The panel's must be there.
-        var ours = document.Children.Where(c => c.Platform == _platform || c.Platform is null).ToList();
         var present = document.Children.Where(c => archive.Length(c.File) is not null).ToList();
-        if (present.Find(ours.Contains) is not { } match)
+        if (present.Find(c => c.Platform == _platform || c.Platform is null) is not { } match)
         {
             var found =
                 present.Count > 0

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Packages.Sources;
 using ZstdSharp;
 
@@ -43,6 +44,13 @@ internal static partial class ImageUpload
             for (long checkedAt = 0; content.Read(buffer) is > 0 and var count; copy.Write(buffer, 0, count))
             {
                 cancellationToken.ThrowIfCancellationRequested();
+                if (GzipContent.IsBomb(copy.Position, file.Length))
+                {
+                    throw new PackageProblemException(
+                        PackageFileMessages.ImagesTooLarge(copy.Position >> 20, ArchiveLimits.Ratio, ArchiveLimits.UnpackedGiB)
+                    );
+                }
+
                 if (copy.Position >= checkedAt)
                 {
                     room.Check(CheckInterval, promised: 0);

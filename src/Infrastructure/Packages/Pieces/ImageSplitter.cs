@@ -17,13 +17,14 @@ internal sealed partial class ImageSplitter
     private const string OciIndex = "index.json";
     private const string DockerIndex = "manifest.json";
     private const long LargeLayer = 8 << 20;
-    private const int MaxDepth = 10;
+    private const int MaxLinks = 10;
 
     private readonly Dictionary<string, TarEntry> _entries = [];
     private readonly List<Listed> _listed = [];
 
-    private ImageSplitter(TarReader tar)
+    private ImageSplitter(TarReader tar, CancellationToken cancellationToken)
     {
+        var walk = new ImageWalk(PackageFileMessages.Itself, Document, cancellationToken);
         foreach (var (name, entry) in PackageSplitter.Entries(tar))
         {
             _entries[name] = entry;
@@ -32,7 +33,7 @@ internal sealed partial class ImageSplitter
         foreach (var json in List(OciIndex, root => root["manifests"]))
         {
             var image = ImageDocument.Reference(json.Deserialize<JsonElement>());
-            var files = Follow(image.File, 0).ToList();
+            var files = walk.FilesOf(image.File);
             if (image.Name is not null && ImageName.Full(image.Name) != image.Name)
             {
                 // ctr would keep a short name, under which kubelet does not find the image.
@@ -59,13 +60,19 @@ internal sealed partial class ImageSplitter
     public static List<PackagePiece> Split(Stream archive, PieceWriter writer, params IEnumerable<string>[] lists)
     {
         using var tar = new TarReader(archive, leaveOpen: true);
-        var splitter = new ImageSplitter(tar);
-        return
-        [
-            .. lists
-                .SelectMany(splitter.Group)
-                .Select((names, i) => splitter.Write(FormattableString.Invariant($"images-{i + 1}"), names, writer)),
-        ];
+        var splitter = new ImageSplitter(tar, writer.CancellationToken);
+        var groups = lists.SelectMany(splitter.Group).ToList();
+
+        // Each piece gets its own copy of the small layers that images share.
+        var total = groups.Sum(splitter.Length);
+        if (GzipContent.IsBomb(total, archive.Length))
+        {
+            throw new PackageProblemException(
+                PackageFileMessages.ImagesTooLarge(total >> 20, ArchiveLimits.Ratio, ArchiveLimits.UnpackedGiB)
+            );
+        }
+
+        return [.. groups.Select((names, i) => splitter.Write(FormattableString.Invariant($"images-{i + 1}"), names, writer))];
     }
 
     private static GnuTarEntry Text(JsonNode json) =>
@@ -96,6 +103,9 @@ internal sealed partial class ImageSplitter
 
         return groups.ConvertAll(g => g.Names);
     }
+
+    private long Length(List<string> names) =>
+        Of(names).SelectMany(l => l.Files).Select(f => Find(f.Name)).Distinct().Sum(entry => entry?.Length ?? 0);
 
     private PackagePiece Write(string piece, List<string> names, PieceWriter writer)
     {
@@ -138,24 +148,9 @@ internal sealed partial class ImageSplitter
     private List<string> Ids(string name) =>
         [.. Of([name]).SelectMany(l => l.Files).Where(f => f.IsConfiguration).Select(f => $"sha256:{Digest().Match(f.Name)}").Distinct()];
 
-    private IEnumerable<Listed> Of(IReadOnlyList<string> names) => _listed.Where(l => l.Names.Intersect(names).Any());
+    private IEnumerable<Listed> Of(IReadOnlyList<string> names) => _listed.Where(l => l.Names.Exists(names.Contains));
 
-    // A list or manifest, and all that it leads to. Archives lack most platforms of a list.
-    private IEnumerable<(string Name, bool IsConfiguration)> Follow(string file, int depth)
-    {
-        if (depth > MaxDepth || Parse(file) is not { } json)
-        {
-            return [];
-        }
-
-        var document = ImageDocument.Read(json.Deserialize<JsonElement>());
-        return
-        [
-            (file, false),
-            .. document.Children.SelectMany(c => Follow(c.File, depth + 1)),
-            .. document.Parts.Select((p, i) => (p.File, i == 0)),
-        ];
-    }
+    private ImageDocument? Document(string file) => Parse(file) is { } json ? ImageDocument.Read(json.Deserialize<JsonElement>()) : null;
 
     private IEnumerable<JsonObject> List(string file, Func<JsonNode, JsonNode?> select) =>
         Parse(file) is { } root && (root is JsonObject) == (file == OciIndex) && select(root) is JsonArray items
@@ -178,7 +173,7 @@ internal sealed partial class ImageSplitter
 
     private TarEntry? Find(string file)
     {
-        for (var hops = 0; hops < MaxDepth && _entries.TryGetValue(file, out var entry); hops++)
+        for (var hops = 0; hops < MaxLinks && _entries.TryGetValue(file, out var entry); hops++)
         {
             if (entry.EntryType is not (TarEntryType.SymbolicLink or TarEntryType.HardLink))
             {

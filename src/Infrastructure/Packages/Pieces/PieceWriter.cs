@@ -16,6 +16,8 @@ internal sealed class PieceWriter(string folder, PieceCompression compression, C
 
     public string Folder => folder;
 
+    public CancellationToken CancellationToken => cancellationToken;
+
     /// <param name="name">Name of the piece.</param>
     /// <param name="entries">Entries of another archive, with their new names.</param>
     /// <param name="images">The images that they make up.</param>
