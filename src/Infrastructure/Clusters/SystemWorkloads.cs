@@ -93,7 +93,7 @@ internal static class SystemWorkloads
             $"/api/v1/pods?fieldSelector={inNamespace}&labelSelector={labeled}&{Cached}",
             cancellationToken
         );
-        return (list.Items ?? []).Where(p => !p.IsReady);
+        return (list.Items ?? []).Where(p => !p.IsReady && !p.HasEnded);
     }
 
     private sealed record Pods(SystemWorkloadKind Kind, ApiWorkload Owner, int? Wanted, int? Ready);

@@ -100,6 +100,22 @@ public sealed class PodReadingsTests : IDisposable
         Assert.Equal((words, hasExited), (failure?.Words, failure?.HasExited));
     }
 
+    [Theory]
+    [InlineData("Succeeded", "m2")]
+    [InlineData("Failed", "m2")]
+    [InlineData("Pending", "m1 m2")]
+    public async Task Workloads_PodHasEndedWithAShutdown_DoesNotAccuseItsNode(string phase, string nodes)
+    {
+        using var client = Client(
+            ("/deployments?", "{'spec':{'replicas':2,'selector':{'matchLabels':{'a':'b'}}}}"),
+            ("/pods?", $"{{'spec':{{'nodeName':'m1'}},'status':{{'phase':'{phase}'}} }},{{'spec':{{'nodeName':'m2'}} }}")
+        );
+
+        var dns = (await SystemWorkloads.ReadAsync(_bench.Cluster.Spec, client, Token))![0];
+
+        Assert.Equal(nodes, string.Join(' ', dns.FailingNodes));
+    }
+
     private static ApiClient Client(params (string Path, string Items)[] lists) => new("localhost", 1, new Lists(lists));
 
     private sealed class Lists((string Path, string Items)[] lists) : HttpMessageHandler
