@@ -8,6 +8,7 @@ using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Preflight;
+using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
@@ -45,6 +46,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
                 .. MasterWorkloads.HasNodeForPods(spec) ? Array.Empty<Message>() : [MasterWorkloadMessages.NoNodeForPods],
                 .. AddOnRules.Warnings(spec),
                 .. spec is { Hardening: null, IsSimulator: false } ? [HardeningMessages.NotChosen] : HardenedSettings.Gaps(spec),
+                .. ImagePins.WhyUnsafe(spec) is { } unpinned ? [unpinned] : Array.Empty<Message>(),
                 .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
                 .. FloatingIpRules.Warning(spec) is { } floating ? [floating] : Array.Empty<Message>(),
             ],

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
@@ -47,7 +48,8 @@ internal sealed class ChangeImagesPlanner(PlannerServices services)
         {
             Warning = ChangesMessages.Together(
                 replaced.ToList() is [_, ..] some ? ImageMessages.Replaces(some) : null,
-                removed.Except(ofPackage).ToList() is [_, ..] gone ? ImageMessages.Removes(gone) : null
+                removed.Except(ofPackage).ToList() is [_, ..] gone ? ImageMessages.Removes(gone) : null,
+                change.Add.Count > 0 ? ImagePins.WhyUnsafe(spec) : null
             ),
         };
     }

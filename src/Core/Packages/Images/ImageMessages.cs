@@ -33,4 +33,6 @@ internal static class ImageMessages
     public static Message ArchiveMissing(IEnumerable<string> names) => Texts.Get([names]);
 
     public static Message NotImported(IEnumerable<string> names) => Texts.Get([names]);
+
+    public static Message NotPinned => Texts.Get();
 }

@@ -18,6 +18,10 @@ internal static class ImagePins
 
     public static bool ExistIn(ClusterSpec spec) => ContainerRuntimes.Of(spec) is Containerd;
 
+    /// <summary>A warning if kubelet can delete the owner's images. No patch before Kubernetes 1.25 knows pins.</summary>
+    public static Message? WhyUnsafe(ClusterSpec spec) =>
+        spec.Images is null || (ExistIn(spec) && spec.Version.IsAtLeast(1, 25)) ? null : ImageMessages.NotPinned;
+
     /// <summary>The shell functions <c>pinned</c> and <c>set_pins</c>. Without pins, every image counts as pinned.</summary>
     public static string Functions(ClusterSpec spec) =>
         ExistIn(spec) ? ShellScript.Text("pin-functions") : $"pinned() {{ {ContainerRuntimes.Of(spec).ListImages}; }}\nset_pins() {{ :; }}";

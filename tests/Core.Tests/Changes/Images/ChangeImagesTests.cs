@@ -72,6 +72,16 @@ public sealed class ChangeImagesTests
         Assert.StartsWith("This replaces docker.io/library/shop:latest.", plan.Warning!.English, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("v1.24.17", true)]
+    [InlineData("v1.25.16", false)]
+    public void Pins_KubeletIgnoresThem_AreAWarning(string version, bool warns)
+    {
+        var spec = Samples.Spec(version) with { Images = [Image("shop:1")] };
+
+        Assert.Equal(warns, Core.Runtime.ImagePins.WhyUnsafe(spec) is not null);
+    }
+
     [Fact]
     public async Task Plan_RemovesAnImageThatALaterPackageHas_ImportsThatOneAgain()
     {
