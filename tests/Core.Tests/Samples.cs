@@ -170,6 +170,7 @@ internal static class Samples
         plan.Run(new SplitPackage()).On(input.Spec.Members[0]);
         plan.Run(new CopyImagesOfNodes()).On(input.Spec.Members[0]);
         var network = Upgrades.NetworkSamples.Update();
+        plan.Run(new TryPodTraffic()).On(input.Spec.Members[0]);
         plan.Run(new ChangeNetworkObjects(), NetworkScripts.Forward(network)).On(input.Spec.Members[0]);
         plan.Run(new ReplaceNetworkPod(), NetworkScripts.Of(network)).On(input.Spec.Members[0]);
         plan.Run(new SettleNetwork(goesBack: false), NetworkScripts.Finish(network)).On(input.Spec.Members[0]);
@@ -197,6 +198,7 @@ internal static class Samples
         var optional = plan.For(new(ClusterId, odd, input.Package));
         optional.Run(new MountDataDirectory()).On(odd.Members[0]);
         optional.Run(new CheckRoomForEtcd()).On(odd.Members[0]);
+        optional.Run<IReadOnlyList<string>>(new KeepPodsAdmitted(), ["storage"]).On(odd.Members[0]);
         optional.Run(new ConfigureImageProxy()).On(odd.Members[0]);
         optional.Run(new LoadImages()).On(odd.Members[0]);
         optional.Run(new HardenHost()).On(odd.Members[0]);

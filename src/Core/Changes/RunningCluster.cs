@@ -104,6 +104,10 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
     public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken cancellationToken) =>
         ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, cancellationToken), cancellationToken);
 
+    /// <summary>What the pods of each node request.</summary>
+    public async Task<IReadOnlyList<NodeRequests>> ReadRequestsAsync(Cluster cluster, CancellationToken cancellationToken) =>
+        (await ReadAsync(cluster, () => api.ReadPlacementAsync(cluster, cancellationToken), cancellationToken)).Requests;
+
     private async Task<T> ReadAsync<T>(Cluster cluster, Func<Task<T>> read, CancellationToken cancellationToken)
     {
         try

@@ -79,6 +79,37 @@ internal static class FloatingIpPlan
         }
     }
 
+    /// <summary>
+    /// Gives the gateway IP to the remaining workers if all that share it leave. One of those knows the new nodes and keeps the address
+    /// until they run, so that it always has exactly one holder.
+    /// </summary>
+    /// <param name="before">The cluster before the removal.</param>
+    public static void HandGatewayIpOver(this PlanBuilder plan, ClusterSpec before)
+    {
+        var ip = SharedIp.Gateway;
+        var spec = plan.Input.Spec;
+        var sharing = ip.NodesIn(before);
+        if (ip.NodesIn(spec).Count == 0 || sharing.Any(m => ip.IsSharedBy(spec, m)))
+        {
+            return;
+        }
+
+        var responding = sharing.Where(m => !spec.IsNotCleaned(m.HostId)).ToList();
+        var last = responding.Take(1).ToList();
+        var meanwhile = spec with { Members = [.. spec.ControlPlane, .. last, .. spec.Workers] };
+        var bridged = plan.For(new(plan.Input.ClusterId, meanwhile, null));
+        plan.Then().Run(new RemoveFloatingIp(ip)).On(responding.Except(last)).OneByOne().Suffixed("-ahead");
+        bridged.Then().Share(ip, [.. last, .. spec.Workers]).Suffixed("-ahead");
+    }
+
+    /// <summary>Takes an address from nodes that leave. If several of them only moved it, they could pass it among each other.</summary>
+    public static void TakeFromLeaving(this PlanBuilder plan, SharedIp ip, IReadOnlyList<ClusterMember> nodes)
+    {
+        var suited = nodes.Where(m => ip.Suits(plan.Input.Spec, m.Role)).ToList();
+        plan.MoveFrom(ip, nodes).When(suited.Count == 1);
+        plan.Run(new RemoveFloatingIp(ip)).On(suited).OneByOne().Optional().When(suited.Count > 1);
+    }
+
     /// <summary>From those of the nodes that can hold it, if another can too. A drain leaves the gateway's pod running.</summary>
     public static StageBuilder MoveFrom(this PlanBuilder plan, SharedIp ip, params IEnumerable<ClusterMember> nodes)
     {

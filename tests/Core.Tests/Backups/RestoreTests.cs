@@ -69,6 +69,23 @@ public sealed class RestoreTests
     }
 
     [Fact]
+    public async Task InPlace_StrictSinceTheBackup_KeepsTheLabelsThatAdmitPodsBeforeAnyIsReplaced()
+    {
+        var restore = await RestoreOfAsync();
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Hardening = Samples.Strict };
+        var respond = _bench.Sessions.Respond;
+        _bench.Sessions.Respond = (host, command, stop) =>
+            command.Script == PodSecurity.PrivilegedScript
+                ? Task.FromResult(FakeSessions.Ok("storage\n$(reboot)\n"))
+                : respond(host, command, stop);
+
+        var plan = await _bench.PlanAsync(restore);
+
+        var stage = plan.Stages.TakeWhile(s => s.Key != "renew-pod-addresses").Single(s => s.Step == "keep-pods-admitted");
+        Assert.Contains("privileged='storage'\n", stage.Hosts[0].Commands.Single(c => c.Key == "label").Script, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task InPlace_NodesJoinedOrLeftSince_ArePutRight()
     {
         var spec = Samples.Spec();

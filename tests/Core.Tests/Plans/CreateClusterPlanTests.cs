@@ -132,6 +132,7 @@ public sealed class CreateClusterPlanTests
                 "finish-network-update",
                 "roll-back-network",
                 "room-for-etcd",
+                "keep-pods-admitted",
                 "node-labels",
                 "add-on",
                 "configure-control-plane",

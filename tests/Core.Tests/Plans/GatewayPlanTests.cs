@@ -52,6 +52,21 @@ public sealed class GatewayPlanTests
         Assert.Equal(["move-gateway-ip h4", "gateway-ip h5 h6 h7 h8 h9"], Steps(plan));
     }
 
+    [Theory]
+    [InlineData(false, "remove-gateway-ip h5 h6 h7 h8,gateway-ip h4 h9 h10,remove-gateway-ip h4 h5 h6 h7 h8,gateway-ip h9 h10")]
+    [InlineData(true, "gateway-ip h9 h10,gateway-ip h9 h10")]
+    public void Remove_AllOfTheFirstFive_LetsTheOthersShareTheAddressFirst(bool areOff, string steps)
+    {
+        var spec = WithWorkers(7);
+        var leaving = spec.Workers.Take(5).ToList();
+        var after = spec with { Members = [.. spec.Members.Except(leaving)], NotCleaned = areOff ? leaving : [] };
+
+        var plan = RemoveNodesPlan.Build(Input(after), leaving, new(), spec);
+
+        Assert.Equal(steps, string.Join(',', Steps(plan)));
+        Assert.Contains(plan.Stages.TakeWhile(s => s.Step is not ("drain-node" or "delete-node")), s => s.Step == "gateway-ip");
+    }
+
     [Fact]
     public void Maintain_AllNodes_MovesTheAddressBeforeEachDrain()
     {

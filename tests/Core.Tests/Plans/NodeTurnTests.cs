@@ -77,7 +77,7 @@ public sealed class NodeTurnTests
         foreach (var stage in plan.Stages.Where(s => s.Includes(node)))
         {
             isDrained |= Drains(stage);
-            hasHandedOver |= stage.Step == new MoveFloatingIp(ip).Key;
+            hasHandedOver |= stage.Step == new MoveFloatingIp(ip).Key || stage.Step == new RemoveFloatingIp(ip).Key;
             if (canHold && isDrained && !hasHandedOver && Stops(stage))
             {
                 yield return $"{stage.Key}: {node.HostName} keeps {ip.Name}";

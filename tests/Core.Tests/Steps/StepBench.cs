@@ -70,6 +70,9 @@ internal sealed class StepBench
 
     public List<string> Accepted { get; } = [];
 
+    /// <summary>The attempts of earlier stages.</summary>
+    public List<Attempt> Earlier { get; } = [];
+
     /// <summary>What was done, as <c>host key</c>; background commands when they start, or as <c>host forget key</c>.</summary>
     public List<string> Did { get; } = [];
 
@@ -179,6 +182,7 @@ internal sealed class StepBench
                 Time = Time,
                 Keys = Samples.Keys,
             };
+            Earlier.ForEach(run.Add);
             var attempt = new Attempt
             {
                 DeploymentId = Samples.DeploymentId,

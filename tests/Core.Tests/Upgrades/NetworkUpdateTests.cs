@@ -42,6 +42,26 @@ public sealed class NetworkUpdateTests
     }
 
     [Fact]
+    public void Difference_TextOfSeveralLines_ShowsTheLinesThatDiffer()
+    {
+        const string Text = """conf: "{\n  \"name\": \"$NAME\",\n  \"cniVersion\": \"VERSION\"\n}\n", mtu:""";
+        var old = Text.Replace("VERSION", "0.3.1", StringComparison.Ordinal);
+        var wanted = Text.Replace("VERSION", "1.0.0", StringComparison.Ordinal);
+
+        var difference = Update(With(Live, "mtu:", old), With(New, "mtu:", wanted), With(Old, "mtu:", old)).Difference();
+
+        const string Expected = """
+               conf: |
+                 {
+                   "name": "$NAME",
+            -      "cniVersion": "0.3.1"
+            +      "cniVersion": "1.0.0"
+                 }
+            """;
+        Assert.Contains(Expected, difference, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Update_OldManifestIsUnknown_ShowsWhatTheOwnerLoses()
     {
         var update = Update(With(Live, "value: info}", "value: info}, {name: OWN, value: debug}"), old: null);

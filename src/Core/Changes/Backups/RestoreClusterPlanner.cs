@@ -7,6 +7,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -93,6 +94,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         {
             Added = [.. input.Spec.Members.Except(present.Members)],
             ServerNames = archive.Master.OtherServerNames(input.Spec with { Members = then.Members }),
+            PrivilegedNamespaces = await ReadPrivilegedAsync(input.Spec, nodes.WithQuorum, cancellationToken),
         };
         await ThrowIfPathMissingAsync(input.Spec, nodes, builds ? archive.Master : null, cancellationToken);
         var check = new RejoinCheck(services.Members, input) { Snapshot = builds ? snapshot : 0 };
@@ -144,6 +146,28 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 Message.Join(" ", missing.Select(m => BackupChangeMessages.PathMissing(m.Master.HostName, m.Path)))
             );
         }
+    }
+
+    // Without an API, the restore only names the pods that lack a label.
+    private async Task<IReadOnlyList<string>> ReadPrivilegedAsync(
+        ClusterSpec spec,
+        ClusterMember? master,
+        CancellationToken cancellationToken
+    )
+    {
+        if (master is null || !HardenedSettings.EnforcesBaseline(spec))
+        {
+            return [];
+        }
+
+        var read = await services.Members.RunAsync(
+            [master],
+            HardeningMessages.ReadPods,
+            _ => PodSecurity.PrivilegedScript,
+            PodSecurity.Namespaces,
+            cancellationToken
+        );
+        return read[0].Answer ?? [];
     }
 
     private static bool IsIn(ClusterSpec then, ClusterMember node) =>

@@ -46,7 +46,8 @@ internal sealed class RemoveNodesPlanner(RunningCluster running, LeavingMembers 
         return RemoveNodesPlan.Build(
             new PlanInput(cluster.Id, LeavingMembers.Without(spec, leaving, change.PoweredOff), null),
             leaving,
-            change.Drain
+            change.Drain,
+            spec
         );
     }
 }

@@ -50,7 +50,10 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
             throw new ConflictException(NetworkUpdateMessages.UpToDate(package.FileName));
         }
 
-        AcceptedRisks.Require(Risks(update, knowsOld: old is not null), change);
+        var calico = new CalicoUpdateCheck(services.Members, PodNetworkManifest.Of(package.Manifest, path)!, update);
+        await calico.ThrowIfProcessorIsOldAsync(spec, cancellationToken);
+        var ofPolicies = await calico.FindEndingPoliciesAsync(master, cancellationToken);
+        AcceptedRisks.Require([.. Risks(update, knowsOld: old is not null), .. ofPolicies], change);
         var input = new PlanInput(cluster.Id, spec with { PackageId = package.Id, CniManifest = path }, package);
         var backsUp = !spec.IsSimulator && await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
         return UpdatePodNetworkPlan.Build(input, update, master, backsUp ? new(BackupOrigin.BeforeUpgrade, spec) : null) with

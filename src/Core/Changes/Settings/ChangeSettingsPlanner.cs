@@ -44,7 +44,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
                 ? await services.Joining.PackageForFirewallsAsync(stored, cancellationToken)
                 : null;
         var master = state.RespondingMaster(stored);
-        var hardening = await new HardeningCheck(services.Members, master).CheckAsync(settings, cancellationToken);
+        var hardening = await new HardeningCheck(services, cluster, master).CheckAsync(settings, cancellationToken);
         var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits, package);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
         var upgrade = UpgradePath.IsIncomplete(stored.Members, stored, state.Nodes)

@@ -1,25 +1,17 @@
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Asks a running cluster what more hardening would mean for its pods.</summary>
-internal sealed class HardeningCheck(MemberReader reader, ClusterMember master)
+internal sealed class HardeningCheck(PlannerServices services, Cluster cluster, ClusterMember master)
 {
-    private const int MaxLines = 1000;
-    private const int LongestLine = 400;
+    private const long MiB = 1 << 20;
 
-    public static string MemoryScript { get; } =
-        ShellScript.Text("memory-room", ("KUBECTL", KubeadmText.Kubectl), ("RESERVED", HardenedSettings.ReservationFunction));
-
-    public static string BaselineScript { get; } =
-        ShellScript.Text(
-            "baseline-violations",
-            ("KUBECTL", KubeadmText.Kubectl),
-            ("NAMESPACES", string.Join(',', HardenedSettings.ExemptNamespaces.Select(n => $"metadata.name!={n}")))
-        );
+    // kubelet's default for evictionHard.
+    private const int EvictionMiB = 100;
 
     /// <summary>The warnings for the plan, or null.</summary>
     /// <exception cref="InvalidInputException">kubelet would reject running pods when it restarts with the reservation.</exception>
@@ -28,38 +20,38 @@ internal sealed class HardeningCheck(MemberReader reader, ClusterMember master)
         var (before, after) = change;
         if (HardenedSettings.ReservesMemory(after) && !HardenedSettings.ReservesMemory(before))
         {
-            var full = (await ReadAsync(MemoryScript, cancellationToken)).Select(line => line.Split(' ')).Where(words => words.Length == 3);
-            InvalidInputException.ThrowIfAny([
-                .. full.Select(w => new FieldError("hardening", HardeningMessages.NoRoom(w[0], w[1], w[2]))),
-            ]);
+            var nodes = await services.Running.ReadRequestsAsync(cluster, cancellationToken);
+            InvalidInputException.ThrowIfAny([.. nodes.SelectMany(CheckRoom)]);
         }
 
         var enforces = HardenedSettings.EnforcesBaseline(after) && !HardenedSettings.EnforcesBaseline(before);
-        var refused = enforces ? await ReadAsync(BaselineScript, cancellationToken) : [];
+        var refused = enforces ? await ReadRefusedAsync(cancellationToken) : [];
         return ChangesMessages.Together([
             .. after.Hardening == before.Hardening ? [] : HardenedSettings.Gaps(after),
             refused.Count > 0 ? HardeningMessages.PodsRefused(string.Join("; ", refused)) : null,
         ]);
     }
 
-    private async Task<IReadOnlyList<string>> ReadAsync(string script, CancellationToken cancellationToken)
+    private static IEnumerable<FieldError> CheckRoom(NodeRequests node)
     {
-        var read = await reader.RunAsync(
+        var wanted = HardenedSettings.ReservedMiB(node.MemoryBytes);
+        var free = (node.AllocatableMemoryBytes - node.RequestedMemoryBytes) / MiB;
+
+        // A change that has stopped can have given the node its reservation.
+        var isReserved = node.MemoryBytes - node.AllocatableMemoryBytes == (wanted + EvictionMiB) * MiB;
+        if (free < wanted && !isReserved)
+        {
+            yield return new("hardening", HardeningMessages.NoRoom(node.Node, wanted, free));
+        }
+    }
+
+    private async Task<IReadOnlyList<string>> ReadRefusedAsync(CancellationToken cancellationToken)
+    {
+        var read = await services.Members.RunAsync(
             [master],
             HardeningMessages.ReadPods,
-            _ => script,
-            (_, result) =>
-                result.Succeeded
-                    ? HostAnswer.Read(master.HostName, HardeningMessages.Pods, result.Output, output =>
-                        HostAnswer.List(
-                            "pods",
-                            output
-                                .Split('\n', StringSplitOptions.RemoveEmptyEntries)
-                                .Select(line => result.Redactor.Clean(HostAnswer.Text("pod", line, LongestLine))),
-                            MaxLines
-                        )
-                    )
-                    : throw new CommandFailedException(master.HostName, HardeningMessages.ReadPods, result.ExitCode, result.LastLine),
+            _ => PodSecurity.RefusedScript,
+            PodSecurity.Lines,
             cancellationToken
         );
         return read[0].Answer ?? throw new ConflictException(read[0].Error!.Reason);

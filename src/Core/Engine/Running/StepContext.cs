@@ -129,6 +129,13 @@ public sealed class StepContext
     /// <summary>Sets what the deployment's result says about this attempt if it succeeds.</summary>
     public void Remark(Message? text) => _scope.Remark = text;
 
+    /// <summary>The remark with which an earlier stage of this key has succeeded on the target, or null.</summary>
+    public Message? RemarkOf(string stage) => _scope.Run.LastAttempt(stage, Target.HostId)?.Activity;
+
+    /// <summary>The hosts on which the plan runs a step, also those that leave the cluster.</summary>
+    public IEnumerable<ClusterMember> HostsOf(string step) =>
+        _scope.Run.Stages.Where(s => s.Step == step).SelectMany(s => s.Hosts).Select(h => h.Member);
+
     /// <summary>A failure on the target that the step has found itself: what is wrong, and why.</summary>
     public CommandFailedException Failure(Message what, Message why, FailureKind kind = FailureKind.Permanent) =>
         new(Target.HostName, what, 1, why, kind);

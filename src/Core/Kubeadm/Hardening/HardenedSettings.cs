@@ -51,6 +51,10 @@ internal static class HardenedSettings
 
             """;
 
+    /// <summary>The MiB to reserve on a host with so many bytes of memory.</summary>
+    public static int ReservedMiB(long memoryBytes) =>
+        Reservations.Where(r => memoryBytes < (long)r.BelowGiB << 30).Select(r => r.MiB).FirstOrDefault(LargestReservation);
+
     /// <summary>The profile with all settings that a version has.</summary>
     public static HardeningProfile? For(HardeningProfile? profile, KubernetesVersion version) =>
         profile is null
@@ -88,7 +92,7 @@ internal static class HardenedSettings
                 .. from component in (string[])["apiServer", "controllerManager", "scheduler"]
                 from flag in ((string, string)[])[("profiling", "false"), ("tls-cipher-suites", string.Join(',', Ciphers))]
                 select (component, flag.Item1, flag.Item2),
-                ("etcd.local", "cipher-suites", string.Join(',', Ciphers)),
+                .. EtcdNeedsTls13(spec) ? [] : new[] { ("etcd.local", "cipher-suites", string.Join(',', Ciphers)) },
                 ("apiServer", "kubelet-certificate-authority", "/etc/kubernetes/pki/ca.crt"),
                 .. AdmissionFile(spec) is var (path, _) ? [("apiServer", AdmissionFlag, path)] : Array.Empty<(string, string, string)>(),
             ];
@@ -119,11 +123,17 @@ internal static class HardenedSettings
             : new[]
             {
                 profile.KubernetesMinor < WithShutdown ? HardeningMessages.NoShutdown(WithShutdown) : null,
+                DelaysShutdown(spec) ? HardeningMessages.ShutdownNeedsSystemd : null,
                 profile.Level == HardeningLevel.Strict && !IsStrict(spec) ? HardeningMessages.NoPodSecurity(WithPodSecurity) : null,
                 IsStrict(spec) && !EnforcesBaseline(spec) ? HardeningMessages.OwnAdmission : null,
                 spec.AuditLog is null && !Mentions(spec, "audit-policy-file") ? HardeningMessages.NoAuditLog : null,
                 !spec.EncryptsSecrets && !Mentions(spec, EncryptionSettings.Flag) ? HardeningMessages.NoEncryption : null,
             }.OfType<Message>();
+
+    // etcd then refuses a list of ciphers: https://github.com/etcd-io/etcd/pull/15156
+    private static bool EtcdNeedsTls13(ClusterSpec spec) =>
+        ComponentPaths.Of(spec, ChangedComponents.Etcd).Flags.Contains(("tls-min-version", "TLS1.3"))
+        || (Mentions(spec, "ETCD_TLS_MIN_VERSION") && Mentions(spec, "TLS1.3"));
 
     private static ConfigurationNode OwnKubelet(ClusterSpec spec) =>
         OwnConfiguration.Document(spec.KubeadmConfiguration, ConfigurationFields.Kubelet, spec.Version);

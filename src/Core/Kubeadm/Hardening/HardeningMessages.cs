@@ -17,7 +17,7 @@ internal static class HardeningMessages
 
     public static Message NoEncryption => Texts.Get();
 
-    public static Message NoRoom(string node, string reserved, string free) => Texts.Get([node, reserved, free]);
+    public static Message NoRoom(string node, int reserved, long free) => Texts.Get([node, reserved, free]);
 
     public static Message PodsRefused(string pods) => Texts.Get([pods]);
 
@@ -32,4 +32,10 @@ internal static class HardeningMessages
     public static Message ProtectFiles => Texts.Get();
 
     public static Message KeyWithoutBackup => Texts.Get();
+
+    public static Message ShutdownNeedsSystemd => Texts.Get();
+
+    public static Message KeepAdmittedTitle => Texts.Get();
+
+    public static Message KeepLabels => Texts.Get();
 }

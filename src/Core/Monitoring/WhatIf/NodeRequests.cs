@@ -12,4 +12,8 @@ public sealed record NodeRequests(
     long AllocatableMilliCpu,
     long RequestedMemoryBytes,
     long AllocatableMemoryBytes
-);
+)
+{
+    /// <summary>All memory of the node.</summary>
+    public long MemoryBytes { get; init; }
+}

@@ -65,6 +65,8 @@ public static class RestorePlan
         (built.Count > 0 ? plan : plan.Then()).Run(new StartRestored()).On(starting).AtOnce(starting.Count);
         // At once, and again at the end, because an admission webhook can refuse it until its pods run.
         plan.Run(new BindKubeconfigs()).On(first).Optional();
+        // Before any pod is replaced.
+        plan.Run(new KeepPodsAdmitted(), nodes.PrivilegedNamespaces).On(first).Optional().When(HardenedSettings.EnforcesBaseline(spec));
         var started = plan.For(new PlanInput(input.ClusterId, spec with { Members = [.. starting, .. spec.Workers] }, null));
         started.Then().UpdateLoadBalancers(BackupPlanMessages.ListRestoredMasters).On(nodes.Kept.Workers()).Named("lists-of-restored");
         plan.Run(new RestartKubelet()).On(nodes.Kept.Workers()).Optional();

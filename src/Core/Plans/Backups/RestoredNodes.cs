@@ -31,4 +31,7 @@ public sealed record RestoredNodes
 
     /// <summary>True if etcd's present data must outlast the cleaning of its hosts, which is due now or may follow.</summary>
     public bool KeepsDataApart => WithQuorum is null || Stopped.Intersect(Cleaned).Any();
+
+    /// <summary>The namespaces in which Pod Security allows privileged pods before the restore.</summary>
+    public IReadOnlyList<string> PrivilegedNamespaces { get; init; } = [];
 }

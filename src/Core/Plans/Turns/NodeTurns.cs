@@ -45,8 +45,8 @@ internal static class NodeTurns
     {
         plan.Then().Run(new DrainNode(), drain).On(nodes).When(drain is not null);
         plan.Then().UnlistRemovedMasters().When(unlistsMasters);
-        plan.MoveFrom(SharedIp.Api, nodes);
-        plan.MoveFrom(SharedIp.Gateway, nodes);
+        plan.TakeFromLeaving(SharedIp.Api, nodes);
+        plan.TakeFromLeaving(SharedIp.Gateway, nodes);
     }
 
     private static TurnStages LeaveAndReturn(this PlanBuilder plan, Turn turn, TurnWork work)

@@ -25,6 +25,7 @@ internal static class UpdatePodNetworkPlan
         plan.SendPackageTo(all, withPrograms: false);
         plan.Run(new ImportImages()).On(all);
         plan.FreeDisks(all);
+        plan.Then().Run(new TryPodTraffic()).On(all);
         plan.Then().Run(new ChangeNetworkObjects(), NetworkScripts.Forward(update)).On(master).UndoneBy(RollBack);
         plan.Then().Run(new ReplaceNetworkPod(), NetworkScripts.Of(update)).On([.. all.Workers(), .. all.Masters()]).StartsWave(new(1, 1));
         plan.Then().Run(new SettleNetwork(goesBack: false), NetworkScripts.Finish(update)).On(master);

@@ -44,9 +44,10 @@ internal sealed class CheckFloatingIp(SharedIp ip) : IStep
 
     private async Task<bool> PeerHoldsAsync(StepContext context)
     {
-        // A master that the plan replaces shares the address until it leaves.
+        // A master that the plan replaces shares the address until it leaves, and so does a worker that hands it over.
         var nodes = context.Spec with { Members = [.. context.Masters, .. context.Spec.Workers] };
-        foreach (var peer in ip.NodesIn(nodes).Where(m => m.HostId != context.Target.HostId))
+        var peers = ip.NodesIn(nodes).UnionBy(context.HostsOf(ip.Name), m => m.HostId);
+        foreach (var peer in peers.Where(m => m.HostId != context.Target.HostId))
         {
             try
             {

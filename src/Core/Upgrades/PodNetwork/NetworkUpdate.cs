@@ -83,8 +83,7 @@ internal sealed partial class NetworkUpdate
 
         return text.ToString();
 
-        // No shell reads this text.
-        static string Yaml(NetworkObject of) => ConfigurationText.Write([of.Content]).Replace(@"\x24", "$", StringComparison.Ordinal);
+        static string Yaml(NetworkObject of) => ShownYaml.Of(of.Content);
     }
 
     // The strategy of an unfinished update is not the owner's.

@@ -78,4 +78,18 @@ internal static class NetworkUpdateMessages
     public static Message GoBack => Texts.Get();
 
     public static Message WentBack => Texts.Get();
+
+    public static Message TryTitle => Texts.Get();
+
+    public static Message NoPodBefore(string node) => Texts.Get([node]);
+
+    public static Message NoTrafficBefore(string node) => Texts.Get([node]);
+
+    public static Message ReadProcessor => Texts.Get();
+
+    public static Message ProcessorTooOld(IEnumerable<string> nodes) => Texts.Get([nodes]);
+
+    public static Message ReadAdminPolicies => Texts.Get();
+
+    public static Message AdminPoliciesEnd(IEnumerable<string> policies) => Texts.Get([policies]);
 }

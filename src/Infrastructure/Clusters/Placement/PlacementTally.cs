@@ -16,7 +16,10 @@ internal sealed class PlacementTally(KeptNames names)
         var name = names.Keep(node.Metadata?.Name);
         var has = node.Status?.Allocatable ?? node.Status?.Capacity;
         var isReady = node.Status?.Conditions?.Any(c => c is { Type: "Ready", Status: "True" }) == true;
-        _nodes[name] = new(name, isReady, Quantities.Parse(has?.Cpu), Quantities.Parse(has?.Memory));
+        _nodes[name] = new(name, isReady, Quantities.Parse(has?.Cpu), Quantities.Parse(has?.Memory))
+        {
+            TotalMemory = Quantities.Parse(node.Status?.Capacity?.Memory),
+        };
         _volumes.Add(name, node.Metadata?.Labels);
     }
 
@@ -80,13 +83,18 @@ internal sealed class PlacementTally(KeptNames names)
             Quantities.Whole(node.Cpu * 1000),
             Quantities.Whole(node.RequestedMemory),
             Quantities.Whole(node.Memory)
-        );
+        )
+        {
+            MemoryBytes = Quantities.Whole(node.TotalMemory),
+        };
 
     private PlacedWorkload Placed(WorkloadName owner, IEnumerable<string> nodes, string? volume) =>
         new(names.Show(owner.Kind), names.Show(owner.Namespace), names.Show(owner.Name), names.Show(nodes), volume);
 
     private sealed record Node(string Name, bool IsReady, decimal Cpu, decimal Memory)
     {
+        public decimal TotalMemory { get; init; }
+
         public decimal RequestedCpu { get; set; }
 
         public decimal RequestedMemory { get; set; }

@@ -4,7 +4,6 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
-using ClusterPanel.Core.Tests.Shell;
 
 namespace ClusterPanel.Core.Tests.Changes;
 
@@ -31,7 +30,8 @@ public sealed class HardeningTests
         var spec = Hardened(version, level);
 
         Assert.Equal(fields, string.Join(' ', ConfigurationText.Read(HardenedSettings.KubeletPatch(spec)!.Text)[0].Fields!.Keys));
-        Assert.Equal(gaps, HardenedSettings.Gaps(spec).Count());
+        Assert.Equal(gaps, HardenedSettings.Gaps(spec).Count(g => g.Code != HardeningMessages.ShutdownNeedsSystemd.Code));
+        Assert.Equal(HardenedSettings.DelaysShutdown(spec), HardenedSettings.Gaps(spec).Contains(HardeningMessages.ShutdownNeedsSystemd));
         Assert.Contains(
             ("cipher-suites", true),
             Flags(spec, "etcd.local").Select(f => (f.Name, f.Value.Contains("GCM", StringComparison.Ordinal)))
@@ -88,17 +88,35 @@ public sealed class HardeningTests
     }
 
     [Theory]
-    [InlineData("4000000Ki", "3Gi 512Mi", "h4 512 224")]
-    [InlineData("4000000Ki", "3G 100M", "")]
-    [InlineData("2000000Ki", "1800000000", "h4 256 138")]
-    public async Task MemoryScript_PodsOfANode_NamesItIfTheyWouldNotFit(string capacity, string requests, string expected)
+    [InlineData(3900, 3800, 3584, "Hardening reserves 512 MiB on h4, but the requests of its pods leave only 216 MiB.")]
+    [InlineData(1950, 1850, 1700, "Hardening reserves 256 MiB on h4, but the requests of its pods leave only 150 MiB.")]
+    [InlineData(3900, 3800, 3000, null)]
+    [InlineData(3900, 3288, 3000, null)]
+    public async Task Plan_RequestsOfTheNodesTab_RefuseAReservationWithoutRoom(long total, long allocatable, long requested, string? why)
     {
-        var allocatable = int.Parse(capacity[..^2], null) - 100_000;
-        var kubectl = $"kubectl() {{ case $* in *nodes*) echo node h4 {capacity} {allocatable}Ki ;; *) echo pod h4 {requests} ;; esac; }}";
+        var bench = new ClusterChangeBench();
+        bench.Api.Placement = new([new("h4", 0, 0, requested << 20, allocatable << 20) { MemoryBytes = total << 20 }], [], [], []);
+        bench.Sessions.Respond = (_, command, _) =>
+            Task.FromResult(FakeSessions.Ok(command.Script.Contains("member list", StringComparison.Ordinal) ? bench.Etcd : ""));
+        var change = new ChangeSettings(Samples.ClusterId, bench.Cluster.Spec with { Hardening = new(HardeningLevel.Standard) });
 
-        var result = await Tool.RunAsync("sh", ["-c", $"{kubectl}\n{HardeningCheck.MemoryScript}"]);
+        var error = await Record.ExceptionAsync(() => bench.PlanAsync(change));
 
-        Assert.Equal(expected, (result.Output + result.Error).Trim());
+        Assert.Equal(why, error?.Message.Split(" Move")[0]);
+    }
+
+    [Theory]
+    [InlineData("extraArgs: [{name: tls-min-version, value: TLS1.3}]", false)]
+    [InlineData("extraEnvs: [{name: ETCD_TLS_MIN_VERSION, value: TLS1.3}]", false)]
+    [InlineData("extraArgs: [{name: tls-max-version, value: TLS1.3}]", true)]
+    public void Profile_EtcdIsLimitedToTls13_OmitsTheCiphersThatItWouldRefuse(string own, bool hasCiphers)
+    {
+        var spec = Hardened("v1.34.3", HardeningLevel.Standard);
+        var text = $"apiVersion: kubeadm.k8s.io/v1beta4\nkind: ClusterConfiguration\netcd: {{local: {{{own}}}}}";
+
+        spec = OwnConfiguration.Store(OwnConfiguration.Read(text, spec.Version, []), spec);
+
+        Assert.Equal(hasCiphers, HardenedSettings.Flags(spec).Any(f => f.Name == "cipher-suites"));
     }
 
     [Theory]

@@ -19,20 +19,25 @@ public sealed class UpdatePartsTests
     private readonly Dictionary<string, string> _programs = [];
     private readonly OfflinePackage _package;
     private string _images = "";
+    private string _policies = "";
+    private string _oldProcessor = "";
     private string _objects = NetworkSamples.Live;
 
     public UpdatePartsTests()
     {
         _package = Register(Samples.OldVersion, NetworkSamples.New);
-        _bench.Sessions.Respond = (host, command, _) =>
-            Task.FromResult(
-                FakeSessions.Ok(
-                    command.Summary.Code == NetworkUpdateMessages.ReadObjects.Code ? _objects
-                    : command.Summary.Code != PartMessages.Read.Code ? _bench.Etcd
-                    : command.Script.Contains("get daemonsets", StringComparison.Ordinal) ? _images
-                    : _programs.GetValueOrDefault(host.Name, Current)
-                )
-            );
+        _bench.Sessions.Respond = (host, command, _) => Task.FromResult(FakeSessions.Ok(Answer(host.Name, command)));
+
+        string Answer(string host, Core.Hosts.HostCommand command) =>
+            command switch
+            {
+                _ when command.Summary.Code == NetworkUpdateMessages.ReadObjects.Code => _objects,
+                _ when command.Script == CalicoUpdateCheck.PoliciesScript => _policies,
+                _ when command.Script == CalicoUpdateCheck.CpuScript => host == _oldProcessor ? "sse4_2\n" : "",
+                _ when command.Summary.Code != PartMessages.Read.Code => _bench.Etcd,
+                _ when command.Script.Contains("get daemonsets", StringComparison.Ordinal) => _images,
+                _ => _programs.GetValueOrDefault(host, Current),
+            };
     }
 
     [Fact]
@@ -126,6 +131,72 @@ public sealed class UpdatePartsTests
         );
 
         Assert.Equal(["pod-network:downgrade", "pod-network:unknown-changes"], refused.Risks.Select(r => r.Name));
+    }
+
+    [Fact]
+    public async Task PodNetwork_Plan_TestsAllNodesBeforeAnyObjectChanges()
+    {
+        Register(Samples.OldVersion, NetworkSamples.Old);
+
+        var plan = await _bench.PlanAsync(new UpdatePodNetwork(Samples.ClusterId, _package.Id));
+
+        var change = plan.Stages.Index().Single(s => s.Item.Step == "change-network-objects");
+        Assert.Equal(("try-pod-traffic", false), (plan.Stages[change.Index - 1].Step, change.Item.WithPrevious));
+        Assert.Equal(5, HostsOf(plan, "try-pod-traffic").Count);
+    }
+
+    [Theory]
+    [InlineData("3.31.2", "3.32.4", "adminnetworkpolicy.policy.networking.k8s.io/deny\n", true)]
+    [InlineData("3.31.2", "3.32.4", "", false)]
+    [InlineData("3.30.1", "3.31.2", "adminnetworkpolicy.policy.networking.k8s.io/deny\n", false)]
+    [InlineData("3.32.1", "3.32.4", "adminnetworkpolicy.policy.networking.k8s.io/deny\n", false)]
+    public async Task Calico_StopsEnforcingAdminPolicies_NamesThemAsARisk(string running, string offered, string policies, bool isRisk)
+    {
+        _policies = policies;
+
+        var refused = await Record.ExceptionAsync(() => PlanCalicoAsync(running, offered));
+
+        Assert.Equal(isRisk, refused is not null);
+        Assert.Equal(isRisk, refused is ConflictException { Risks: [{ Name: "pod-network:admin-policies" }] });
+        Assert.Equal(isRisk, refused?.Message.Contains("/deny", StringComparison.Ordinal) == true);
+    }
+
+    [Theory]
+    [InlineData("3.31.2", true)]
+    [InlineData("3.30.4", false)]
+    public async Task Calico_NeedsANewerProcessor_IsRefusedWithTheHosts(string offered, bool isRefused)
+    {
+        _oldProcessor = "h5";
+
+        var refused = await Record.ExceptionAsync(() => PlanCalicoAsync("3.29.1", offered));
+
+        Assert.Equal(isRefused, refused is not null);
+        Assert.Equal(isRefused, refused?.Message.Contains("x86-64-v2, which these nodes lack: h5.", StringComparison.Ordinal) == true);
+    }
+
+    private Task<Plan> PlanCalicoAsync(string running, string offered)
+    {
+        _objects = Calico(running);
+        Register(Samples.OldVersion, _objects);
+        return _bench.PlanAsync(new UpdatePodNetwork(Samples.ClusterId, Register(Samples.OldVersion, Calico(offered)).Id));
+
+        static string Calico(string version) =>
+            $$"""
+                apiVersion: apps/v1
+                kind: DaemonSet
+                metadata: {name: calico-node, namespace: kube-system}
+                spec:
+                  selector: {matchLabels: {app: calico} }
+                  template:
+                    spec:
+                      containers:
+                        - name: calico-node
+                          image: quay.io/calico/node:v{{version}}
+                          env:
+                            - name: CLUSTER_TYPE
+                              value: k8s
+                      volumes: [{name: cni, hostPath: {path: /etc/cni/net.d} }]
+                """;
     }
 
     private static List<string> HostsOf(Plan plan, string step) =>
