@@ -27,6 +27,9 @@ internal sealed record PlannerServices(
     TimeProvider Time
 )
 {
+    /// <summary>What the nodes have said before the planner began. Null while no change is planned.</summary>
+    public CaughtUpRecord? Record { get; init; }
+
     public EncryptionGuard Encryption => new(Members, Secrets);
 
     public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>

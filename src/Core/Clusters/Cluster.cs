@@ -42,6 +42,14 @@ public sealed class Cluster
             .DistinctBy(m => m.HostId)
             .ToDictionary(m => m.HostId, m => m.Cluster);
 
+    /// <summary>A copy with another spec, for a planner. It is never stored.</summary>
+    public Cluster With(ClusterSpec spec)
+    {
+        var copy = (Cluster)MemberwiseClone();
+        copy.Spec = spec;
+        return copy;
+    }
+
     /// <summary>Sets the state that the cluster has from a deployment's first change on. New members belong to it from now on.</summary>
     /// <param name="spec">The spec after the change. A change that leaves no member is a reset.</param>
     /// <param name="neededPackageId">ID of the package that the change sends to hosts first, or null.</param>

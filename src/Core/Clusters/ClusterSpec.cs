@@ -97,6 +97,20 @@ public sealed record ClusterSpec : ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? KeptEdits { get; init; }
 
+    /// <summary>Host IDs of the workers that a change of settings has skipped. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<Guid>? MissedSettings { get; init; }
+
+    /// <summary>True for a worker that a change of settings has skipped. Its earlier settings are no edits by hand.</summary>
+    public bool HasMissedSettings(ClusterMember member) => MissedSettings?.Contains(member.HostId) == true;
+
+    /// <summary>This spec with exactly these <see cref="MissedSettings"/>.</summary>
+    public ClusterSpec Missing(IEnumerable<ClusterMember> workers) =>
+        this with
+        {
+            MissedSettings = workers.Select(m => m.HostId).Distinct().ToList() is [_, ..] ids ? ids : null,
+        };
+
     /// <summary>Null for a cluster that the panel has created or taken over.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public AdoptedCluster? Adopted { get; init; }

@@ -41,6 +41,9 @@ public sealed record HostsHealth(
     /// <summary>The parts that have failed their tests.</summary>
     internal IReadOnlyList<FailedPart> FailedParts { get; init; } = [];
 
+    /// <summary>What the panel has put on the responding members.</summary>
+    internal IReadOnlyList<InstalledOnNode> Installed { get; init; } = [];
+
     /// <summary>The responding members that hold the gateway IP.</summary>
     public IReadOnlyList<ClusterMember> GatewayIpHolders { get; init; } = [];
 

@@ -31,6 +31,7 @@ internal static class HostsHealthScript
             ("PARTS", PartProbes.Script(spec, member, last)),
             ("PODS", PodProbes.Script(spec, member, last)),
             ("CAUSES", NodeCauses.Script(spec, member)),
+            ("INSTALLED", spec.Adopted is null ? InstalledOnNode.Script : ""),
             ("PUT_ASIDE", HostDirectories.PutAside),
             ("READ_LINES", HostsFile.Read)
         );
@@ -74,6 +75,7 @@ internal static class HostsHealthScript
             Exits = NodeCauses.Exits(spec, member, lines),
             OtherAddresses = NodeCauses.OtherAddresses(lines),
             FailedParts = PartTests.Parse(spec, member, lines),
+            Installed = InstalledOnNode.Parse(spec, member, lines),
             DnsPolicy = NetworkPolicies.Parse(lines),
             Peers = SharedBy(spec, member)
                 .Where(ip => lines[ip.Name].Any())

@@ -29,6 +29,9 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>The tests that have failed on it. Some are about other nodes.</summary>
     public IReadOnlyList<FailedPart> FailedParts { get; init; } = [];
 
+    /// <summary>What the panel has put on it, or null if that is unknown.</summary>
+    public InstalledOnNode? Installed { get; init; }
+
     /// <summary>A network policy that can keep hosts from the pods of the DNS, or null.</summary>
     public string? DnsPolicy { get; init; }
 

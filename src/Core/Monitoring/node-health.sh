@@ -7,6 +7,7 @@ done
 @OF_ITS_ROLE@
 @PODS@
 @CAUSES@
+@INSTALLED@
 wait
 [ -z "$(ls -A @PUT_ASIDE@ 2>/dev/null)" ] || echo "stopped for a removal"
 @READ_LINES@ | sed 's/^/hosts /'

@@ -18,6 +18,8 @@ public sealed class NodeComparisonTests
     [InlineData("--a --encryption-provider-config=/etc/kubernetes/clusterpanel/decrypt-secrets.yaml", "--a", "")]
     [InlineData("--a", "--a --encryption-provider-config=/etc/kubernetes/clusterpanel/encrypt-secrets.yaml", "")]
     [InlineData("--a --encryption-provider-config=/etc/kubernetes/clusterpanel/own.yaml", "--a", "--encryption-provider-config")]
+    [InlineData("--a --admission-control-config-file=/etc/kubernetes/clusterpanel/admission-0a1b2c3d4e.yaml", "--a", "")]
+    [InlineData("--a --admission-control-config-file=/etc/kubernetes/admission.yaml", "--a", "--admission-control-config-file")]
     [InlineData("--a --oidc-ca-file=/etc/kubernetes/clusterpanel/ca.pem", "--a", "--oidc-ca-file")]
     public async Task Flags_InAnyForm_AreComparedByValue(string host, string kubeadm, string edited) =>
         Assert.Equal(edited, Keys(await CompareAsync(Section("etcd", Pod("etcd", host)), Section("etcd", Pod("etcd", kubeadm)))));
@@ -35,6 +37,16 @@ public sealed class NodeComparisonTests
         var files = Section("etcd", Pod("etcd", "--a", host)) + (upgraded ? Section("upgraded", "") : "");
 
         Assert.Equal(edited, Keys(await CompareAsync(files, Section("etcd", Pod("etcd", "--a", kubeadm)))));
+    }
+
+    [Theory]
+    [InlineData("--encryption-provider-config=" + EncryptionSettings.Encrypting, "--v")]
+    [InlineData("--a", "--profiling --tls-cipher-suites --v")]
+    public async Task Flags_OfAHardeningThatHasStopped_AreThePanelsIfItsFilesAreBesideThem(string beside, string edited)
+    {
+        var host = Server($"--a {beside} --profiling=false --tls-cipher-suites={HardenedSettings.CipherList} --v=1");
+
+        Assert.Equal(edited, Keys(await CompareAsync(host, Server("--a"))));
     }
 
     [Theory]

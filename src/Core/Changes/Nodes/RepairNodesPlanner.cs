@@ -45,15 +45,34 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         }
 
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
-        return RepairNodesPlan.Build(new PlanInput(cluster.Id, edits.Spec, package), nodes, edits, needs) with
+        var record = services.Record!;
+        var settings = record.Unfinished is null
+            ? null
+            : await UnfinishedSettings.ForRepairAsync(services, cluster, edits, nodes, cancellationToken);
+        var spec = settings?.After ?? edits.Spec;
+        var installed = record.Nodes.Where(n => nodes.Contains(n.Node)).ToList();
+        needs = needs with
+        {
+            Settings = settings,
+            WithoutSettings = [.. installed.Where(n => n.HasMissedSettings(edits.Spec)).Select(n => n.Node)],
+            WithOtherImages = [.. installed.Where(n => OtherImages(n).Any()).Select(n => n.Node)],
+            StrayAddresses = [.. installed.SelectMany(n => n.StrayAddresses(spec), (n, ip) => (n.Node, ip))],
+        };
+        return RepairNodesPlan.Build(new PlanInput(cluster.Id, spec, package), nodes, edits, needs) with
         {
             Warning = ChangesMessages.Together([
                 Naming(NodeFaults.Containerd, RepairMessages.ContainerdFileReplaced),
                 Naming(NodeFaults.Swap, RepairMessages.FstabEdited),
                 .. reached.Select(r => r.Answer!.Drift).Where(d => d.Faults.HasFlag(NodeFaults.Kernel)).Select(HealthMessages.NodeDrifted),
+                .. installed.Where(n => OtherImages(n).Any()).Select(n => InstalledMessages.RemovesImages(n.Node.NodeName, OtherImages(n))),
+                needs.WithoutSettings.Count > 0 ? InstalledMessages.KubeletRewritten(needs.WithoutSettings.Select(n => n.NodeName)) : null,
+                settings is not null ? InstalledMessages.CompletesSettings : null,
+                settings is null && record.Unfinished is not null ? InstalledMessages.CannotComplete : null,
                 edits.Notice,
             ]),
         };
+
+        IEnumerable<string> OtherImages(InstalledOnNode node) => node.Images.Except(InstalledOnNode.ImagesOf(spec)).Select(i => i.Name);
 
         Message? Naming(NodeFaults fault, Func<IEnumerable<string>, Message> text) =>
             needs.With(fault) is [_, ..] some ? text(some.Select(n => n.NodeName)) : null;

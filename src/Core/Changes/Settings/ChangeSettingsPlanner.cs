@@ -18,20 +18,21 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeSettings change, CancellationToken cancellationToken)
     {
-        if (change.Revision is { } revision && revision != SettingsDifference.Revision(cluster.Spec))
+        var record = services.Record!;
+        if (change.Revision is { } revision && revision != SettingsDifference.Revision(record.Recorded))
         {
             throw new ConflictException(ChangeSettingsMessages.ChangedMeanwhile);
         }
 
         var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        var wanted = Wanted(stored, change.Settings);
+        var wanted = record.Rebase(Wanted(stored, change.Settings));
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
         var found = await services.ReadEditsAsync(cluster.Id, stored, cancellationToken);
         var (settings, edits) = await found.ForSettingsAsync(
             change,
             wanted,
-            c => services.Encryption.CompleteAsync(cluster.Id, c, cancellationToken),
+            c => services.Encryption.CompleteAsync(cluster.Id, record.Complete(c), cancellationToken),
             cancellationToken
         );
         await NewPaths.CheckAsync(settings, services.Members, cancellationToken);

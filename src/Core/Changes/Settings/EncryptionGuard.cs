@@ -5,6 +5,7 @@ using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -39,9 +40,13 @@ internal sealed class EncryptionGuard(MemberReader reader, SettingSecrets secret
     /// <exception cref="ConflictException">An API server would lose a key, or write what another cannot read.</exception>
     public async Task CheckAsync(Cluster cluster, DeploymentKind kind, Plan plan, CancellationToken cancellationToken)
     {
+        // A repair can complete a change of settings.
+        var changesSettings =
+            kind == DeploymentKind.ChangeSettings
+            || (kind == DeploymentKind.RepairNodes && plan.Stages.Any(s => s.Step == new ConfigureControlPlane().Key));
         var masters = kind switch
         {
-            DeploymentKind.ChangeSettings or DeploymentKind.UpgradeCluster => plan.Spec.ControlPlane,
+            _ when changesSettings || kind == DeploymentKind.UpgradeCluster => plan.Spec.ControlPlane,
             // No present master stays, and the new ones get the keys of the backup.
             DeploymentKind.Restore when !plan.Spec.ControlPlane.Except(plan.Joining()).Any() => [],
             _ => plan.Joining().Masters(),
@@ -69,7 +74,7 @@ internal sealed class EncryptionGuard(MemberReader reader, SettingSecrets secret
             throw new ConflictException(FileMessages.EncryptionUnfinished);
         }
 
-        var introducesKey = kind == DeploymentKind.ChangeSettings && plan.Spec.EncryptsSecrets;
+        var introducesKey = changesSettings && plan.Spec.EncryptsSecrets;
         // While others encrypt, a member without the flag is one whose join has failed.
         var skipsPlain = plan.Joining().Any() && running.Values.Any(p => p is not null);
         List<EncryptionKeys> present = [];

@@ -15,9 +15,12 @@ internal static partial class ExpectedDifferences
         var auditIsUnfinished = differences.Exists(d => d.Key == "--audit-policy-file" && IsPanels(d));
         // kubeadm copies the host's other variables for proxies into the pods. Alone, they have no effect.
         var hasProxy = differences.Exists(d => d.Key.ToLowerInvariant() is "[name=http_proxy]" or "[name=https_proxy]");
+        var hardeningIsUnfinished = differences.Exists(d => IsHardeningsCiphers(d, differences, spec, files));
         return differences.FindAll(d =>
             !(
                 IsPanels(d)
+                || (hardeningIsUnfinished && IsOfHardening(d))
+                || (d is { Target: KubeadmPatches.Kubelet, Node: { } node } && spec.HasMissedSettings(node))
                 || (auditIsUnfinished && d.Key.StartsWith("--audit-log-", StringComparison.Ordinal))
                 || (!hasProxy && d.Expected is null && d.Key.EndsWith("_proxy]", StringComparison.OrdinalIgnoreCase))
                 || Bookkeeping().IsMatch(d.Field)
@@ -29,6 +32,26 @@ internal static partial class ExpectedDifferences
     private static bool IsPanels(Difference d) =>
         d.Key.StartsWith("[name=clusterpanel-", StringComparison.Ordinal)
         || (d.IsFlag && PanelsFlag().IsMatch($"{d.Key}={(d.Actual is null ? d.ExpectedMeaning : d.ActualMeaning)}"));
+
+    // Owners copy the same ciphers from guides, so in a cluster without hardening, another trace of the panel must be beside them.
+    private static bool IsHardeningsCiphers(Difference d, List<Difference> all, ClusterSpec spec, NodeFiles files)
+    {
+        var only = d.Expected is null ? d.Actual : d.Expected;
+        var ciphers = string.Join(',', only?.Items?.Select(item => item.Value) ?? []);
+        if ((d.Expected is null) == (d.Actual is null) || ciphers != HardenedSettings.CipherList)
+        {
+            return false;
+        }
+
+        return spec.Hardening is not null
+            || all.Exists(other => other.Path is ["kubeReserved", ..])
+            || files.Sections[ChangedComponents.ApiServer].Any(text => text.Contains(SettingFiles.Folder, StringComparison.Ordinal));
+    }
+
+    private static bool IsOfHardening(Difference d) =>
+        d.IsFlag
+            ? d.Key == "--cipher-suites" || HardenedSettings.StandardFlags.Contains(d.Key[2..])
+            : d is { Target: KubeadmPatches.Kubelet, Path: [var field, ..] } && HardenedSettings.KubeletFields.Contains(field);
 
     // An upgrade changes the repository before the images, gives etcd a patch of its own, and never an older one.
     private static bool IsOfUpgrade(Difference d, NodeFiles files)
@@ -92,6 +115,7 @@ internal static partial class ExpectedDifferences
 
     [GeneratedRegex(
         $@"^--(?:audit-policy-file=\[{SettingFiles.Folder}/audit-policy-[0-9a-f]+\.yaml"
+            + $@"|{HardenedSettings.AdmissionFlag}=\[{SettingFiles.Folder}/admission-[0-9a-f]+\.yaml"
             + $@"|{EncryptionSettings.Flag}=\[(?:{EncryptionSettings.Encrypting}|{EncryptionSettings.Decrypting}))]\z",
         RegexOptions.CultureInvariant
     )]

@@ -51,6 +51,18 @@ internal sealed class SettingSecrets(IClusterStore store)
         return spec with { EncryptionKey = spec.EncryptionKey ?? new(KeyId) { Content = key } };
     }
 
+    /// <summary>An encryption key that masters use. If the panel has stored another, that one keeps its ID for the plans that name it.</summary>
+    public async Task<ClusterSecret> IdentifyKeyAsync(Guid clusterId, byte[] key, CancellationToken cancellationToken)
+    {
+        var stored = await store.OpenSecretAsync(clusterId, KeyId, cancellationToken);
+        if (stored is null || stored.AsSpan().SequenceEqual(key))
+        {
+            return new(KeyId) { Content = key };
+        }
+
+        return new(Convert.ToHexStringLower(await store.FingerprintAsync(key, cancellationToken), 0, 12)) { Content = key };
+    }
+
     /// <exception cref="ConflictException">It has no content, and is not stored either.</exception>
     public async Task<byte[]> OpenAsync(Guid clusterId, ClusterSecret secret, CancellationToken cancellationToken) =>
         secret.Content

@@ -177,6 +177,24 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
             is { } end
         && (end.Effect == StageEffect.Uncordons ? status(end) is null : status(end) != StepStatus.Succeeded);
 
+    /// <summary>True for a member whose kubelet or runtime lacks the cluster's settings when the plan has ended.</summary>
+    /// <param name="isSkipped">True if a user has skipped the host.</param>
+    /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
+    public bool LeavesWithoutSettings(ClusterMember member, bool isSkipped, Func<Stage, bool> succeeded)
+    {
+        var own = Stages.Where(s => s.Includes(member)).ToList();
+        if (
+            isSkipped
+            && own.Exists(s => s is { Optional: false, Step: "configure-kubelet" or "registries" or "image-proxy" } && !succeeded(s))
+        )
+        {
+            return true;
+        }
+
+        var isConfigured = own.Exists(s => (s.Step == "configure-kubelet" || s.Effect == StageEffect.MakesNode) && succeeded(s));
+        return Spec.HasMissedSettings(member) && !isConfigured;
+    }
+
     /// <summary>True for a node that the plan has cordoned, and has not uncordoned.</summary>
     /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
     public bool LeavesCordoned(ClusterMember member, Func<Stage, bool> succeeded) =>

@@ -316,7 +316,8 @@ public sealed class DeploymentRunner(
         lines = [.. lines.DistinctBy(line => line.English)];
         var reason = lines.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join("\n", lines));
         await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, cancellationToken);
-        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining), reason, cancellationToken);
+        var behind = plan.Spec.Workers.Where(m => plan.LeavesWithoutSettings(m, skipped.Contains(m), s => run.HasSucceeded(s, m)));
+        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining).Missing(behind), reason, cancellationToken);
     }
 
     // A group consists of a stage and the following ones with WithPrevious.

@@ -36,6 +36,13 @@ internal static class EncryptionSettings
             """;
     }
 
+    /// <summary>The key in a text that <see cref="Text"/> has written. Null for any other.</summary>
+    public static string? KeyIn(string? text)
+    {
+        var key = text?.Split('"').ElementAtOrDefault(1) ?? "";
+        return text == Text(key, encrypts: true) || text == Text(key, encrypts: false) ? key : null;
+    }
+
     /// <summary>The master's path of the file that an API server uses, or null.</summary>
     public static string? PathIn(PodPaths server) => server.Flag(Flag) is { Length: > 0 } path ? server.OnHost(path) ?? path : null;
 

@@ -10,6 +10,7 @@ namespace ClusterPanel.Core.Kubeadm;
 internal static class HardenedSettings
 {
     public const string AdmissionFlag = "admission-control-config-file";
+    public const string CiphersFlag = "tls-cipher-suites";
     public const int ShutdownSeconds = 30;
 
     private const int WithShutdown = 21;
@@ -27,6 +28,15 @@ internal static class HardenedSettings
     private static readonly (int BelowGiB, int MiB)[] Reservations = [(3, 256), (6, 512), (12, 768), (24, 1024), (48, 1536)];
     private const int LargestReservation = 2048;
 
+    public static string CipherList { get; } = string.Join(',', Ciphers);
+
+    /// <summary>The flags that every level gives an API server.</summary>
+    public static IReadOnlyList<string> StandardFlags { get; } = ["profiling", CiphersFlag, "kubelet-certificate-authority"];
+
+    /// <summary>The fields that a level can give kubelet.</summary>
+    public static IReadOnlyList<string> KubeletFields { get; } =
+    ["tlsCipherSuites", "shutdownGracePeriod", "shutdownGracePeriodCriticalPods", "seccompDefault", "kubeReserved"];
+
     /// <summary>Those of Kubernetes, the pod networks and the panel's add-ons, whose pods need more than baseline allows.</summary>
     public static IReadOnlyList<string> ExemptNamespaces { get; } =
     ["kube-system", "kube-flannel", "calico-system", "tigera-operator", "traefik", "local-path-storage"];
@@ -36,6 +46,8 @@ internal static class HardenedSettings
         "function reserved(kib) { return "
         + string.Concat(Reservations.Select(r => string.Create(CultureInfo.InvariantCulture, $"kib < {r.BelowGiB << 20} ? {r.MiB} : ")))
         + string.Create(CultureInfo.InvariantCulture, $"{LargestReservation} }}");
+
+    private static string AdmissionPath { get; } = $"{SettingFiles.Folder}/admission-{SettingFiles.NameOf(Admission)}.yaml";
 
     private static string Admission =>
         $$"""
@@ -79,9 +91,9 @@ internal static class HardenedSettings
         spec.Hardening is not null
         && (OwnKubelet(spec).Find("kubeReserved.memory") ?? OwnKubelet(spec).Find("systemReserved.memory")) is null;
 
-    /// <summary>The file for Pod Security, if the masters need it.</summary>
+    /// <summary>The file for Pod Security, if the masters need it. Version 1.1 could keep its flag as an edit by hand.</summary>
     public static (string Path, string Text)? AdmissionFile(ClusterSpec spec) =>
-        EnforcesBaseline(spec) ? ($"{SettingFiles.Folder}/admission-{SettingFiles.NameOf(Admission)}.yaml", Admission) : null;
+        EnforcesBaseline(spec) || Mentions(spec, AdmissionPath) ? (AdmissionPath, Admission) : null;
 
     /// <summary>The flags of the static pods, each with the path of its component in the ClusterConfiguration.</summary>
     public static IEnumerable<(string Component, string Name, string Value)> Flags(ClusterSpec spec) =>
@@ -90,11 +102,11 @@ internal static class HardenedSettings
             :
             [
                 .. from component in (string[])["apiServer", "controllerManager", "scheduler"]
-                from flag in ((string, string)[])[("profiling", "false"), ("tls-cipher-suites", string.Join(',', Ciphers))]
+                from flag in ((string, string)[])[("profiling", "false"), (CiphersFlag, CipherList)]
                 select (component, flag.Item1, flag.Item2),
-                .. EtcdNeedsTls13(spec) ? [] : new[] { ("etcd.local", "cipher-suites", string.Join(',', Ciphers)) },
+                .. EtcdNeedsTls13(spec) ? [] : new[] { ("etcd.local", "cipher-suites", CipherList) },
                 ("apiServer", "kubelet-certificate-authority", "/etc/kubernetes/pki/ca.crt"),
-                .. AdmissionFile(spec) is var (path, _) ? [("apiServer", AdmissionFlag, path)] : Array.Empty<(string, string, string)>(),
+                .. EnforcesBaseline(spec) ? [("apiServer", AdmissionFlag, AdmissionPath)] : Array.Empty<(string, string, string)>(),
             ];
 
     /// <summary>The patch of kubelet's configuration that precedes the owner's, without the reservation. Null if there is none.</summary>

@@ -13,6 +13,7 @@ internal static class EffectiveConfiguration
         if (
             disabled.Count == 0
             && spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null, Hardening: null }
+            && HardenedSettings.AdmissionFile(spec) is null
         )
         {
             return spec.KubeadmConfiguration;
@@ -74,7 +75,7 @@ internal static class EffectiveConfiguration
     {
         if (
             component == ChangedComponents.ApiServer
-            && (spec.AuditLog is not null || EncryptionSettings.Flags(spec).Any() || HardenedSettings.EnforcesBaseline(spec))
+            && (spec.AuditLog is not null || EncryptionSettings.Flags(spec).Any() || HardenedSettings.AdmissionFile(spec) is not null)
         )
         {
             yield return Volume("settings", SettingFiles.Folder, "Directory", readOnly: true);

@@ -172,6 +172,7 @@ public static class HealthJudge
             .. state is null ? [] : pods.All(),
             .. state is null ? [] : network.JudgePods(state).Concat(network.JudgeOldCounts(state)),
             .. new PartFindings(readings).OfOtherNodes(explained.Except(nodes.Unsteady.Select(m => m.NodeName)).ToHashSet()),
+            .. InstalledFindings.Of(readings, explained),
             .. network.JudgeBalancers(masters.Probes),
             .. FloatingIpFindings.JudgeStrangers(readings),
             .. FloatingIpFindings.JudgeApi(readings, masters.Probes),

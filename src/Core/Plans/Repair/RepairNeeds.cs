@@ -17,6 +17,18 @@ public sealed record RepairNeeds(
     /// <summary>The nodes that get the package's images again.</summary>
     public IReadOnlyList<ClusterMember> WithoutImages { get; init; } = [];
 
+    /// <summary>The nodes that have missed the removal or replacement of an image.</summary>
+    public IReadOnlyList<ClusterMember> WithOtherImages { get; init; } = [];
+
+    /// <summary>The nodes that a change of settings has not reached.</summary>
+    public IReadOnlyList<ClusterMember> WithoutSettings { get; init; } = [];
+
+    /// <summary>A change of settings that has stopped halfway, which the repair completes on all nodes. Null if there is none.</summary>
+    public SettingsChange? Settings { get; init; }
+
+    /// <summary>The addresses that nodes share, although the cluster has given them up.</summary>
+    internal IReadOnlyList<(ClusterMember Node, SharedIp Ip)> StrayAddresses { get; init; } = [];
+
     /// <summary>The nodes with a fault.</summary>
     public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];
 }

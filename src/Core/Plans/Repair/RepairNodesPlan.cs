@@ -17,6 +17,12 @@ public static class RepairNodesPlan
         // This step comes first because it refuses hosts that never joined. They have no record of their original state.
         plan.Run(new StartNodeServices()).On(nodes);
 
+        // Early, because the address can belong to another machine by now.
+        foreach (var stray in needs.StrayAddresses.GroupBy(s => s.Ip, s => s.Node))
+        {
+            plan.Run(new RemoveFloatingIp(stray.Key)).On(stray);
+        }
+
         // Most repairs do without them, and a full disk must not prevent those.
         plan.Run(new InstallTools()).On(nodes).Optional();
         plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
@@ -32,7 +38,9 @@ public static class RepairNodesPlan
             .On(needs.ExpiredKubelets)
             .Suffixed("-expired");
         plan.Repair<KubeletPart>(nodes);
-        plan.Repair<MasterFilesPart>(nodes);
+        // A master that lacks a change of settings does not have its files either.
+        var asBefore = plan.For(input.With(needs.Settings?.Before ?? input.Spec));
+        asBefore.Repair<MasterFilesPart>(nodes);
         plan.Repair<EtcdPart>(nodes);
         plan.Repair<ControlPlanePart>(nodes);
         plan.Run(new ConfigureKernel()).On(nodes);
@@ -45,10 +53,11 @@ public static class RepairNodesPlan
         // If a deployment was stopped after a join, clients on the master still use another API server.
         plan.Run(new UseOwnApiServer()).On(nodes.Masters());
         plan.Run(new IssueKubeletCertificates()).On(nodes);
-        plan.WriteRegistries(nodes).OneByOne();
-        plan.WriteProxy(nodes).OneByOne();
+        plan.Run(new ConfigureRegistries()).On(ConfigureRegistries.IsNeeded(input.Spec) ? nodes : needs.WithoutSettings).OneByOne();
+        plan.Run(new ConfigureImageProxy()).On(input.Spec.ImageProxy is not null ? nodes : needs.WithoutSettings).OneByOne();
         plan.Harden(nodes);
-        plan.LoadImages(nodes);
+        plan.Run(new ConfigureKubelet(), new EarlierSettings(null)).On(needs.WithoutSettings).OneByOne().Suffixed("-missed");
+        plan.Run(new LoadImages()).On(input.Spec.Images is not null ? nodes : needs.WithOtherImages).AtOnce(5).Optional();
         plan.Repair<KubeProxyPart>(nodes);
         plan.Repair<PodNetworkPart>(nodes);
         plan.Repair<DnsPart>(nodes);
@@ -58,6 +67,11 @@ public static class RepairNodesPlan
         plan.Share(SharedIp.Gateway, nodes).Optional(false);
         plan.Repair<AddressPart>(nodes);
         plan.StoreEdits(edits, nodes[0]);
+        if (needs.Settings is { } unfinished)
+        {
+            plan.CompleteSettings(unfinished);
+        }
+
         plan.Run(new VerifyKubeletPort()).On(nodes);
         plan.Run(new TestParts(endsRepair: true)).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);

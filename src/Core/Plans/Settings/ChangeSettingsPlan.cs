@@ -86,6 +86,21 @@ public static class ChangeSettingsPlan
         };
     }
 
+    /// <summary>The stages with which a repair completes a change of the hardening, the audit log or the encryption.</summary>
+    internal static void CompleteSettings(this PlanBuilder plan, SettingsChange change)
+    {
+        var responding = change.After.Members.Where(m => !change.After.HasMissedSettings(m)).ToList();
+        var masters = responding.Masters();
+        change = change with { After = change.After with { Members = responding } };
+        plan.Then().Run(new IssueKubeletCertificates()).On(responding).OneByOne().Suffixed("-of-all");
+        plan.IntroduceKey(change);
+        plan.ConfigureMasters(masters, change);
+        plan.Then().Run(new RewriteSecrets()).On(masters[0]).OneByOne().When(change.RewritesSecrets);
+        plan.ConfigureKubelets(change, "-of-all");
+        plan.Then().Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before))).On(masters[0]);
+        plan.Then();
+    }
+
     /// <summary>Changes one master at a time. If clients would notice it, the workers' load balancers skip that master.</summary>
     /// <param name="masters">All masters, in order.</param>
     /// <param name="change">The settings before and after this round.</param>

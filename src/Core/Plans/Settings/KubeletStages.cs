@@ -22,12 +22,13 @@ internal static class KubeletStages
         plan.Run(new HardenHost()).On(nodes).When(plan.Input.Spec.Hardening is not null);
 
     /// <summary>One worker tries the settings. The masters follow one by one, and then a tenth of the other workers at a time.</summary>
-    public static void ConfigureKubelets(this PlanBuilder plan, SettingsChange change)
+    /// <param name="suffix">For a plan that also hardens single nodes.</param>
+    public static void ConfigureKubelets(this PlanBuilder plan, SettingsChange change, string suffix = "")
     {
         var nodes = change.After.Members.Where(n => Changes(n, change)).ToList();
         var (workers, before) = (nodes.Workers(), new EarlierSettings(change.Before.KubeadmConfiguration));
         var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
-        plan.Then().Harden(nodes);
+        plan.Then().Harden(nodes).Suffixed(suffix);
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");
         plan.Then().Run(new ConfigureKubelet(), before).On(nodes.Masters()).OneByOne().Suffixed("-masters");
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Skip(1)).StartsWave(new WorkerWave(atOnce, atOnce));

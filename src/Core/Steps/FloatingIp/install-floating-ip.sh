@@ -10,6 +10,7 @@ wanted_script > $script.new
 mv -f $script.new $script
 wanted_settings > $settings.new
 mv -f $settings.new $settings
+rm -f "/var/lib/clusterpanel/settings/released-${name#clusterpanel-}"
 wanted_unit > $unit
 systemctl daemon-reload
 systemctl enable -q $name

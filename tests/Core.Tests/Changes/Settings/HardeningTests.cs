@@ -66,6 +66,18 @@ public sealed class HardeningTests
     }
 
     [Fact]
+    public void Files_EarlierVersionHasKeptThePanelsFlagAsAnEdit_StillHaveItsFile()
+    {
+        var path = HardenedSettings.AdmissionFile(Hardened("v1.34.3", HardeningLevel.Strict))!.Value.Path;
+        var patch = $"[{{op: add, path: /spec/containers/0/command/-, value: --{HardenedSettings.AdmissionFlag}={path}}}]";
+
+        var spec = Samples.Spec() with { Patches = [new("kube-apiserver", patch) { Type = PatchType.Json }] };
+
+        Assert.Equal([path], SettingFiles.Paths(spec));
+        Assert.Contains(SettingFiles.Folder, EffectiveConfiguration.Of(spec), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Choose_RequestSwitchesEncryptionOff_KeepsItOffAndSaysSo()
     {
         var settings = new PartialSettings { Hardening = HardeningLevel.Standard, EncryptsSecrets = false };

@@ -1,0 +1,62 @@
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Packages;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Takes over the images that nodes have got or lost after the record.</summary>
+internal static class NewerImages
+{
+    public static async Task<CaughtUpRecord> AddAsync(
+        CaughtUpRecord record,
+        StoredRequests requests,
+        PlannerServices services,
+        CancellationToken cancellationToken
+    )
+    {
+        var store = services.Images;
+        var present = record.Spec.Images ?? [];
+        var onNodes = record.Nodes.SelectMany(n => n.Images).ToList();
+        var onMasters = record.Nodes.Where(n => n.Node.Role == NodeRole.ControlPlane).Select(n => n.Images).ToList();
+        List<OwnImage> newer = [];
+        foreach (var image in onNodes.Except(InstalledOnNode.ImagesOf(record.Spec)))
+        {
+            // No change succeeds without the masters, so they cannot all have missed a removal.
+            var isOnMasters = onMasters.Count > 0 && onMasters.TrueForAll(images => images.Contains(image));
+            if (
+                isOnMasters
+                || !await requests.HasRemovedAsync(
+                    DeploymentKind.ChangeImages,
+                    spec => InstalledOnNode.ImagesOf(spec).Contains(image),
+                    cancellationToken
+                )
+            )
+            {
+                newer.Add(store.List().FirstOrDefault(i => (i.Name, i.Piece) == image) ?? await WithoutArchiveAsync(image));
+            }
+        }
+
+        // An image without its archive is missing because a restore could not bring it.
+        var gone = present
+            .Where(i => onMasters.Count > 0 && onNodes.TrueForAll(n => n.Name != i.Name) && store.PathOf(i) is not null)
+            .ToList();
+        if (newer.Count + gone.Count == 0)
+        {
+            return record;
+        }
+
+        var images = newer.OrderByDescending(i => i.UploadedAt).UnionBy(present.Except(gone), i => i.Name);
+        return record.Taking(
+            ImageRules.With(record.Spec, images),
+            InstalledMessages.TakesImages(newer.Concat(gone).Select(i => i.Name).Distinct())
+        );
+
+        // The record at least keeps it from being removed.
+        async Task<OwnImage> WithoutArchiveAsync((string Name, string Piece) image)
+        {
+            var architecture = record.Spec.ArchitectureIn(await services.Hosts.ListAsync(cancellationToken));
+            return new(image.Name, architecture ?? "amd64", image.Piece, 0, DateTimeOffset.UnixEpoch);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Asks a cluster's stored plans whether something that only a node has is older or newer than the record.</summary>
+internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
+{
+    // With a backup every hour, that is more than a year.
+    private const int MaxDeployments = 10_000;
+
+    private readonly Dictionary<Guid, ClusterSpec> _specs = [];
+    private IReadOnlyList<Deployment>? _deployments;
+
+    /// <summary>True if the record once had it, and no stopped deployment has brought it back.</summary>
+    /// <param name="kind">The kind of deployment that adds and removes such things.</param>
+    /// <param name="has">Returns whether a spec has it.</param>
+    public async Task<bool> HasRemovedAsync(DeploymentKind kind, Func<ClusterSpec, bool> has, CancellationToken cancellationToken)
+    {
+        if (await FindStoppedAsync(kind, cancellationToken) is { } wanted && has(wanted))
+        {
+            return false;
+        }
+
+        var deployments = await ListAsync(cancellationToken);
+        foreach (var deployment in deployments.Where(d => d.Status == DeploymentStatus.Succeeded && d.Kind.SupersedesStopped()))
+        {
+            if (has(await SpecAsync(deployment, cancellationToken)))
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>What the last deployment of a kind was to reach, if it has stopped. Otherwise null.</summary>
+    public async Task<ClusterSpec?> FindStoppedAsync(DeploymentKind kind, CancellationToken cancellationToken)
+    {
+        var last = (await ListAsync(cancellationToken)).FirstOrDefault(d => d.Kind == kind && d.StartedAt is not null);
+        return last is { CanRetry: true } ? await SpecAsync(last, cancellationToken) : null;
+    }
+
+    private async Task<IReadOnlyList<Deployment>> ListAsync(CancellationToken cancellationToken) =>
+        _deployments ??= await store.ListAsync(clusterId, MaxDeployments, cancellationToken);
+
+    private async Task<ClusterSpec> SpecAsync(Deployment deployment, CancellationToken cancellationToken)
+    {
+        if (!_specs.TryGetValue(deployment.Id, out var spec))
+        {
+            spec = _specs[deployment.Id] = (await store.ReadPlanAsync(deployment.Id, cancellationToken)).Spec;
+        }
+
+        return spec;
+    }
+}

@@ -1,0 +1,64 @@
+using ClusterPanel.Core.Clusters;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>Nodes that have missed a change, or have got one that the record lacks. The plan of a repair finds out which it is.</summary>
+internal static class InstalledFindings
+{
+    private const int MaxNamed = 5;
+
+    /// <param name="failed">Names of the nodes that have a finding, or are restarting.</param>
+    public static IEnumerable<HealthFinding> Of(Readings readings, IReadOnlySet<string> failed)
+    {
+        // Resuming it completes more than a repair would, and its own finding leads there.
+        if (readings.View.Deployment?.Deployment.IsHalfway == true)
+        {
+            yield break;
+        }
+
+        var spec = readings.Spec;
+        var nodes = (readings.View.Health?.Installed ?? []).IntersectBy(spec.Members.Select(m => m.HostId), n => n.Node.HostId).ToList();
+        var anywhere = nodes.SelectMany(n => n.Images).ToHashSet();
+        var differing = nodes
+            .Where(n => !failed.Contains(n.Node.NodeName))
+            .Select(n => (n.Node, What: Differences(n, spec, anywhere).ToList()))
+            .Where(n => n.What.Count > 0);
+        foreach (var same in differing.GroupBy(n => Message.Join(" ", n.What).English))
+        {
+            var (first, what) = same.First();
+            var key = $"record/{first.HostId}";
+            if (!readings.IsFromDeployment(key, readings.HostsSeenAt))
+            {
+                var text = Message.Join(" ", [InstalledMessages.Differ(same.Take(MaxNamed).Select(n => n.Node.NodeName)), .. what]);
+                yield return new(key, HealthLevel.Degraded, text) { Remedy = Remedy.Repair, HostId = first.HostId };
+            }
+        }
+    }
+
+    // After a restore by another panel, no node has the images, and a repair could not bring them.
+    private static IEnumerable<Message> Differences(InstalledOnNode node, ClusterSpec spec, HashSet<(string Name, string Piece)> anywhere)
+    {
+        var wanted = InstalledOnNode.ImagesOf(spec).ToList();
+        var lacking = wanted.Where(anywhere.Contains).Except(node.Images);
+        var images = node.Images.Except(wanted).Concat(lacking).Select(image => image.Name).Distinct().Take(MaxNamed).ToList();
+        if (images.Count > 0)
+        {
+            yield return InstalledMessages.ImagesDiffer(images);
+        }
+
+        foreach (var ip in node.StrayAddresses(spec))
+        {
+            yield return InstalledMessages.StrayAddress(ip.Text, node.Shares[ip]);
+        }
+
+        if (node.HasOtherFlags(spec))
+        {
+            yield return InstalledMessages.FlagsDiffer;
+        }
+
+        if (node.HasMissedSettings(spec))
+        {
+            yield return InstalledMessages.SettingsMissed;
+        }
+    }
+}

@@ -1,0 +1,94 @@
+using System.Text.RegularExpressions;
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Monitoring;
+
+/// <summary>What the panel has put on a node, as the node itself says. It can be older or newer than the cluster's record.</summary>
+internal sealed partial record InstalledOnNode(ClusterMember Node)
+{
+    private static readonly string[] ServerFlags =
+    [
+        .. HardenedSettings.StandardFlags,
+        HardenedSettings.AdmissionFlag,
+        EncryptionSettings.Flag,
+        .. AuditSettings.Flags(new()).Select(f => f.Name),
+    ];
+
+    public static string Script { get; } =
+        ShellScript.Text("installed", ("LOADED", LoadImages.Record), ("FLAGS", string.Join('|', ServerFlags)));
+
+    /// <summary>The owner's images, by their full names and their archives.</summary>
+    public IReadOnlyList<(string Name, string Piece)> Images { get; init; } = [];
+
+    /// <summary>The addresses for which it has a unit.</summary>
+    public Dictionary<SharedIp, string> Shares { get; init; } = [];
+
+    /// <summary>The addresses whose unit a deployment has deleted.</summary>
+    public Dictionary<SharedIp, string> Released { get; init; } = [];
+
+    /// <summary>Some flags of its API server, or null if it has none.</summary>
+    public PodPaths? Server { get; init; }
+
+    private IReadOnlyList<string> KubeletFields { get; init; } = [];
+
+    /// <summary>Null if the script has not run.</summary>
+    public static InstalledOnNode? Parse(ClusterSpec spec, ClusterMember node, ILookup<string, string> lines)
+    {
+        if (!lines["installed"].Any() || spec.Adopted is not null)
+        {
+            return null;
+        }
+
+        // The simulator's kubeadm and kubelet have files of their own.
+        var flags = lines["server-has"].Select(line => line.TrimStart('-').Split('=', 2)).Where(parts => parts.Length == 2).ToList();
+        var hasServer = flags.Count > 0 && node.Role == NodeRole.ControlPlane && !spec.IsSimulator;
+        return new(node)
+        {
+            Images = [.. lines["has-image"].Where(line => ImageLine().IsMatch(line)).Select(ImageOf).DistinctBy(image => image.Name)],
+            Shares = Addresses(lines, "shares"),
+            Released = Addresses(lines, "released"),
+            Server = hasServer ? new([.. flags.Select(parts => (parts[0], parts[1]))], []) : null,
+            KubeletFields = spec.IsSimulator ? [] : [.. lines["kubelet-has"]],
+        };
+    }
+
+    public static IEnumerable<(string Name, string Piece)> ImagesOf(ClusterSpec spec) => (spec.Images ?? []).Select(i => (i.Name, i.Piece));
+
+    /// <summary>The addresses that it shares, although the spec has another or none for it.</summary>
+    public IEnumerable<SharedIp> StrayAddresses(ClusterSpec spec) =>
+        Shares.Keys.Where(ip => Shares[ip] != ip.AddressIn(spec) || !ip.IsSharedBy(spec, Node));
+
+    public bool HasOtherFlags(ClusterSpec spec) => Server is not null && PanelFlags.On(Server, spec) != PanelFlags.Of(spec);
+
+    /// <summary>True if a change of settings has not reached its kubelet or its runtime.</summary>
+    public bool HasMissedSettings(ClusterSpec spec)
+    {
+        var lacksCiphers = spec.Hardening is not null && !KubeletFields.Contains("tlsCipherSuites:");
+        var lacksSeccomp =
+            HardenedSettings.IsStrict(spec)
+            && !KubeletFields.Contains("seccompDefault:")
+            && !HardeningProfile.Mentions(spec, "seccompDefault");
+        return spec.HasMissedSettings(Node) || (KubeletFields.Contains("kind:") && (lacksCiphers || lacksSeccomp));
+    }
+
+    private static (string Name, string Piece) ImageOf(string line)
+    {
+        var words = line.Split(' ');
+        return (ImageName.Full(words[1]), words[0]);
+    }
+
+    private static Dictionary<SharedIp, string> Addresses(ILookup<string, string> lines, string word) =>
+        SharedIp
+            .All.SelectMany(ip => lines[$"{word}-{ip.Name}"].Where(Ipv4Networks.IsIPv4).Take(1), (ip, address) => (ip, address))
+            .ToDictionary();
+
+    // Scripts for other nodes can contain both.
+    [GeneratedRegex(@"^[0-9a-f]{1,64} [A-Za-z0-9][\w.:/@-]{0,254}\z", RegexOptions.ECMAScript)]
+    private static partial Regex ImageLine();
+}

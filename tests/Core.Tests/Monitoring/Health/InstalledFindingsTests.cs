@@ -1,0 +1,73 @@
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Steps;
+using static ClusterPanel.Tests.Fakes.FakeImageStore;
+
+namespace ClusterPanel.Core.Tests.Monitoring;
+
+public sealed class InstalledFindingsTests
+{
+    private readonly JudgedCluster _cluster = new();
+
+    [Theory]
+    [InlineData(4, "shares-gateway-ip 10.0.0.101", "A unit there shares the gateway IP 10.0.0.101")]
+    [InlineData(4, "has-image 1111 shop:1", "are not in the record: docker.io/library/shop:1.")]
+    [InlineData(
+        2,
+        "server-has --encryption-provider-config=/etc/kubernetes/clusterpanel/encrypt-secrets.yaml",
+        "the encryption of the API"
+    )]
+    public void Judge_NodeHasWhatTheRecordLacks_LeadsToItsRepair(int host, string line, string text)
+    {
+        Have((host, line));
+
+        var finding = Assert.Single(Judge());
+
+        Assert.Equal((HealthLevel.Degraded, Remedy.Repair, _cluster[host].HostId), (finding.Level, finding.Remedy, finding.HostId));
+        Assert.Contains(text, finding.Text.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Judge_OwnerHasTheFlagsOfAGuide_IsNoFinding()
+    {
+        Have((1, $"server-has --profiling=false\nserver-has --tls-cipher-suites={Core.Kubeadm.HardenedSettings.CipherList}"));
+
+        Assert.Empty(Judge());
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, 0)]
+    public void Judge_NodeLacksAnImage_IsAFindingIfAnotherHasIt(bool isElsewhere, int findings)
+    {
+        var image = Image("shop:1");
+        _cluster.Cluster.Spec = _cluster.Cluster.Spec with { Images = [image] };
+
+        Have((4, ""), (5, isElsewhere ? $"has-image {image.Piece} {image.Name}" : ""));
+
+        Assert.Equal(findings, Judge().Count);
+    }
+
+    [Fact]
+    public void Judge_ChangeCanBeResumed_LeadsThereInstead()
+    {
+        _cluster.Run(DeploymentKind.ChangeGatewayIp, new InstallFloatingIp(SharedIp.Gateway), 4);
+        _cluster.End(DeploymentStatus.Canceled);
+        _cluster.Pass(60);
+
+        Have((4, "shares-gateway-ip 10.0.0.101"));
+
+        Assert.DoesNotContain(Judge(), finding => finding.Remedy == Remedy.Repair);
+    }
+
+    private IReadOnlyList<HealthFinding> Judge() =>
+        HealthJudge.Judge(_cluster.Cluster, _cluster.View, Core.Pki.CertificateLimits.Default, _cluster.Now).Findings;
+
+    private void Have(params (int Host, string Lines)[] nodes)
+    {
+        var spec = _cluster.Cluster.Spec;
+        var installed = nodes.Select(n => InstalledOnNode.Parse(spec, _cluster[n.Host], HostAnswer.Lines($"installed yes\n{n.Lines}"))!);
+        _cluster.Hosts(health => health with { Installed = [.. installed] });
+    }
+}
