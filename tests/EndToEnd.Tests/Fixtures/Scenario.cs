@@ -149,6 +149,17 @@ internal sealed class Scenario : IAsyncDisposable
         Backend = await PanelBackend.OpenAsync(DataDirectory, null);
     }
 
+    /// <summary>Gives the panel an earlier copy of its SQLite database, as its owner would.</summary>
+    public async Task RestorePanelAsync(string backup)
+    {
+        await Backend.DisposeAsync();
+        await Panel.TerminateAsync();
+        Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
+        await PanelProcess.RunCommandAsync("restore", backup, "--yes", $"--Panel:DataDirectory={DataDirectory}");
+        await Panel.StartAsync(LabUpstream.Setting);
+        Backend = await PanelBackend.OpenAsync(DataDirectory, null);
+    }
+
     /// <summary>A request for a cluster of these hosts: the first ones masters, the rest workers.</summary>
     public async Task<ClusterRequest> RequestAsync(IReadOnlyList<Host> hosts, int masters, string package)
     {

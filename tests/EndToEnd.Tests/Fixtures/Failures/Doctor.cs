@@ -47,6 +47,25 @@ internal sealed class Doctor(Scenario scenario, HttpClient api, Guid id)
         return watch.Elapsed.TotalSeconds;
     }
 
+    /// <summary>Waits until the cluster is healthy, and returns null. If a finding stays, returns doctor's first command.</summary>
+    public async Task<string[]?> AdviceAsync()
+    {
+        var last = "";
+        var since = DateTimeOffset.UtcNow;
+        await UntilAsync("a steady health", health =>
+        {
+            var now = $"{health["level"]} {health["findings"]!.AsArray().FirstOrDefault()?["code"]}";
+            since = now == last ? since : DateTimeOffset.UtcNow;
+            last = now;
+            var steady = now.StartsWith("Healthy", StringComparison.Ordinal) ? 10 : 45;
+            return DateTimeOffset.UtcNow - since > TimeSpan.FromSeconds(steady);
+        });
+        var (code, output) = await RunAsync("doctor");
+        var command = output.Split('\n').FirstOrDefault(l => l.StartsWith("  clusterpanel ", StringComparison.Ordinal));
+        Assert.True(code == 0 || command is not null, output);
+        return code == 0 ? null : command!.Trim().Split(' ')[1..];
+    }
+
     public async Task IsHealthyAsync()
     {
         await UntilAsync("Healthy", health => $"{health["level"]}" == "Healthy");
