@@ -60,6 +60,20 @@ public sealed class BadDayOfPartsTests
         await StallEtcdAsync(scenario, api, doctor);
     }
 
+    [Fact]
+    public async Task Quiet_ForFifteenMinutes_RaisesNoAlarm()
+    {
+        await using var scenario = await Scenario.BeginAsync(5);
+        using var api = await scenario.ApiAsync();
+        var doctor = await CreateAsync(scenario, api);
+
+        // The time is what this proves.
+        var since = DateTimeOffset.UtcNow;
+        await Task.Delay(TimeSpan.FromMinutes(15), TestContext.Current.CancellationToken);
+
+        await HealthWitness.AssertNoNewAlarmAsync(scenario, doctor.Id, since);
+    }
+
     private static async Task LoseLargePacketsAsync(Scenario scenario, Doctor doctor, Browser browser)
     {
         await scenario.Lab.RunAsync("h4", string.Join('\n', LargePackets.Select(rule => $"iptables -w -I {rule}")));

@@ -44,6 +44,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("lists-without-h2", "h4", Change, 1),
         ("upgrade-control-plane-h2", "h2", "/bin/kubeadm upgrade", 2),
         ("upgrade-node-h2", "h2", "systemctl restart kubelet", 1),
+        ("verify-node-h2", "h2", Look, 1),
         ("upgrade-control-plane-h3", "h3", "/bin/kubeadm upgrade", 6),
         ("move-dns-pods-h1", "h1", "cordon h1", 1),
         ("upgrade-control-plane-h1", "h1", "/bin/kubeadm upgrade", 10),
