@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Steps;
 
@@ -22,7 +23,11 @@ internal static class NewerAddresses
             }
         }
 
-        return record;
+        // Without a worker, a repair would otherwise take the gateway IP from the last nodes that have it.
+        var mastersServe = record.Nodes.Any(n => n.Node.Role == NodeRole.ControlPlane && n.Shares.ContainsKey(SharedIp.Gateway));
+        return mastersServe && record.Spec is { WorkloadsOnMasters: false, GatewayIp: not null }
+            ? record.Taking(record.Spec with { WorkloadsOnMasters = true }, InstalledMessages.TakesWorkloads)
+            : record;
     }
 
     private static async Task<string?> FindNewerAsync(

@@ -37,10 +37,9 @@ internal static class NewerImages
             }
         }
 
-        // An image without its archive is missing because a restore could not bring it.
-        var gone = present
-            .Where(i => onMasters.Count > 0 && onNodes.TrueForAll(n => n.Name != i.Name) && store.PathOf(i) is not null)
-            .ToList();
+        // An image is also missing if its first load has failed, or if a restore did not have its archive.
+        var hasList = record.Nodes.Any(n => n is { Node.Role: NodeRole.ControlPlane, HasImageList: true });
+        var gone = present.Where(i => hasList && onNodes.TrueForAll(n => n.Name != i.Name) && store.PathOf(i) is not null).ToList();
         if (newer.Count + gone.Count == 0)
         {
             return record;

@@ -9,18 +9,21 @@ namespace ClusterPanel.Core.Changes;
 internal static class UnfinishedSettings
 {
     /// <summary>What a request asks for, if its user has seen an older record. What it leaves as it was, stays as the nodes have it.</summary>
-    public static ClusterSpec Rebase(this CaughtUpRecord record, ClusterSpec wanted) =>
-        wanted with
+    public static ClusterSpec Rebase(this CaughtUpRecord record, ClusterSpec wanted)
+    {
+        var keepsLevel = wanted.Hardening?.Level == record.Recorded.Hardening?.Level;
+        return wanted with
         {
-            Hardening =
-                wanted.Hardening?.Level == record.Recorded.Hardening?.Level
-                    ? HardenedSettings.For(record.Spec.Hardening, wanted.Version)
-                    : wanted.Hardening,
-            AuditLog = wanted.AuditLog == record.Recorded.AuditLog ? record.Spec.AuditLog : wanted.AuditLog,
-            EncryptsSecrets =
-                wanted.EncryptsSecrets == record.Recorded.EncryptsSecrets ? record.Spec.EncryptsSecrets : wanted.EncryptsSecrets,
+            Hardening = keepsLevel ? HardenedSettings.For(record.Spec.Hardening, wanted.Version) : wanted.Hardening,
+            AuditLog = Choose(spec => spec.AuditLog),
+            EncryptsSecrets = Choose(spec => spec.EncryptsSecrets),
+            WorkloadsOnMasters = Choose(spec => spec.WorkloadsOnMasters),
             EncryptionKey = wanted.EncryptionKey ?? record.Unfinished?.EncryptionKey,
         };
+
+        T Choose<T>(Func<ClusterSpec, T> setting) =>
+            Equals(setting(wanted), setting(record.Recorded)) ? setting(record.Spec) : setting(wanted);
+    }
 
     /// <summary>The change that also writes all that an earlier one has left in another state.</summary>
     public static SettingsChange Complete(this CaughtUpRecord record, SettingsChange change)

@@ -32,4 +32,6 @@ internal static class InstalledMessages
     public static Message KubeletRewritten(IEnumerable<string> nodes) => Texts.Get([nodes]);
 
     public static Message RemovesImages(string node, IEnumerable<string> images) => Texts.Get([node, images]);
+
+    public static Message TakesWorkloads => Texts.Get();
 }

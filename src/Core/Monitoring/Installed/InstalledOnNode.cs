@@ -26,6 +26,9 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>The owner's images, by their full names and their archives.</summary>
     public IReadOnlyList<(string Name, string Piece)> Images { get; init; } = [];
 
+    /// <summary>True if a load or removal of images has ever succeeded on it.</summary>
+    public bool HasImageList { get; init; }
+
     /// <summary>The addresses for which it has a unit.</summary>
     public Dictionary<SharedIp, string> Shares { get; init; } = [];
 
@@ -51,6 +54,7 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
         return new(node)
         {
             Images = [.. lines["has-image"].Where(line => ImageLine().IsMatch(line)).Select(ImageOf).DistinctBy(image => image.Name)],
+            HasImageList = lines["image-list"].Any(),
             Shares = Addresses(lines, "shares"),
             Released = Addresses(lines, "released"),
             Server = hasServer ? new([.. flags.Select(parts => (parts[0], parts[1]))], []) : null,
@@ -69,12 +73,13 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>True if a change of settings has not reached its kubelet or its runtime.</summary>
     public bool HasMissedSettings(ClusterSpec spec)
     {
-        var lacksCiphers = spec.Hardening is not null && !KubeletFields.Contains("tlsCipherSuites:");
-        var lacksSeccomp =
-            HardenedSettings.IsStrict(spec)
-            && !KubeletFields.Contains("seccompDefault:")
-            && !HardeningProfile.Mentions(spec, "seccompDefault");
-        return spec.HasMissedSettings(Node) || (KubeletFields.Contains("kind:") && (lacksCiphers || lacksSeccomp));
+        var lacksCiphers = spec.Hardening is not null && Lacks("tlsCipherSuites");
+        var lacksSeccomp = HardenedSettings.IsStrict(spec) && Lacks("seccompDefault");
+        return spec.HasMissedSettings(Node) || lacksCiphers || lacksSeccomp;
+
+        // Without its first field, the file is missing or in a form that the script does not read.
+        bool Lacks(string field) =>
+            KubeletFields.Contains("kind:") && !KubeletFields.Contains($"{field}:") && !HardeningProfile.Mentions(spec, field);
     }
 
     private static (string Name, string Piece) ImageOf(string line)

@@ -169,8 +169,20 @@ public sealed class CaughtUpRecordTests
     public async Task Repair_NoNodeHasARecordedImage_DropsItOnlyIfThePanelCouldHaveSentIt()
     {
         _bench.Cluster.Spec = Plain with { Images = [Image("shop:1"), Image("cart:1", 9)] };
+        Assert.Equal(_bench.Cluster.Spec.Images, (await RepairAsync(4)).Spec.Images);
 
+        _marks["h1"] = "image-list yes";
         Assert.Equal([Image("cart:1", 9)], (await RepairAsync(4)).Spec.Images!);
+    }
+
+    [Fact]
+    public async Task Repair_MasterSharesTheGatewayIpUnlikeInTheRecord_LeavesItThere()
+    {
+        Have(All, _bench.Cluster.Spec = Plain with { GatewayIp = Samples.GatewayIp });
+
+        var plan = await RepairAsync(1);
+
+        Assert.Equal((true, ""), (plan.Spec.WorkloadsOnMasters, On(plan, "remove-gateway-ip")));
     }
 
     private static string On(Plan plan, string step) =>
