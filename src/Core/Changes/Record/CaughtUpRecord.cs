@@ -47,6 +47,7 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
         }
 
         var repaired = spec.Members.IntersectBy((change as RepairNodes)?.HostIds ?? [], m => m.HostId);
+        var state = services.Running.FindStateAsync(cluster, cancellationToken);
         var read = await services.Members.RunAsync<InstalledOnNode[]>(
             spec.ControlPlane.Concat(spec.Workers.Take(SharedIp.MaxWorkers)).Union(repaired),
             InstalledMessages.Read,
@@ -56,6 +57,7 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
         );
         var record = new CaughtUpRecord(spec, spec) { Nodes = [.. read.SelectMany(r => r.Answer ?? [])] };
         var requests = new StoredRequests(services.Deployments, cluster.Id);
+        record = await new NewerMembers(services, cluster.Id, requests).AddAsync(record, await state, cancellationToken);
         record = await NewerImages.AddAsync(record, requests, services, cancellationToken);
         record = await NewerAddresses.AddAsync(record, requests, cancellationToken);
         return await new NewerFlags(services, cluster.Id, requests).AddAsync(record, change is RestoreCluster, cancellationToken);

@@ -34,4 +34,6 @@ internal static class InstalledMessages
     public static Message RemovesImages(string node, IEnumerable<string> images) => Texts.Get([node, images]);
 
     public static Message TakesWorkloads => Texts.Get();
+
+    public static Message TakesNodes(IEnumerable<string> nodes) => Texts.Get([nodes]);
 }

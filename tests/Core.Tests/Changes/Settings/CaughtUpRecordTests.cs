@@ -185,6 +185,23 @@ public sealed class CaughtUpRecordTests
         Assert.Equal((true, ""), (plan.Spec.WorkloadsOnMasters, On(plan, "remove-gateway-ip")));
     }
 
+    [Theory]
+    [InlineData(true, false, true)]
+    [InlineData(false, false, false)]
+    [InlineData(true, true, false)]
+    public async Task Repair_ClusterHasAnotherNode_TakesItOverIfThePanelHasAddedIt(bool isMarked, bool wasRemoved, bool isTaken)
+    {
+        var worker = Samples.Member(6, NodeRole.Worker);
+        _bench.Api.Nodes.Add(new(worker.NodeName, worker.Role, true, "v1.20.2", worker.Address, null, true));
+        _marks["h6"] = isMarked ? $"owner {Samples.PanelId} {Samples.ClusterId}" : "";
+        await StoreAsync(DeploymentKind.AddNodes, wasRemoved ? Plain with { Members = [.. Plain.Members, worker] } : Plain);
+
+        var plan = await RepairAsync(4);
+
+        Assert.Equal(isTaken ? ["h4", "h5", "h6"] : ["h4", "h5"], plan.Spec.Workers.Select(m => m.NodeName));
+        Assert.All(plan.Spec.Workers, m => Assert.NotNull(m.LoadBalancer));
+    }
+
     private static string On(Plan plan, string step) =>
         string.Join(' ', plan.Stages.Where(s => s.Step == step).SelectMany(s => s.Hosts).Select(h => h.Member.HostName));
 
@@ -214,6 +231,7 @@ public sealed class CaughtUpRecordTests
         return script switch
         {
             _ when script == InstalledOnNode.Script => string.Join('\n', Installed(node!, spec)),
+            _ when script == NodeSince.Script(Plain) => $"{_marks[host]}\nkubelet v1.20.2",
             _ when script == NewerFlags.Script => string.Join('\n', Files()),
             _ when script == EncryptionManifest.Script =>
                 $"command: [{string.Join(", ", FlagsOf(spec).Select(f => $"'--{f.Name}={f.Value}'"))}]",

@@ -76,7 +76,8 @@ internal sealed class SequenceRun(Scenario scenario, Doctor doctor, IReadOnlyLis
         await File.WriteAllTextAsync(file, await doctor.SucceedsAsync("export"), None);
         await doctor.SucceedsAsync("diff", "-f", file);
 
-        var spec = (await scenario.Backend.ClusterStore.FindAsync(doctor.Id, None))!.Spec;
+        // Unlike the record, a plan also has the nodes that have joined after an older database.
+        var spec = (await scenario.Backend.Changes.PreviewAsync(new BackUpCluster(doctor.Id), None)).Plan.Spec;
         if (hosts.All(h => spec.Holds(h.Id)))
         {
             await scenario.DoAsync(new RemoveNodes(doctor.Id, [], [hosts[5].Id], [], new()), Limit);
