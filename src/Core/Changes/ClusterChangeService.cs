@@ -213,22 +213,19 @@ public sealed class ClusterChangeService
             throw new ConflictException(current.InTheWay);
         }
 
-        var kind = change.NewPlanner(_services).Kind;
-        if (!kind.SuitsAdopted())
+        var planner = change.NewPlanner(_services);
+        if (!planner.Kind.SuitsAdopted())
         {
             cluster.ThrowIfAdopted();
         }
 
         var accepted = AcceptedRisks.Of(change);
-        var record = CaughtUpRecord.Precedes(kind)
-            ? await CaughtUpRecord.ReadAsync(_services, cluster, change, cancellationToken)
-            : new(cluster.Spec, cluster.Spec);
+        var (plan, record) = await CaughtUpRecord.PlanAsync(_services, cluster, change, cancellationToken);
         cluster = cluster.With(record.Spec);
-        var planner = change.NewPlanner(_services with { Record = record });
-        var plan = await planner.PlanAsync(cluster, change, cancellationToken) with { Accepted = accepted };
         // In other changes than those of the settings, it shows the kept edits by hand.
         plan = plan with
         {
+            Accepted = accepted,
             Difference = SettingsDifference.Of(record.Recorded, plan.Spec) is { Length: > 0 } difference ? difference : plan.Difference,
             Warning = record.Notices.Count == 0 ? plan.Warning : ChangesMessages.Together([.. record.Notices, plan.Warning]),
         };

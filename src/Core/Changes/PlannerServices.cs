@@ -27,8 +27,11 @@ internal sealed record PlannerServices(
     TimeProvider Time
 )
 {
-    /// <summary>What the nodes have said before the planner began. Null while no change is planned.</summary>
-    public CaughtUpRecord? Record { get; init; }
+    /// <summary>
+    /// Asks the nodes once what they have got after the record. A planner that uses it must start from its spec. Null while no change is
+    /// planned.
+    /// </summary>
+    public Lazy<Task<CaughtUpRecord>>? Record { get; init; }
 
     public EncryptionGuard Encryption => new(Members, Secrets);
 

@@ -110,7 +110,7 @@ internal static class BadNodes
             // The plan asks a master for the images of the pod network, and each node for its edits by hand.
             Add.With("masters", "[]").Refused("added nodes: the hash of another plan", 409) with
             {
-                Connections = 6,
+                Connections = 11,
             },
             Add.With("drainMinutes", "5").Bad("added nodes: a field that is not there", "drainMinutes"),
         ];
@@ -185,7 +185,7 @@ internal static class BadNodes
             // The plan asks each master for expired certificates.
             Renew.With("hosts", "[\"master1\"]").Refused("renewal: the hash of another plan", 409) with
             {
-                Connections = 3,
+                Connections = 8,
             },
             .. new[] { "0", "-1", "9", "1.5", "\"4\"", "null" }.Select(q =>
                 Quota.With("etcdQuotaGiB", q).Bad($"etcd's quota changed to {q}", "etcdQuotaGiB")

@@ -40,13 +40,12 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var snapshot = 0L;
         var archive = await services.Backups.ReadArchiveAsync(backup.Id, MeasureAsync, cancellationToken);
         var then = archive.Manifest.SpecIn(await services.Hosts.ListAsync(cancellationToken));
-        var catchingUp = CaughtUpRecord.ReadAsync(services, cluster, change, cancellationToken);
+        var catchingUp = services.Record!.Value;
         var reading = services.Health.ReadAsync(cluster, null, cancellationToken);
         var before = services.Time.GetUtcNow();
         var found = await ReadNodesAsync(cluster.Spec, cancellationToken);
         var health = await reading;
-        var record = await catchingUp;
-        var present = record.Spec;
+        var present = (await catchingUp).Spec;
         var nodes = Sort(cluster, change, found, n => keepsNodes && IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
         {
             WithQuorum = health is { HasQuorum: true, ForeignEtcd: null }
@@ -117,7 +116,6 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 builds && files.Count > 0 ? BackupChangeMessages.FilesOfBackup(files.Take(MaxNamed)) : null,
                 input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.AboutRuntime(spec, input.Spec),
                 images.Count > 0 ? ImageMessages.NotRestored(images.Select(i => i.Name)) : null,
-                ChangesMessages.Together([.. record.Notices]),
                 withoutAddress,
                 unread
             ),

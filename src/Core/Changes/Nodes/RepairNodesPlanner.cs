@@ -18,6 +18,8 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
             throw new InvalidInputException("hosts", ChangesMessages.NodesNotOfReadyCluster(cluster));
         }
 
+        var record = await services.Record!.Value;
+        cluster = cluster.With(record.Spec);
         var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, cancellationToken);
         var reached = readings.Where(r => r.Answer is not null).ToList();
         var expired = await ExpiredCertificates.ReadAsync(services, reached.Select(r => r.Member), cancellationToken);
@@ -45,7 +47,6 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         }
 
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
-        var record = services.Record!;
         var settings = record.Unfinished is null
             ? null
             : await UnfinishedSettings.ForRepairAsync(services, cluster, edits, nodes, cancellationToken);

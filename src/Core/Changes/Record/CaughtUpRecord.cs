@@ -23,17 +23,35 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
     /// <summary>What the plan says about it.</summary>
     public IReadOnlyList<Message> Notices { get; init; } = [];
 
-    /// <summary>True for plans that store the spec of nodes that stay. A restore asks for it itself, once its file has opened.</summary>
-    public static bool Precedes(DeploymentKind kind) =>
-        kind switch
+    /// <summary>Plans a change, and again if the nodes are newer. So no host is asked for an invalid request.</summary>
+    public static async Task<(Plan Plan, CaughtUpRecord Record)> PlanAsync(
+        PlannerServices services,
+        Cluster cluster,
+        ClusterChange change,
+        CancellationToken cancellationToken
+    )
+    {
+        var reading = new Lazy<Task<CaughtUpRecord>>(() => ReadAsync(services, cluster, change, cancellationToken));
+        var planner = change.NewPlanner(services with { Record = reading });
+        var plan = await planner.PlanAsync(cluster, change, cancellationToken);
+        if (reading.IsValueCreated)
         {
-            DeploymentKind.BackUp => true,
-            DeploymentKind.Restore or DeploymentKind.TakeOverCluster or DeploymentKind.ResetCluster or DeploymentKind.CleanHosts => false,
-            _ => kind.SupersedesStopped(),
-        };
+            return (plan, await reading.Value);
+        }
 
-    /// <summary>Asks the masters, the first workers, and the nodes that a repair is for. Every change reaches the first two first.</summary>
-    public static async Task<CaughtUpRecord> ReadAsync(
+        var record = StoresSpec(planner.Kind) ? await reading.Value : new(cluster.Spec, cluster.Spec);
+        return (record.Notices.Count == 0 ? plan : await planner.PlanAsync(cluster.With(record.Spec), change, cancellationToken), record);
+    }
+
+    public CaughtUpRecord Taking(ClusterSpec newer, Message notice) => this with { Spec = newer, Notices = [.. Notices, notice] };
+
+    // In the record or in a backup, and for nodes that stay.
+    private static bool StoresSpec(DeploymentKind kind) =>
+        kind == DeploymentKind.BackUp
+        || (kind.SupersedesStopped() && kind is not (DeploymentKind.ResetCluster or DeploymentKind.CleanHosts));
+
+    // Every change reaches the masters or the first workers first, so other nodes are asked only for their own repair.
+    private static async Task<CaughtUpRecord> ReadAsync(
         PlannerServices services,
         Cluster cluster,
         ClusterChange change,
@@ -62,8 +80,6 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
         record = await NewerAddresses.AddAsync(record, requests, cancellationToken);
         return await new NewerFlags(services, cluster.Id, requests).AddAsync(record, change is RestoreCluster, cancellationToken);
     }
-
-    public CaughtUpRecord Taking(ClusterSpec newer, Message notice) => this with { Spec = newer, Notices = [.. Notices, notice] };
 
     private static InstalledOnNode? Parse(ClusterSpec spec, ClusterMember node, CommandResult result) =>
         HostAnswer.Read(node.HostName, InstalledMessages.Read, result.Output, text =>

@@ -6,7 +6,7 @@ using ClusterPanel.Core.Monitoring;
 
 namespace ClusterPanel.Core.Changes;
 
-/// <summary>Takes over the nodes that this panel has added after the record. Their hosts bear its mark, unlike those joined by hand.</summary>
+/// <summary>Takes over the nodes that this panel has added after the record. Unlike those joined by hand, they bear its mark.</summary>
 internal sealed class NewerMembers(PlannerServices services, Guid clusterId, StoredRequests requests)
 {
     /// <param name="state">The cluster's Nodes, or null if its API does not respond.</param>

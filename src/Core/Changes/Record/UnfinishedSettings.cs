@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Ends a change of the hardening, the audit log or the encryption that only a part of the cluster has.</summary>
 internal static class UnfinishedSettings
 {
-    /// <summary>What a request asks for, if its user has seen an older record. What it leaves as it was, stays as the nodes have it.</summary>
+    /// <summary>What a request asks for if its user has seen an older record. What it leaves alone stays as the nodes have it.</summary>
     public static ClusterSpec Rebase(this CaughtUpRecord record, ClusterSpec wanted)
     {
         var keepsLevel = wanted.Hardening?.Level == record.Recorded.Hardening?.Level;
@@ -59,7 +59,7 @@ internal static class UnfinishedSettings
         CancellationToken cancellationToken
     )
     {
-        var record = services.Record!;
+        var record = await services.Record!.Value;
         var ready = (await services.Running.FindStateAsync(cluster, cancellationToken))
             ?.Nodes.Where(n => n.Ready == true)
             .Select(n => n.Name);

@@ -18,16 +18,15 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeSettings change, CancellationToken cancellationToken)
     {
-        var record = services.Record!;
-        if (change.Revision is { } revision && revision != SettingsDifference.Revision(record.Recorded))
+        if (change.Revision is { } revision && revision != SettingsDifference.Revision(cluster.Spec))
         {
             throw new ConflictException(ChangeSettingsMessages.ChangedMeanwhile);
         }
 
-        var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        var wanted = record.Rebase(Wanted(stored, change.Settings));
-        InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
-        wanted = await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken);
+        // No host is asked for an invalid request.
+        await ResolveAsync(cluster, change, new(cluster.Spec, cluster.Spec), cancellationToken);
+        var record = await services.Record!.Value;
+        var (stored, wanted) = await ResolveAsync(cluster, change, record, cancellationToken);
         var found = await services.ReadEditsAsync(cluster.Id, stored, cancellationToken);
         var (settings, edits) = await found.ForSettingsAsync(
             change,
@@ -52,6 +51,19 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             ? ChangeSettingsMessages.UpgradeRemains(stored.Version.ToString())
             : null;
         return plan with { Warning = ChangesMessages.Together(upgrade, plan.Warning, hardening, ignored) };
+    }
+
+    private async Task<(ClusterSpec Stored, ClusterSpec Wanted)> ResolveAsync(
+        Cluster cluster,
+        ChangeSettings change,
+        CaughtUpRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        var stored = await services.Running.ReadSpecAsync(cluster.With(record.Spec), cancellationToken);
+        var wanted = record.Rebase(Wanted(stored, change.Settings));
+        InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
+        return (stored, await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken));
     }
 
     // The older kubeadm of another master cannot read a configuration that the first has converted.

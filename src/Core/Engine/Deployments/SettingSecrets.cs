@@ -51,7 +51,7 @@ internal sealed class SettingSecrets(IClusterStore store)
         return spec with { EncryptionKey = spec.EncryptionKey ?? new(KeyId) { Content = key } };
     }
 
-    /// <summary>An encryption key that masters use. If the panel has stored another, that one keeps its ID for the plans that name it.</summary>
+    /// <summary>An encryption key that masters use. Another stored key keeps its ID, because plans name it.</summary>
     public async Task<ClusterSecret> IdentifyKeyAsync(Guid clusterId, byte[] key, CancellationToken cancellationToken)
     {
         var stored = await store.OpenSecretAsync(clusterId, KeyId, cancellationToken);

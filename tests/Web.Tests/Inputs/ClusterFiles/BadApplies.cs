@@ -23,7 +23,10 @@ internal static class BadApplies
             Post("", "workers: [{host: worker1, labels: [a=b]}]")
                 .WithText("planHash", "0")
                 .WithText("clusterId", "{prod}")
-                .Refused("apply: another hash", 409),
+                .Refused("apply: another hash", 409) with
+            {
+                Connections = 5,
+            },
             ApiRequest.Post("/applies/{package}/cancel").Refused("apply: cancel an unknown one", 404),
         ];
 
