@@ -14,7 +14,7 @@ public static class RemoveNodesPlan
     /// <param name="input">The cluster after the removal, including the list of hosts that were not cleaned.</param>
     /// <param name="leaving">The leaving nodes. Their etcd members are removed in this order.</param>
     /// <param name="drain">How the nodes are drained.</param>
-    /// <param name="before">The cluster before the removal, or null if the leaving nodes were its last.</param>
+    /// <param name="before">The cluster before the removal, or null if a node that shares the gateway IP stays.</param>
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> leaving, DrainOptions drain, ClusterSpec? before = null)
     {
         var plan = new PlanBuilder(input);

@@ -55,7 +55,9 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
         }
 
         var stopped = await requests.FindStoppedAsync(DeploymentKind.ChangeSettings, cancellationToken);
-        return record with { Unfinished = stopped is null ? WithMore(spec, found) : With(spec, stopped) };
+        // A request that has reached no master does not explain the difference.
+        var hasBegun = stopped is not null && differing.Exists(m => !m.HasOtherFlags(With(spec, stopped)));
+        return record with { Unfinished = hasBegun ? With(spec, stopped!) : WithMore(spec, found) };
     }
 
     private static (HardeningLevel, bool, bool, bool) Progress(PanelFlags flags) =>

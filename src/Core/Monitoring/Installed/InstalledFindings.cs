@@ -21,13 +21,13 @@ internal static class InstalledFindings
         var anywhere = nodes.SelectMany(n => n.Images).ToHashSet();
         var differing = nodes
             .Where(n => !failed.Contains(n.Node.NodeName))
-            .Select(n => (n.Node, What: Differences(n, spec, anywhere).ToList()))
+            .Select(n => (n.Node, n.SeenAt, What: Differences(n, spec, anywhere).ToList()))
             .Where(n => n.What.Count > 0);
         foreach (var same in differing.GroupBy(n => Message.Join(" ", n.What).English))
         {
-            var (first, what) = same.First();
+            var (first, seenAt, what) = same.First();
             var key = $"record/{first.HostId}";
-            if (!readings.IsFromDeployment(key, readings.HostsSeenAt))
+            if (!readings.IsFromDeployment(key, seenAt))
             {
                 var text = Message.Join(" ", [InstalledMessages.Differ(same.Take(MaxNamed).Select(n => n.Node.NodeName)), .. what]);
                 yield return new(key, HealthLevel.Degraded, text) { Remedy = Remedy.Repair, HostId = first.HostId };

@@ -38,6 +38,9 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>Some flags of its API server, or null if it has none.</summary>
     public PodPaths? Server { get; init; }
 
+    /// <summary>When health's reading began. A slow host keeps its previous reading.</summary>
+    public DateTimeOffset SeenAt { get; init; }
+
     private IReadOnlyList<string> KubeletFields { get; init; } = [];
 
     /// <summary>Null if the script has not run.</summary>

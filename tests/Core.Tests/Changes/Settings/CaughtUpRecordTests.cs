@@ -94,10 +94,21 @@ public sealed class CaughtUpRecordTests
         var recorded = _bench.Cluster.Spec = _map = Plain with { Hardening = Hardened.Hardening };
         Have(All, recorded);
         Have("h2", Plain);
+        await StoreAsync(DeploymentKind.ChangeSettings, Hardened, DeploymentStatus.Canceled);
 
         var plan = await RepairAsync(2);
 
         Assert.Equal((Hardened.Hardening, "h2"), (plan.Spec.Hardening, On(plan, "configure-control-plane")));
+    }
+
+    [Fact]
+    public async Task Repair_SwitchingTheHardeningOffHasStopped_CompletesThat()
+    {
+        Have(All, _bench.Cluster.Spec = _map = Plain with { Hardening = Hardened.Hardening });
+        Have("h1", Plain);
+        await StoreAsync(DeploymentKind.ChangeSettings, Plain, DeploymentStatus.Canceled);
+
+        Assert.Null((await RepairAsync(4)).Spec.Hardening);
     }
 
     [Theory]

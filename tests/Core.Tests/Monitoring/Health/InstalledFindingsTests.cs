@@ -68,6 +68,6 @@ public sealed class InstalledFindingsTests
     {
         var spec = _cluster.Cluster.Spec;
         var installed = nodes.Select(n => InstalledOnNode.Parse(spec, _cluster[n.Host], HostAnswer.Lines($"installed yes\n{n.Lines}"))!);
-        _cluster.Hosts(health => health with { Installed = [.. installed] });
+        _cluster.Hosts(health => health with { Installed = [.. installed.Select(n => n with { SeenAt = _cluster.Now })] });
     }
 }
