@@ -61,6 +61,21 @@ public sealed class InstalledFindingsTests
         Assert.DoesNotContain(Judge(), finding => finding.Remedy == Remedy.Repair);
     }
 
+    [Fact]
+    public void Parse_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["installed yes\nhas-image 1111 shop:1\nshares-gateway-ip 10.0.0.101\nserver-has --profiling=false\n"], answer =>
+            HostAnswer.Read("h1", "it", answer, text =>
+            {
+                var node = InstalledOnNode.Parse(_cluster.Cluster.Spec, _cluster[1], HostAnswer.Lines(text));
+                return new
+                {
+                    Images = node?.Images.Select(image => image.Name).ToList(),
+                    Addresses = node?.Shares.Values.ToList(),
+                    Differs = node?.HasOtherFlags(_cluster.Cluster.Spec),
+                };
+            })
+        );
+
     private IReadOnlyList<HealthFinding> Judge() =>
         HealthJudge.Judge(_cluster.Cluster, _cluster.View, Core.Pki.CertificateLimits.Default, _cluster.Now).Findings;
 
