@@ -21,9 +21,9 @@ public sealed class ReplaceNetworkPodTests
     public void Run_Trial_FailsOnlyIfTheNodeDidBetterBeforeAnyObjectChanged(int before, int after, bool fails)
     {
         var bench = new StepBench("replace-network-pod", "h1")
-            .On("h1", "api-ready", "ok")
-            .On("h1", "dns-pods", "100.64.0.2")
-            .On("h1", "pod", "outdated", "outdated", "right")
+            .On("h2", "api-ready", "ok")
+            .On("h2", "dns-pods", "100.64.0.2")
+            .On("h2", "pod", "outdated", "outdated", "right")
             .On("h1", "traffic", FakeSessions.Result(after, "", "no answer"));
         bench.Earlier.Add(
             new()
