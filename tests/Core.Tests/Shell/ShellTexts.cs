@@ -74,6 +74,7 @@ internal static class ShellTexts
             ["found-part-images"] = Core.Changes.RunningParts.ImagesScript(Samples.Spec() with { AddOns = [new("shop", ["shop:1.0"])] }),
             ["found-network-objects"] = Core.Changes.UpdatePodNetworkPlanner.ReadScript(Upgrades.NetworkSamples.Update().Added),
             ["found-panel-files"] = Core.Changes.NewerFlags.Script,
+            ["found-registries"] = Core.Changes.SharedRegistries.Script(Samples.Member(4, NodeRole.Worker)),
             ["found-cpu-flags"] = Core.Changes.CalicoUpdateCheck.CpuScript,
             ["found-admin-policies"] = Core.Changes.CalicoUpdateCheck.PoliciesScript,
             ["found-baseline-violations"] = PodSecurity.RefusedScript,

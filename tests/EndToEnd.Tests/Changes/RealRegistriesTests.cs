@@ -60,6 +60,28 @@ public sealed class RealRegistriesTests
     }
 
     [Fact]
+    public async Task Repair_RecordIsOlderThanTheRegistries_LeavesThem()
+    {
+        var package = await RealPackage.OfAsync("1.34");
+        await using var scenario = await Scenario.BeginAsync(2);
+        var (own, other, _) = await ServeAsync(scenario, package);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var request = await scenario.RequestAsync(hosts, 1, package);
+        request.Settings = request.Settings with { Registries = [own] };
+        var id = (await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit)).ClusterId;
+        var database = Path.Combine(scenario.DataDirectory, "older.backup");
+        await SqliteBackup.TakeAsync(Path.Combine(scenario.DataDirectory, "clusterpanel.db"), database);
+        await scenario.DoAsync(new ChangeSettings(id, request.Settings with { Registries = [own, other] }), Limit);
+        await scenario.RestorePanelAsync(database);
+
+        await scenario.DoAsync(new RepairNodes(id, [hosts[0].Id, hosts[1].Id]), Limit);
+
+        await RunsAsync(scenario, "h2", other.Host);
+        // Only a node may have the passwords.
+        await scenario.DoAsync(new ResetCluster(id, []), Limit);
+    }
+
+    [Fact]
     public async Task Docker_AddedAndRemoved_PullsWithoutARestart()
     {
         var package = await RealPackage.WithDockerAsync("1.17");

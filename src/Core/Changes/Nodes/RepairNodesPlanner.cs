@@ -56,6 +56,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         {
             Settings = settings,
             WithoutSettings = [.. installed.Where(n => n.HasMissedSettings(edits.Spec)).Select(n => n.Node)],
+            WithIntactRegistries = await SharedRegistries.FindNodesAsync(services, spec, record.Nodes, nodes, cancellationToken),
             WithOtherImages = [.. installed.Where(n => OtherImages(n).Any()).Select(n => n.Node)],
             StrayAddresses = [.. installed.SelectMany(n => n.StrayAddresses(spec), (n, ip) => (n.Node, ip))],
         };

@@ -40,6 +40,7 @@ internal static class NewerImages
         // An image is also missing if its first load has failed, or if a restore did not have its archive.
         var hasList = record.Nodes.Any(n => n is { Node.Role: NodeRole.ControlPlane, HasImageList: true });
         var gone = present.Where(i => hasList && onNodes.TrueForAll(n => n.Name != i.Name) && store.PathOf(i) is not null).ToList();
+        gone.AddRange(await FindHalfRemovedAsync(record, requests, cancellationToken));
         if (newer.Count + gone.Count == 0)
         {
             return record;
@@ -57,5 +58,23 @@ internal static class NewerImages
             var architecture = record.Spec.ArchitectureIn(await services.Hosts.ListAsync(cancellationToken));
             return new(image.Name, architecture ?? "amd64", image.Piece, 0, DateTimeOffset.UnixEpoch);
         }
+    }
+
+    // A removal counts once it has reached a master. Before that, the record would take the image over from the masters again.
+    private static async Task<IEnumerable<OwnImage>> FindHalfRemovedAsync(
+        CaughtUpRecord record,
+        StoredRequests requests,
+        CancellationToken cancellationToken
+    )
+    {
+        var masters = record.Nodes.Where(n => n is { Node.Role: NodeRole.ControlPlane, HasImageList: true }).ToList();
+        var lacking = (record.Spec.Images ?? []).Where(i => masters.Exists(m => m.Images.All(n => n.Name != i.Name))).ToList();
+        if (lacking.Count == 0)
+        {
+            return [];
+        }
+
+        var removed = await requests.FindStoppedRemovalAsync(cancellationToken);
+        return lacking.IntersectBy(removed.Select(i => (i.Name, i.Piece)), i => (i.Name, i.Piece));
     }
 }

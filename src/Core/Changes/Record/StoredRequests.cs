@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -23,7 +24,7 @@ internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
         }
 
         var deployments = await ListAsync(cancellationToken);
-        foreach (var deployment in deployments.Where(d => d.Status == DeploymentStatus.Succeeded && d.Kind.SupersedesStopped()))
+        foreach (var deployment in deployments.Where(HasSetRecord))
         {
             if (has(await SpecAsync(deployment, cancellationToken)))
             {
@@ -40,6 +41,28 @@ internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
         var last = (await ListAsync(cancellationToken)).FirstOrDefault(d => d.Kind == kind && d.StartedAt is not null);
         return last is { CanRetry: true } ? await SpecAsync(last, cancellationToken) : null;
     }
+
+    /// <summary>The images that the last change of images was to remove, if it has stopped.</summary>
+    public async Task<IEnumerable<OwnImage>> FindStoppedRemovalAsync(CancellationToken cancellationToken)
+    {
+        if (await FindStoppedAsync(DeploymentKind.ChangeImages, cancellationToken) is not { } wanted)
+        {
+            return [];
+        }
+
+        var deployments = await ListAsync(cancellationToken);
+        var earlier = deployments.SkipWhile(d => d.Kind != DeploymentKind.ChangeImages || d.StartedAt is null);
+        if (earlier.FirstOrDefault(HasSetRecord) is not { } previous)
+        {
+            return [];
+        }
+
+        var before = await SpecAsync(previous, cancellationToken);
+        return (before.Images ?? []).ExceptBy((wanted.Images ?? []).Select(i => i.Name), i => i.Name);
+    }
+
+    private static bool HasSetRecord(Deployment deployment) =>
+        deployment.Status == DeploymentStatus.Succeeded && deployment.Kind.SupersedesStopped();
 
     private async Task<IReadOnlyList<Deployment>> ListAsync(CancellationToken cancellationToken) =>
         _deployments ??= await store.ListAsync(clusterId, MaxDeployments, cancellationToken);

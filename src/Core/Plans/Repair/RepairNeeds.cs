@@ -23,6 +23,9 @@ public sealed record RepairNeeds(
     /// <summary>The nodes that a change of settings has not reached.</summary>
     public IReadOnlyList<ClusterMember> WithoutSettings { get; init; } = [];
 
+    /// <summary>The nodes whose registries and proxy need no repair, and can be newer than the record.</summary>
+    public IReadOnlyList<ClusterMember> WithIntactRegistries { get; init; } = [];
+
     /// <summary>A change of settings that has stopped halfway, which the repair completes on all nodes. Null if there is none.</summary>
     public SettingsChange? Settings { get; init; }
 

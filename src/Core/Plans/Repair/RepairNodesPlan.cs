@@ -53,8 +53,7 @@ public static class RepairNodesPlan
         // If a deployment was stopped after a join, clients on the master still use another API server.
         plan.Run(new UseOwnApiServer()).On(nodes.Masters());
         plan.Run(new IssueKubeletCertificates()).On(nodes);
-        plan.Run(new ConfigureRegistries()).On(ConfigureRegistries.IsNeeded(input.Spec) ? nodes : needs.WithoutSettings).OneByOne();
-        plan.Run(new ConfigureImageProxy()).On(input.Spec.ImageProxy is not null ? nodes : needs.WithoutSettings).OneByOne();
+        plan.RepairRegistries(nodes, needs);
         plan.Harden(nodes);
         plan.Run(new ConfigureKubelet(), new EarlierSettings(null)).On(needs.WithoutSettings).OneByOne().Suffixed("-missed");
         plan.Run(new LoadImages()).On(input.Spec.Images is not null ? nodes : needs.WithOtherImages).AtOnce(5).Optional();
@@ -85,6 +84,16 @@ public static class RepairNodesPlan
         var plan = new PlanBuilder(input);
         plan.UpdateLoadBalancers(PlanMessages.UpdateReturnedWorkers).On(workers);
         return plan.Build(PlanMessages.UpdateLoadBalancers(workers, input.Spec));
+    }
+
+    private static void RepairRegistries(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes, RepairNeeds needs)
+    {
+        // The file that replaces containerd's settings has no logins.
+        var intact = needs.WithIntactRegistries.Except(needs.With(NodeFaults.Containerd)).ToList();
+        var forRegistries = ConfigureRegistries.IsNeeded(plan.Input.Spec) ? nodes : needs.WithoutSettings;
+        var forProxy = plan.Input.Spec.ImageProxy is not null ? nodes : needs.WithoutSettings;
+        plan.Run(new ConfigureRegistries()).On(forRegistries.Except(intact)).OneByOne();
+        plan.Run(new ConfigureImageProxy()).On(forProxy.Except(intact)).OneByOne();
     }
 
     // Other repairs have no package.

@@ -28,6 +28,7 @@ public sealed class CaughtUpRecordTests
     private readonly ClusterChangeBench _bench = new();
     private readonly Dictionary<string, ClusterSpec> _nodes = [];
     private readonly Dictionary<string, string> _marks = [];
+    private readonly Dictionary<string, string> _registries = [];
     private ClusterSpec _map = Plain;
 
     public CaughtUpRecordTests()
@@ -154,6 +155,52 @@ public sealed class CaughtUpRecordTests
         Assert.Contains("library/shop:1", plan.Warning!.English, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("h1 h4", true)]
+    [InlineData("h4", false)]
+    public async Task Repair_RemovalOfAnImageHasStopped_CompletesItIfItHasReachedAMaster(string reached, bool isCompleted)
+    {
+        var recorded = _bench.Cluster.Spec = Plain with { Images = [Image("shop:1"), Image("shop:2", 3)] };
+        var wanted = Plain with { Images = [Image("shop:2", 3)] };
+        await StoreAsync(DeploymentKind.ChangeImages, recorded);
+        await StoreAsync(DeploymentKind.ChangeImages, wanted, DeploymentStatus.Canceled);
+        Have(All, recorded);
+        Have(reached, wanted);
+        _marks["h1"] = "image-list yes";
+
+        Assert.Equal(isCompleted ? wanted.Images : recorded.Images, (await RepairAsync(4)).Spec.Images);
+    }
+
+    [Fact]
+    public async Task Repair_MasterLacksAnImageThatCameAfterAStoppedRequest_KeepsIt()
+    {
+        await StoreAsync(DeploymentKind.ChangeImages, Plain);
+        await StoreAsync(DeploymentKind.ChangeImages, Plain with { Images = [Image("shop:2", 3)] }, DeploymentStatus.Canceled);
+        var recorded = _bench.Cluster.Spec = Plain with { Images = [Image("shop:1")] };
+        await StoreAsync(DeploymentKind.RepairNodes, recorded);
+        Have("h2 h3 h4 h5", recorded);
+        _marks["h1"] = "image-list yes";
+
+        Assert.Equal(recorded.Images, (await RepairAsync(4)).Spec.Images);
+    }
+
+    [Theory]
+    [InlineData("new", "new", "")]
+    [InlineData("", "new", "")]
+    [InlineData("new", "old", "h4")]
+    [InlineData("new", "", "h4")]
+    [InlineData("old", "new", "h4")]
+    public async Task Repair_RegistriesAndProxy_AreWrittenUnlessTheyAreThoseOfTheMasters(string onH1, string onWorker, string written)
+    {
+        _bench.Cluster.Spec = Plain with { Registries = [Runtime.RegistrySamples.Hub], ImageProxy = new("http://proxy.example:3128") };
+        _registries["h1"] = onH1;
+        _registries["h4"] = onWorker;
+
+        var plan = await RepairAsync(4);
+
+        Assert.Equal((written, written), (On(plan, "registries"), On(plan, "image-proxy")));
+    }
+
     [Fact]
     public async Task Repair_StoppedRequestHasBroughtAnAddressBack_CompletesIt()
     {
@@ -243,6 +290,8 @@ public sealed class CaughtUpRecordTests
         {
             _ when script == InstalledOnNode.Script => string.Join('\n', Installed(node!, spec)),
             _ when script == NodeSince.Script(Plain) => $"{_marks[host]}\nkubelet v1.20.2",
+            _ when node is not null && script == SharedRegistries.Script(node) =>
+                $"registries {_registries.GetValueOrDefault(host, "new")}",
             _ when script == NewerFlags.Script => string.Join('\n', Files()),
             _ when script == EncryptionManifest.Script =>
                 $"command: [{string.Join(", ", FlagsOf(spec).Select(f => $"'--{f.Name}={f.Value}'"))}]",

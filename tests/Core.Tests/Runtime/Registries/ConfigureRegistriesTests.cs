@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
@@ -195,6 +196,48 @@ public sealed class ConfigureRegistriesTests : IDisposable
         Assert.Contains(RegistryMessages.OwnedByOthers("/a").English, bench.RunFails().Message);
         Assert.Empty(bench.Changes);
     }
+
+    [Fact]
+    public async Task Checksum_FollowsTheSettings_AndIsMissingAfterDamage()
+    {
+        _box.Folder.Write("var/lib/clusterpanel/before/sums", "");
+        await WriteAsync(Hub);
+        var ofMirror = await ChecksumAsync();
+        await WriteAsync(Hub, Own);
+        var ofLogin = await ChecksumAsync();
+        await WriteAsync(Hub);
+
+        Assert.StartsWith("registries ", ofLogin);
+        Assert.NotEqual(ofMirror, ofLogin);
+        Assert.Equal(ofMirror, await ChecksumAsync());
+
+        File.Delete(_box.Folder[HostsToml]);
+        Assert.Equal("", await ChecksumAsync());
+
+        await WriteAsync(Hub);
+        _box.Folder.Write(Settings, "version = 2\n");
+        Assert.Equal("", await ChecksumAsync());
+    }
+
+    [Fact]
+    public async Task Checksum_ProxyOfTwoNodes_DiffersOnlyByItsSettings()
+    {
+        var ofFirst = await WithProxyAsync(1, "old");
+
+        Assert.Equal(ofFirst, await WithProxyAsync(2, "old"));
+        Assert.NotEqual(ofFirst, await WithProxyAsync(2, "new"));
+
+        Task<string> WithProxyAsync(int host, string password)
+        {
+            var address = Samples.Member(host, NodeRole.ControlPlane).Address;
+            var variables = $"HTTP_PROXY=http://me:{password}@proxy.example\nNO_PROXY=localhost,{address},.example.org\n";
+            _box.Folder.Write("etc/systemd/system/containerd.service.d/clusterpanel-proxy.env", variables);
+            return ChecksumAsync(host);
+        }
+    }
+
+    private async Task<string> ChecksumAsync(int host = 1) =>
+        (await _box.RunAsync("set -eu\n" + Core.Changes.SharedRegistries.Script(Samples.Member(host, NodeRole.ControlPlane)))).Output;
 
     private async Task WriteAsync(params Registry[] registries)
     {
