@@ -91,7 +91,11 @@ internal sealed class SequenceRun(Scenario scenario, Doctor doctor, IReadOnlyLis
             "made-up",
             await scenario.Lab.RunAsync(free.Name, $"{Life.Kubectl} get secret first -o 'jsonpath={{.data.word}}' | base64 -d")
         );
-        await scenario.UntilHostAsync("h1", $"{Life.Kubectl} rollout status deployment application --timeout=2s", TimeSpan.FromMinutes(3));
+
+        // Each replica needs a worker of its own, and the sequence may have removed one.
+        var replicas = Math.Min(2, (await scenario.Backend.Clusters.FindAsync(doctor.Id, None))!.Spec.Workers.Count());
+        var ready = $"{Life.Kubectl} get deployment application -o 'jsonpath={{.status.readyReplicas}}'";
+        await scenario.UntilHostAsync("h1", $"[ \"$({ready})\" -ge {replicas} ]", TimeSpan.FromMinutes(3));
     }
 
     private async Task EndAsync(Deployment deployment, bool stops)
