@@ -1,5 +1,6 @@
 using System.Text.RegularExpressions;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Builder.Parts;
@@ -10,7 +11,6 @@ internal static partial class Upstream
     public const string Newest = "https://dl.k8s.io/release/stable.txt";
 
     private const string Raw = "https://raw.githubusercontent.com";
-    private const int NewestCrictl = 37;
     private const string GatewayApi = "gateway-api";
     private static readonly string[] Programs = ["kubeadm", "kubelet", "kubectl"];
 
@@ -114,43 +114,8 @@ internal static partial class Upstream
     /// <exception cref="InvalidInputException">A choice is invalid.</exception>
     public static Dictionary<string, string> Versions(int minor, IEnumerable<string> choices)
     {
-        // containerd's lines with long-term support, each with the line of runc that it tests.
-        var (containerd, runc) = minor >= 34 ? ("2.3.7", "1.4.4") : ("1.7.36", "1.3.7");
-
-        // The CRDs of Gateway API 1.5 need Kubernetes 1.31, and Traefik 3.7 needs them. Traefik 3.8 needs those of 1.6.
-        var (traefik, gatewayApi) = minor >= 31 ? ("3.7.20", "1.5.1") : ("3.6.25", "1.4.1");
-        var versions = new Dictionary<string, string>(StringComparer.Ordinal)
-        {
-            ["containerd"] = containerd,
-            ["runc"] = runc,
-            ["cni-plugins"] = "1.9.1",
-            ["crictl"] = minor switch
-            {
-                24 => "1.24.2",
-                26 or 27 or 30 or 31 => $"1.{minor}.1",
-                _ => $"1.{Math.Min(minor, NewestCrictl)}.0",
-            },
-            [BuildRequest.Flannel] = "0.28.11",
-            [BuildRequest.Calico] = minor switch
-            {
-                >= 34 => "3.32.4",
-                >= 32 => "3.31.7",
-                31 => "3.30.7",
-                >= 29 => "3.29.7",
-                >= 27 => "3.28.5",
-                _ => "3.26.5",
-            },
-            [BuildRequest.LocalPath] = "0.0.37",
-            [BuildRequest.Traefik] = traefik,
-            [GatewayApi] = gatewayApi,
-            [BuildRequest.MetricsServer] = minor switch
-            {
-                >= 34 => "0.9.1",
-                >= 31 => "0.8.1",
-                >= 27 => "0.7.2",
-                _ => "0.6.4",
-            },
-        };
+        var versions = DefaultVersions.For(minor);
+        var runc = versions["runc"];
         string[] names = [.. versions.Keys, .. KubeadmImages.Names];
         foreach (var choice in choices)
         {

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using ClusterPanel.Core.Access;
 
 namespace ClusterPanel.Core.Builds;
@@ -30,6 +31,10 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
 
     /// <summary>True if it has succeeded or failed.</summary>
     public bool HasEnded => Status is BuildStatus.Succeeded or BuildStatus.Failed;
+
+    /// <summary>Says that the default versions of its parts were old when it was ordered. Null if they were not.</summary>
+    [JsonIgnore]
+    public Message? Warning => DefaultVersions.WarningAt(CreatedAt);
 
     /// <summary>The package, for people.</summary>
     public Message Title => BuildMessages.BuildTitle(Version, Architecture);

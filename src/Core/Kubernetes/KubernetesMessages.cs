@@ -17,4 +17,6 @@ internal static class KubernetesMessages
     public static Message LabelOfKubernetes(NodeLabel label) => Texts.Get([label.Name]);
 
     public static Message LabelTwice(NodeLabel label) => Texts.Get([label.Name]);
+
+    public static Message WithoutPatches(int minor, DateOnly end) => Texts.Get([minor, end]);
 }

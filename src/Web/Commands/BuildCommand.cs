@@ -3,6 +3,7 @@ using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Web.Commands;
@@ -123,6 +124,11 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         {
             await output.WriteLineAsync(string.Join('\n', parts.Needs()));
             return;
+        }
+
+        if (line.GetValue(_from) is null && DefaultVersions.WarningAt(TimeProvider.System.GetUtcNow()) is { } warning)
+        {
+            await error.WriteLineAsync($"Note: {warning}");
         }
 
         var folder = Folder(line, _output);

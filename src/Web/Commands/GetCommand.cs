@@ -60,10 +60,13 @@ internal sealed class GetCommand(ClientCommands commands)
                 );
                 break;
             case "parts":
-                var parts = api.GetAsync<List<ClusterPartAnswer>>($"/clusters/{cluster!.Id}/parts");
-                Print(await Terminal.WaitAsync("Reading the versions…", parts), "PART RUNNING PACKAGE", p =>
-                    [p.Name, string.Join(", ", p.Running.Select(r => r.Version + (r.IsOwn ? " (your own)" : ""))), p.Offered]
-                );
+                var reading = api.GetAsync<List<ClusterPartAnswer>>($"/clusters/{cluster!.Id}/parts");
+                var parts = await Terminal.WaitAsync("Reading the versions…", reading);
+                Print(parts, PartsText.Heading, PartsText.Row);
+                foreach (var note in PartsText.Notes(parts, cluster.Version))
+                {
+                    Terminal.Say(note);
+                }
                 break;
             case "hosts":
                 var hosts = (await api.ListAsync<HostAnswer>("/hosts")).FindAll(h => cluster?.Members.Any(m => m.HostId == h.Id) != false);

@@ -300,7 +300,7 @@ public sealed class ClusterWatchTests : IDisposable
         await _bench.WatchAsync(260);
         await Task.WhenAll(_bench.Clusters.Clusters.Select(c => NewCertificatesAsync(c, null)));
         await _bench.WatchAsync(40);
-        Assert.Empty(View.Report.Findings);
+        Assert.DoesNotContain(View.Report.Findings, f => f.Key != HealthFinding.VersionKey);
         Assert.All(_bench.Clusters.Clusters, c => Assert.Equal(HealthLevel.Healthy, _bench.Views.Of(c.Id).Report.Level));
     }
 

@@ -7,6 +7,18 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="Offered">The package's version. Null if the package lacks the part, or does not state its version.</param>
 public sealed record ClusterPart(PartKind Kind, string Name, IReadOnlyList<RunningVersion> Running, string? Offered)
 {
+    /// <summary>The version that a new package gets. Null for a part whose version the builder does not choose.</summary>
+    public string? Newest { get; init; }
+
+    /// <summary>The result of both comparisons, for people.</summary>
+    public Message? Verdict { get; init; }
+
+    /// <summary>True if the panel has installed an older version than <see cref="Newest"/>, and the package does not have that.</summary>
+    public bool NeedsNewerPackage =>
+        PartVersion.Number(Newest) is { } newest
+        && Running.Any(r => !r.IsOwners && PartVersion.Number(r.Version) is { } running && running < newest)
+        && (PartVersion.Number(Offered) is not { } offered || offered < newest);
+
     /// <summary>The most important of the comparisons between the package and what runs.</summary>
     public PartState State => Running.Select(Compare).DefaultIfEmpty(PartState.Absent).Min();
 

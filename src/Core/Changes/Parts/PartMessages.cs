@@ -24,4 +24,28 @@ internal static class PartMessages
     public static Message MastersRestart => Texts.Get();
 
     public static Message PartsStay => Texts.Get();
+
+    public static Message ChangeToContainerd => Texts.Get();
+
+    public static Message PackageIsNewer => Texts.Get();
+
+    public static Message PackageIsOlder => Texts.Get();
+
+    public static Message OnlyReported => Texts.Get();
+
+    public static Message NotRunning => Texts.Get();
+
+    public static Message ComparedOnNodes => Texts.Get();
+
+    public static Message NotComparable => Texts.Get();
+
+    public static Message SameAsPackage => Texts.Get();
+
+    public static Message PatchUnknown => Texts.Get();
+
+    public static Message NoNewerKnown => Texts.Get();
+
+    public static Message NeedsNewerPackage(string newest) => Texts.Get([newest]);
+
+    public static Message OldWithoutBuild(int minor) => Texts.Get([minor]);
 }

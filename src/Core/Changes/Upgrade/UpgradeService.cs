@@ -75,7 +75,7 @@ public sealed class UpgradeService(
         return [.. (await _path.ListFittingAsync(spec, cancellationToken)).OfVersionOf(spec).Where(p => p.Obstacle is null)];
     }
 
-    /// <summary>The parts of a cluster, each with its running versions and that of a package.</summary>
+    /// <summary>The parts of a cluster, each with its running versions, that of a package, and the builder's.</summary>
     /// <param name="clusterId">ID of the cluster.</param>
     /// <param name="packageId">ID of the package, or null for the cluster's.</param>
     /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
@@ -87,7 +87,9 @@ public sealed class UpgradeService(
         cluster.ThrowIfAdopted();
         var state = await _running.ReadStateAsync(cluster, cancellationToken);
         var running = await RunningParts.ReadAsync(cluster.Spec, state, reader, cancellationToken);
-        return running.Beside((await packages.FindAsync(packageId ?? cluster.Spec.PackageId, cancellationToken))?.Manifest);
+        var package = (await packages.FindAsync(packageId ?? cluster.Spec.PackageId, cancellationToken))?.Manifest;
+        var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
+        return [.. running.Beside(package).Select(part => PartVerdict.Judge(part, package?.Version ?? cluster.Spec.Version, today))];
     }
 
     /// <summary>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>One cause of trouble in a cluster.</summary>
@@ -12,6 +14,9 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
     /// <summary>The key of the finding about a change that has stopped halfway.</summary>
     public const string DeploymentKey = "deployment";
 
+    /// <summary>The key of the note about a version of Kubernetes that gets no more patches.</summary>
+    public const string VersionKey = "version";
+
     /// <summary>The key of the note about nodes that a deployment restarts.</summary>
     public const string WorkKey = "work";
 
@@ -21,6 +26,10 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
     /// <summary>True if the only trouble is an API that a deployment has taken down on purpose.</summary>
     public static bool IsPlannedOutage(HealthLevel? level, IEnumerable<HealthFinding> findings) =>
         level == HealthLevel.Healthy && findings.Any(f => f.Key == PlannedOutageKey);
+
+    /// <summary>False for the notes that only inform: of a deployment's restarts, and of the version's age.</summary>
+    [JsonIgnore]
+    public bool IsProblem => Key is not (WorkKey or VersionKey);
 
     /// <summary>The action that helps, or null if the panel has none.</summary>
     public Remedy? Remedy { get; init; }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Monitoring;
@@ -69,6 +70,12 @@ internal static class UpkeepFindings
             };
         }
     }
+
+    /// <summary>The note about a version of Kubernetes whose patches have ended, or nothing.</summary>
+    public static IEnumerable<HealthFinding> OfVersion(KubernetesVersion version, DateTimeOffset now) =>
+        version.Release.SupportEnds is { } end && end < DateOnly.FromDateTime(now.UtcDateTime)
+            ? [new(HealthFinding.VersionKey, HealthLevel.Healthy, KubernetesMessages.WithoutPatches(version.Minor, end))]
+            : [];
 
     // After a later change, such as one of the settings, a stopped upgrade can no longer be resumed.
     private static List<ClusterMember> NotUpgraded(ClusterSpec spec, ClusterView view) =>

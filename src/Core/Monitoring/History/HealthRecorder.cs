@@ -81,7 +81,7 @@ public sealed class HealthRecorder(IHealthHistoryStore store, ClusterViews views
         foreach (var (id, report) in views.Reports.Where(r => IsCurrent(r.Report, now)))
         {
             // An upgrade would otherwise add periods for each node. The time line shows the deployment itself.
-            var findings = report.Findings.Where(f => f.Key != HealthFinding.WorkKey).ToList();
+            var findings = report.Findings.Where(f => f.IsProblem).ToList();
             _seen[id] =
                 before.TryGetValue(id, out var seen) && seen.Lasts(now) && seen.Describes(report.Level, findings)
                     ? seen with

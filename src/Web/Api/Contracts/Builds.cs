@@ -49,6 +49,7 @@ internal sealed record BuildBody(
 /// <param name="Downloads">Its downloads so far.</param>
 /// <param name="Problem">Why it has failed, or null.</param>
 /// <param name="PackageId">ID of the registered package, or null.</param>
+/// <param name="Warning">Says that the default versions of its parts are old. Null if they are not.</param>
 internal sealed record BuildAnswer(
     Guid Id,
     string Version,
@@ -58,7 +59,8 @@ internal sealed record BuildAnswer(
     int FetchedParts,
     IReadOnlyList<DownloadAnswer> Downloads,
     string? Problem,
-    Guid? PackageId
+    Guid? PackageId,
+    string? Warning = null
 );
 
 /// <summary>A download of a build.</summary>

@@ -25,7 +25,7 @@ internal sealed record StateAnswer(
             view.State?.ReadAt,
             [
                 .. view
-                    .Report.Findings.Where(f => f.Key != Core.Monitoring.HealthFinding.WorkKey)
+                    .Report.Findings.Where(f => f.IsProblem)
                     .Select(f => (string?)f.Text.English)
                     .DefaultIfEmpty(view.Error?.English)
                     .OfType<string>(),

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
 
 namespace ClusterPanel.Web.Api.Contracts;
@@ -7,14 +8,31 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Running">Each version that runs.</param>
 /// <param name="Offered">The package's version. Null if the package lacks the part, or does not state its version.</param>
 /// <param name="IsOutdated">True if the package has a newer version than one that the panel has installed.</param>
-internal sealed record ClusterPartAnswer(string Name, IReadOnlyList<RunningVersionAnswer> Running, string? Offered, bool IsOutdated)
+/// <param name="Newest">The version that a new package gets. Null for a part whose version the builder does not choose.</param>
+/// <param name="NewestAsOf">The date of the builder's table of versions.</param>
+/// <param name="NeedsNewerPackage">True if a version that the panel has installed is older than newest, and the package's is too.</param>
+/// <param name="Verdict">The result of both comparisons, for people.</param>
+internal sealed record ClusterPartAnswer(
+    string Name,
+    IReadOnlyList<RunningVersionAnswer> Running,
+    string? Offered,
+    bool IsOutdated,
+    string? Newest = null,
+    DateOnly? NewestAsOf = null,
+    bool NeedsNewerPackage = false,
+    string? Verdict = null
+)
 {
     public static ClusterPartAnswer Of(ClusterPart part) =>
         new(
             part.Name,
             [.. part.Running.Select(r => new RunningVersionAnswer(r.Version, r.Nodes, r.IsOwners))],
             part.Offered,
-            part.State == PartState.Outdated
+            part.State == PartState.Outdated,
+            part.Newest,
+            DefaultVersions.Date,
+            part.NeedsNewerPackage,
+            part.Verdict?.English
         );
 }
 

@@ -17,6 +17,11 @@ internal sealed class PackageSupply(PanelClient api)
     {
         Terminal.Say($"Building a package of Kubernetes {order.Version}…");
         var build = await api.PostAsync<BuildAnswer>("/packages/builds", order);
+        if (build.Warning is { } warning)
+        {
+            Terminal.Say($"Note: {warning}");
+        }
+
         while (build.Status is not (BuildStatus.Succeeded or BuildStatus.Failed))
         {
             await api.PauseAsync();

@@ -29,7 +29,7 @@ public sealed class CauseTests
         var reading = HostsHealthScript.ParseNode(_cluster.Cluster.Spec, _cluster[4], $"{lines}\n{HostsHealthTests.RightWorker}");
         _cluster.Hosts(h => h with { Drift = [reading.Drift], Exits = reading.Exits });
 
-        var finding = Assert.Single(Judge().Findings);
+        var finding = Assert.Single(_cluster.Judge().Findings);
 
         Assert.Contains(cause, finding.Text.English, StringComparison.Ordinal);
         Assert.Equal((Degraded, remedy), (finding.Level, finding.Remedy));
@@ -44,7 +44,7 @@ public sealed class CauseTests
         var reading = HostsHealthScript.ParseNode(spec, _cluster[4], line);
         _cluster.Hosts(h => h with { Drift = [reading.Drift] });
 
-        var finding = Assert.Single(Judge().Findings);
+        var finding = Assert.Single(_cluster.Judge().Findings);
 
         Assert.EndsWith(end, finding.Text.English, StringComparison.Ordinal);
         Assert.Equal(remedy, finding.Remedy);
@@ -114,7 +114,7 @@ public sealed class CauseTests
             _cluster.Pass(30);
         }
 
-        Assert.Equal(level, Judge().Level);
+        Assert.Equal(level, _cluster.Judge().Level);
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed class CauseTests
         _cluster.Pass(60);
         Work(work with { ReadAt = _cluster.Now });
 
-        Assert.Equal(["admission", "apis"], Judge().Findings.Select(f => f.Key));
+        Assert.Equal(["admission", "apis"], _cluster.Judge().Findings.Select(f => f.Key));
     }
 
     [Theory]
@@ -141,7 +141,7 @@ public sealed class CauseTests
 
         _cluster.Pass(30);
 
-        Assert.Equal(level, Judge().Level);
+        Assert.Equal(level, _cluster.Judge().Level);
     }
 
     [Theory]
@@ -166,13 +166,11 @@ public sealed class CauseTests
         };
         _cluster.Probe(1, ApiServerState.Silent);
 
-        var findings = Judge().Findings;
+        var findings = _cluster.Judge().Findings;
 
         Assert.StartsWith(text, findings[0].Text.English, StringComparison.Ordinal);
         Assert.Equal([remedy, null], findings.Select(f => f.Remedy));
     }
 
     private void Work(ClusterWork work) => _cluster.View = _cluster.View with { Work = work.After(_cluster.View.Work) };
-
-    private HealthReport Judge() => HealthJudge.Judge(_cluster.Cluster, _cluster.View, CertificateLimits.Default, _cluster.Now);
 }

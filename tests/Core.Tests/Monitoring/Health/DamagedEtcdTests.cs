@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
-using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
 
@@ -98,10 +97,7 @@ public sealed class DamagedEtcdTests
 
     private Remedy? Judge()
     {
-        _cluster.View = _cluster.View with
-        {
-            Report = HealthJudge.Judge(_cluster.Cluster, _cluster.View, CertificateLimits.Default, _cluster.Now),
-        };
+        _cluster.View = _cluster.View with { Report = _cluster.Judge() };
         return Assert.Single(_cluster.View.Report.Findings).Remedy;
     }
 }

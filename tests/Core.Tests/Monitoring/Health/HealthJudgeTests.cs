@@ -17,6 +17,19 @@ public sealed class HealthJudgeTests
 
     private JudgedCluster _cluster = new();
 
+    [Theory]
+    [InlineData("2025-10-28", null)]
+    [InlineData("2025-10-29", "Kubernetes 1.31 has had no security patches since 2025-10-28. Upgrade the cluster to get them again.")]
+    public void Judge_PatchesOfTheVersionEnd_IsANoteThatLeavesItHealthy(string day, string? note)
+    {
+        _cluster.Now = DateTimeOffset.Parse($"{day}T12:00Z", System.Globalization.CultureInfo.InvariantCulture);
+        _cluster.Pass(1);
+
+        var report = HealthJudge.Judge(_cluster.Cluster, _cluster.View, CertificateLimits.Default, _cluster.Now);
+
+        Assert.Equal((Healthy, note), (report.Level, report.Findings.SingleOrDefault()?.Text.English));
+    }
+
     [Fact]
     public void Judge_MasterDiesAndReturns_IsOneFindingThroughout()
     {

@@ -76,8 +76,7 @@ public sealed class InstalledFindingsTests
             })
         );
 
-    private IReadOnlyList<HealthFinding> Judge() =>
-        HealthJudge.Judge(_cluster.Cluster, _cluster.View, Core.Pki.CertificateLimits.Default, _cluster.Now).Findings;
+    private IReadOnlyList<HealthFinding> Judge() => _cluster.Judge().Findings;
 
     private void Have(params (int Host, string Lines)[] nodes)
     {

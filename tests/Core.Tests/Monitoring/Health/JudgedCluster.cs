@@ -52,10 +52,17 @@ internal sealed class JudgedCluster
         }
     }
 
+    /// <summary>Without the note about the age of the samples' version.</summary>
+    public HealthReport Judge()
+    {
+        var report = HealthJudge.Judge(Cluster, View, CertificateLimits.Default, Now);
+        return report with { Findings = [.. report.Findings.Where(f => f.Key != HealthFinding.VersionKey)] };
+    }
+
     /// <summary>Judges the cluster, asserts its health and all its findings, and returns the first one.</summary>
     public HealthFinding? Is(HealthLevel level, params string[] findings)
     {
-        View = View with { Report = HealthJudge.Judge(Cluster, View, CertificateLimits.Default, Now) };
+        View = View with { Report = Judge() };
         Assert.Equal(findings, View.Report.Findings.Select(f => f.Text.English));
         Assert.Equal(level, View.Report.Level);
         return View.Report.Findings is [var first, ..] ? first : null;

@@ -167,10 +167,7 @@ public sealed class MissingNameTests
 
     private IReadOnlyList<HealthFinding> Judge()
     {
-        _cluster.View = _cluster.View with
-        {
-            Report = HealthJudge.Judge(_cluster.Cluster, _cluster.View, CertificateLimits.Default, _cluster.Now),
-        };
+        _cluster.View = _cluster.View with { Report = _cluster.Judge() };
         return _cluster.View.Report.Findings;
     }
 }

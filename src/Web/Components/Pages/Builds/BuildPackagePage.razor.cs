@@ -38,6 +38,9 @@ public sealed partial class BuildPackagePage
     [Inject]
     public required PackageService Packages { get; init; }
 
+    [Inject]
+    public required TimeProvider Time { get; init; }
+
     /// <summary>ID of a package to build again with more add-ons, or null.</summary>
     [SupplyParameterFromQuery]
     public string? BasedOn { get; set; }
@@ -45,6 +48,10 @@ public sealed partial class BuildPackagePage
     /// <summary>The version to offer instead of that of <see cref="BasedOn"/>, or null.</summary>
     [SupplyParameterFromQuery]
     public string? Version { get; set; }
+
+    /// <summary>The add-ons and the pod network that get the builder's versions instead of those of <see cref="BasedOn"/>.</summary>
+    [SupplyParameterFromQuery]
+    public string[]? Renew { get; set; }
 
     private bool CanBuild => _addOnFiles is not null && (_network != Own || _networkFiles is { Count: 1 });
 
@@ -71,6 +78,11 @@ public sealed partial class BuildPackagePage
             );
         }
 
+        var renewed = Renew ?? [];
+        _network = renewed.FirstOrDefault(name => name is BuildRequest.Calico or BuildRequest.Flannel) ?? _network;
+        _metrics = renewed.Contains(BuildRequest.MetricsServer);
+        _storage = renewed.Contains(BuildRequest.LocalPath);
+        _gateway = renewed.Contains(BuildRequest.Traefik);
         _version = Version ?? _version;
         _sources = await Sources.ReadAsync(Leaving);
     }

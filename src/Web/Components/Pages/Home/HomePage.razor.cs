@@ -44,7 +44,7 @@ public sealed partial class HomePage
         [
             .. _existing
                 .Select(c => (Cluster: c, Views.Of(c.Id).Report))
-                .Where(c => c.Report.Findings.Any(f => f.Key != HealthFinding.WorkKey))
+                .Where(c => c.Report.Findings.Any(f => f.IsProblem))
                 .OrderBy(c => c.Report.Level.Rank()),
         ];
 

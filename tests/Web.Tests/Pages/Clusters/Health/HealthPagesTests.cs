@@ -118,10 +118,12 @@ public sealed class HealthPagesTests : ClusterPageContext
         Assert.Equal(asks, views.TakeAsked(cluster.Id));
     }
 
-    [Fact]
-    public async Task Home_DeploymentRestartsANode_NeedsNoAttention()
+    [Theory]
+    [InlineData(HealthFinding.WorkKey)]
+    [InlineData(HealthFinding.VersionKey)]
+    public async Task Home_NoteThatOnlyInforms_NeedsNoAttention(string key)
     {
-        await ReportAsync(await AddReadyClusterAsync(), new HealthFinding(HealthFinding.WorkKey, HealthLevel.Healthy, "Restarting."));
+        await ReportAsync(await AddReadyClusterAsync(), new HealthFinding(key, HealthLevel.Healthy, "A note."));
 
         Assert.Empty(Render<HomePage>().FindAll("section[aria-label='Needs attention']"));
     }
