@@ -6,6 +6,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
@@ -51,6 +52,18 @@ public sealed class RestoreTests
             plan.Warning!.English,
             StringComparison.Ordinal
         );
+    }
+
+    [Fact]
+    public async Task InPlace_WorkerHasJoinedAfterAnOlderDatabase_JoinsAgainAndIsNotTakenForLost()
+    {
+        var worker = Samples.Member(6, NodeRole.Worker);
+        _bench.Api.Nodes.Add(new(worker.NodeName, worker.Role, true, "v1.20.2", worker.Address, null, true));
+        _ = new RejoiningHosts(_bench);
+
+        var plan = await _bench.PlanAsync(await RestoreOfAsync());
+
+        Assert.Equal(("h6", 0), (On(plan, "join-worker"), plan.Spec.NotCleaned.Count));
     }
 
     [Theory]

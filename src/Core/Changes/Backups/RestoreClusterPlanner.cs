@@ -46,6 +46,13 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         var found = await ReadNodesAsync(cluster.Spec, cancellationToken);
         var health = await reading;
         var present = (await catchingUp).Spec;
+
+        // Nodes that have joined after the record were not read, and would count as lost.
+        if (present.Members.Count > cluster.Spec.Members.Count)
+        {
+            return await PlanAsync(cluster.With(present), change, keepsNodes, cancellationToken);
+        }
+
         var nodes = Sort(cluster, change, found, n => keepsNodes && IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
         {
             WithQuorum = health is { HasQuorum: true, ForeignEtcd: null }

@@ -76,8 +76,13 @@ internal sealed class SequenceRun(Scenario scenario, Doctor doctor, IReadOnlyLis
         await File.WriteAllTextAsync(file, await doctor.SucceedsAsync("export"), None);
         await doctor.SucceedsAsync("diff", "-f", file);
 
-        // Unlike the record, a plan also has the nodes that have joined after an older database.
+        // Unlike the record, a plan also has the nodes that have joined after an older database. A repair stores them.
         var spec = (await scenario.Backend.Changes.PreviewAsync(new BackUpCluster(doctor.Id), None)).Plan.Spec;
+        if (spec.Members.Count > (await scenario.Backend.Clusters.FindAsync(doctor.Id, None))!.Spec.Members.Count)
+        {
+            await doctor.SucceedsAsync("repair", "h5", "--yes");
+        }
+
         if (hosts.All(h => spec.Holds(h.Id)))
         {
             await scenario.DoAsync(new RemoveNodes(doctor.Id, [], [hosts[5].Id], [], new()), Limit);
