@@ -283,6 +283,7 @@ internal static class Samples
                     .OneByOne()
                     .Build()!
             )
+            .Append(new PlanBuilder(Input(version, masters)).Run(new PublishGatewayIp()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureControlPlane()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureKubelet()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureKubeadmAddOn()).On(spec.Members[0]).Build()!)

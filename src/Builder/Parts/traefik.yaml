@@ -29,6 +29,9 @@ rules:
   - apiGroups: [networking.k8s.io]
     resources: [ingressclasses, ingresses]
     verbs: [get, list, watch]
+  - apiGroups: [networking.k8s.io]
+    resources: [ingresses/status]
+    verbs: [update]
   - apiGroups: [gateway.networking.k8s.io]
     resources: ["*"]
     verbs: [get, list, watch]
@@ -84,6 +87,32 @@ spec:
         namespaces:
           from: All
 ---
+# Two flags of Traefik. With a gateway IP, the panel overrides them in the DaemonSet's env, so that routes show that address.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: traefik-providers
+  namespace: traefik
+data:
+  INGRESS_PROVIDER: --providers.kubernetesingress=true
+  GATEWAY_PROVIDER: --providers.kubernetesgateway=true
+---
+# The pods of a dead node stay endpoints for most of a minute. Traefik retries only a request of which it has sent nothing.
+# All requests share one round robin, so each attempt can meet the dead pod again. Many short attempts fit into a visitor's patience.
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: traefik-middlewares
+  namespace: traefik
+data:
+  middlewares.yaml: |
+    http:
+      middlewares:
+        retry:
+          retry:
+            attempts: 14
+            initialInterval: 40ms
+---
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:
@@ -110,9 +139,18 @@ spec:
         - name: traefik
           image: docker.io/library/traefik:v@VERSION@
           imagePullPolicy: IfNotPresent
+          envFrom:
+            - configMapRef: {name: traefik-providers}
           args:
-            - --providers.kubernetesingress=true
-            - --providers.kubernetesgateway=true
+            - $(INGRESS_PROVIDER)
+            - $(GATEWAY_PROVIDER)
+            - --providers.file.filename=/etc/traefik-middlewares/middlewares.yaml
+            - --serverstransport.forwardingtimeouts.dialtimeout=200ms
+            - --entrypoints.web.http.middlewares=retry@file
+            - --entrypoints.websecure.http.middlewares=retry@file
+            # For a whole request with its body. The default of a minute cuts uploads.
+            - --entrypoints.web.transport.respondingtimeouts.readtimeout=30m
+            - --entrypoints.websecure.transport.respondingtimeouts.readtimeout=30m
             - --entrypoints.web.address=:80
             - --entrypoints.web.asdefault=true
             - --entrypoints.websecure.address=:443
@@ -142,6 +180,8 @@ spec:
             timeoutSeconds: 5
           resources:
             requests: {cpu: 100m, memory: 64Mi}
+          volumeMounts:
+            - {name: middlewares, mountPath: /etc/traefik-middlewares, readOnly: true}
           # Kubernetes gives capabilities only to root, and the host's ports below 1024 need this one.
           securityContext:
             runAsUser: 0
@@ -152,3 +192,6 @@ spec:
               add: [NET_BIND_SERVICE]
             seccompProfile:
               type: RuntimeDefault
+      volumes:
+        - name: middlewares
+          configMap: {name: traefik-middlewares}

@@ -28,6 +28,11 @@ internal static class FloatingIpPlan
         }
 
         plan.Then().Share(ip, ip.NodesIn(input.Spec)).Optional(false);
+        if (ip == SharedIp.Gateway)
+        {
+            plan.ThenPublishGatewayIp();
+        }
+
         var (kind, warning) =
             ip == SharedIp.Api
                 ? (DeploymentKind.ChangeFloatingIp, FloatingIpMessages.KubeconfigsEnd(before ?? ""))
@@ -55,6 +60,10 @@ internal static class FloatingIpPlan
     /// <summary>On those of the nodes that share it. One by one, so that the address always has a holder.</summary>
     public static StageBuilder Share(this PlanBuilder plan, SharedIp ip, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new InstallFloatingIp(ip)).On(nodes.Where(m => ip.IsSharedBy(plan.Input.Spec, m))).OneByOne().Optional();
+
+    /// <summary>The address works without it, and health notices if it has failed.</summary>
+    public static void ThenPublishGatewayIp(this PlanBuilder plan) =>
+        plan.Then().Run(new PublishGatewayIp()).On(plan.Input.Spec.ControlPlane.Take(1)).Optional().When(Traefik.IsIn(plan.Input.Spec));
 
     /// <summary>The others come first, because a node to which the holder sends nothing would take the address too.</summary>
     public static void ThenAddTo(this PlanBuilder plan, SharedIp ip, IReadOnlyList<ClusterMember> added)

@@ -52,6 +52,7 @@ public static class AllSteps
             new VerifyCluster(),
             new SpreadDnsPods(),
             new ApplyAddOn(),
+            new PublishGatewayIp(),
             new DrainNode(),
             new SnapshotEtcd(),
             new RemoveEtcdMember(),

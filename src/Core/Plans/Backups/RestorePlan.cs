@@ -112,6 +112,7 @@ public static class RestorePlan
         plan.ThenShareAmongRemaining(SharedIp.Api).When(bare.Masters().Count == 0);
         plan.ThenAddTo(SharedIp.Gateway, bare);
         plan.ThenShareAmongRemaining(SharedIp.Gateway).When(!bare.Exists(m => SharedIp.Gateway.IsSharedBy(spec, m)));
+        plan.ThenPublishGatewayIp();
         plan.ThenSpreadDns();
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }

@@ -42,4 +42,12 @@ internal static class AddOnMessages
     public static Message InstallPodNetworkTitle => Texts.Get();
 
     public static Message PortTaken(string program, int port, string node) => Texts.Get([program, port, node]);
+
+    public static Message PublishTitle => Texts.Get();
+
+    public static Message Publish => Texts.Get();
+
+    public static Message ClearAddresses => Texts.Get();
+
+    public static Message PublishStalled => Texts.Get();
 }

@@ -33,6 +33,13 @@ internal sealed class ApplyAddOn : IStep<AddOnOptions>
             ("OVERWRITE", arguments.Overwrite ? "true" : "false"),
             ("DRY_RUN", input.Spec.Version.IsAtLeast(1, 18) ? "--dry-run=server" : "--server-dry-run")
         );
+
+        // Before the wait, so that one rollout brings both.
+        if (input.Spec.AddOns?.Any(a => a.IsGateway && a.Name == arguments.Name) == true)
+        {
+            apply += "\n" + PublishGatewayIp.Script(input.Spec);
+        }
+
         return
         [
             ApiReady.Plan(input.Spec),

@@ -109,4 +109,6 @@ internal static class NodePartMessages
     public static Message GatewayForbidden(string name, IEnumerable<string> what) => Texts.Get([name, what]);
 
     public static Message Address(Message name) => Texts.Get([name]);
+
+    public static Message GatewayPublishesOther(string name) => Texts.Get([name]);
 }

@@ -22,6 +22,8 @@ internal sealed class LabApplication(LabHosts lab, string client)
         return application;
     }
 
+    public static Task StartWithoutClientAsync(LabHosts lab) => RunAsync(lab, "h1", "start");
+
     /// <summary>Starts it without a client, and lets the cluster's gateway serve it.</summary>
     public static async Task PublishAsync(LabHosts lab)
     {

@@ -9,7 +9,8 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// The add-ons have their objects, their workloads run, and the gateway may read its routes. The remedy creates what is missing from the
-/// master's copy of the manifest, and restarts the workloads. It changes no object that exists, except to add permissions.
+/// master's copy of the manifest, and restarts the workloads. It changes no object that exists, except to add permissions and to publish
+/// the gateway IP.
 /// </summary>
 internal sealed class AddOnsPart : NodePart
 {
@@ -26,7 +27,8 @@ internal sealed class AddOnsPart : NodePart
             "test-add-ons",
             ("KUBECTL", KubeadmText.Kubectl),
             ("NAMES", string.Join(' ', Names(spec))),
-            ("GATEWAY", ShellText.Quote(spec.AddOns?.FirstOrDefault(a => a.IsGateway)?.Name ?? ""))
+            ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
+            ("GATEWAY", Gateway(spec))
         );
 
     public override PartFault? Explain(string word, string details) =>
@@ -34,6 +36,7 @@ internal sealed class AddOnsPart : NodePart
         {
             ("missing", [var name, var what]) => new(NodePartMessages.AddOnLacks(name, what)) { Subject = name },
             ("forbidden", [var name, var what]) => new(NodePartMessages.GatewayForbidden(name, what.Split(' '))) { Subject = name },
+            ("publishes", [var name]) => new(NodePartMessages.GatewayPublishesOther(name)) { Subject = name },
             ("short", [var name, var what]) => new(NodePartMessages.AddOnShort(name, what))
             {
                 Subject = name,
@@ -46,7 +49,12 @@ internal sealed class AddOnsPart : NodePart
         [
             Remedy.Plan(
                 NodePartMessages.RestoreAddOn,
-                ShellScript.Text("restore-add-on", ("KUBECTL", KubeadmText.Kubectl)),
+                ShellScript.Text(
+                    "restore-add-on",
+                    ("KUBECTL", KubeadmText.Kubectl),
+                    ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
+                    ("GATEWAY", Gateway(spec))
+                ),
                 minutes: 10,
                 input: NodePartMessages.AddOnInput
             ),
@@ -59,6 +67,8 @@ internal sealed class AddOnsPart : NodePart
             await context.ChangeAsync(Remedy, input: Encoding.UTF8.GetBytes(name + "\n"));
         }
     }
+
+    private static string Gateway(ClusterSpec spec) => ShellText.Quote(spec.AddOns?.FirstOrDefault(a => a.IsGateway)?.Name ?? "");
 
     private static IEnumerable<string> Names(ClusterSpec spec) => (spec.AddOns ?? []).Select(a => a.Name);
 }

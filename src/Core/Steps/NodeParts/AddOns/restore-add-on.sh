@@ -1,4 +1,5 @@
 . add-on-objects-functions.sh
+. publish-gateway-ip-function.sh
 k() { @KUBECTL@ "$@"; }
 read -r name
 manifest=$(manifest_of "$name")
@@ -11,6 +12,7 @@ for number in $(seq 0 "$(grep -c '^---' "$manifest")"); do
   [ "$existing" ] || document "$number" | k apply --server-side --field-manager=clusterpanel -f -
   case $kind in *Role | *RoleBinding) document "$number" | k auth reconcile -f - ;; esac
 done
+[ "$name" != @GATEWAY@ ] || publish_gateway_ip @ADDRESS@
 objects_of "$manifest" | while read -r api kind workload namespace; do
   [ "$api" = apps/v1 ] || continue
   k -n "${namespace:-default}" rollout restart "$kind/$workload"

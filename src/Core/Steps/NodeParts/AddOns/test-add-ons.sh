@@ -1,6 +1,8 @@
 . add-on-objects-functions.sh
 columns=K:.kind,N:.metadata.name,S:.metadata.namespace,A:.spec.template.spec.serviceAccountName
 columns=$columns,R:.spec.replicas,D:.status.desiredNumberScheduled,U:.status.readyReplicas,V:.status.numberReady
+container='.spec.template.spec.containers[0]'
+columns="$columns,F:$container.envFrom[0].configMapRef.name,P:$container.env[?(@.name==\"INGRESS_PROVIDER\")].value"
 ask_for() {
   awk '{ printf "---\napiVersion: %s\nkind: %s\nmetadata: {name: \"%s\", namespace: \"%s\"}\n", $1, $2, $3, $4 }' |
     timeout 8 @KUBECTL@ get -f - --ignore-not-found --no-headers -o "custom-columns=$columns"
@@ -21,6 +23,8 @@ for name in $names; do
   if [ "$name" = "$gateway" ]; then
     account=$(echo "$found" | awk '$1 == "DaemonSet" { print $3 ":" $4; exit }')
     [ -z "$account" ] || forbidden_routes "$account" | sed -n "s/^./forbidden $name &/p"
+    echo "$found" | awk -v name="$name" -v address=@ADDRESS@ '
+      $1 == "DaemonSet" && $9 == "traefik-providers" { sub(/.*=|<none>/, "", $10); if ($10 != address) print "publishes", name }'
   fi
   echo "$wanted" | awk '{ print $2, $3 }' | grep -vxF "$(echo "$found" | awk '{ print $1, $2 }')" | sed "s/^/missing $name /; q"
   short=$(echo "$found" | awk '$7 + $8 < $5 + $6 { print $1, $2; exit }')

@@ -1,0 +1,2 @@
+. publish-gateway-ip-function.sh
+publish_gateway_ip @ADDRESS@
