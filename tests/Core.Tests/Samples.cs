@@ -283,6 +283,13 @@ internal static class Samples
                     .OneByOne()
                     .Build()!
             )
+            .Concat(
+                ExtendAuthoritiesPlan
+                    .Build(new(ClusterId, spec, null), new(spec.Members[0], spec.Members, Now) { RestartsPods = true })
+                    .Stages.Where(s =>
+                        s.Step is "extend-cas" or "copy-cas" or "publish-ca" or "restart-network-pods" or "confirm-extension"
+                    )
+            )
             .Append(new PlanBuilder(Input(version, masters)).Run(new PublishGatewayIp()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureControlPlane()).On(spec.Members[0]).Build()!)
             .Append(new PlanBuilder(Input(version, masters)).Run(new ConfigureKubelet()).On(spec.Members[0]).Build()!)

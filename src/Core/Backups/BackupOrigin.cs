@@ -21,4 +21,7 @@ public enum BackupOrigin
 
     /// <summary>The take-over of an adopted cluster began with it.</summary>
     BeforeTakeOver,
+
+    /// <summary>An extension of the CAs began with it.</summary>
+    BeforeExtension,
 }

@@ -12,7 +12,7 @@ public static class Validity
     public const int MaxYears = 100;
 
     // kubeadm's default (CertificateAuthorityCAValidity). CAs are not renewed with the certificates they sign, so they never get less.
-    private const int MinimumCaYears = 10;
+    internal const int MinimumCaYears = 10;
 
     private const int HoursPerYear = 8766;
 

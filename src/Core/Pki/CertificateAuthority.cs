@@ -26,6 +26,26 @@ public sealed class CertificateAuthority : IDisposable
     /// <summary>The end of the CA's validity. Certificates that it signs expire then at the latest.</summary>
     public DateTimeOffset End => _certificate.NotAfter.ToUniversalTime();
 
+    /// <summary>The subject of the CA that has signed this one.</summary>
+    public string Issuer => _certificate.Issuer;
+
+    /// <summary>False for an intermediate CA, also if it has its issuer's name.</summary>
+    public bool IsSelfSigned
+    {
+        get
+        {
+            var issuerKey = _certificate.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
+            var ownKey = _certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault()?.SubjectKeyIdentifierBytes;
+            var hasOtherKey = issuerKey is { } issuer && ownKey is { } own && !issuer.Span.SequenceEqual(own.Span);
+            return _certificate.Subject == _certificate.Issuer && !hasOtherKey;
+        }
+    }
+
+    private X509SignatureGenerator Signer =>
+        _key is RSA rsa
+            ? X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1)
+            : X509SignatureGenerator.CreateForECDsa((ECDsa)_key);
+
     /// <summary>Creates a self-signed CA.</summary>
     /// <param name="commonName">Common name, for example <c>kubernetes</c>.</param>
     /// <param name="now">The current time.</param>
@@ -121,11 +141,25 @@ public sealed class CertificateAuthority : IDisposable
 
         var begin = Later(now - ClockTolerance, _certificate.NotBefore.ToUniversalTime());
         var end = Earlier(until, End);
-        var signer = _key is RSA rsa
-            ? X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1)
-            : X509SignatureGenerator.CreateForECDsa((ECDsa)_key);
-        using var certificate = request.Create(_certificate.SubjectName, signer, begin, end, Serial());
+        using var certificate = request.Create(_certificate.SubjectName, Signer, begin, end, Serial());
         return new CertificateAndKey(certificate.ExportCertificatePem() + "\n", key.ExportRSAPrivateKeyPem() + "\n");
+    }
+
+    /// <summary>The certificate of a self-signed CA with another end and serial number, in PEM.</summary>
+    public string Extend(DateTimeOffset until)
+    {
+        var request = new CertificateRequest(_certificate.SubjectName, _certificate.PublicKey, HashAlgorithmName.SHA256);
+
+        // A reference to the old serial number would make the new certificate look as if another had signed it.
+        foreach (
+            var extension in _certificate.Extensions.Where(e => e is not X509AuthorityKeyIdentifierExtension { SerialNumber: not null })
+        )
+        {
+            request.CertificateExtensions.Add(extension);
+        }
+
+        using var certificate = request.Create(_certificate.SubjectName, Signer, _certificate.NotBefore.ToUniversalTime(), until, Serial());
+        return certificate.ExportCertificatePem() + "\n";
     }
 
     /// <inheritdoc/>

@@ -114,6 +114,7 @@ internal static class CertificateScript
             return Of(member, file, false, certificate, redactor) with
             {
                 MissingNames = RequiredNames.Missing(required, CertificateProfile.NamesOf(certificate)),
+                KeyHash = CertificateBundle.KeyHash(certificate),
             };
         }
         catch (CryptographicException)

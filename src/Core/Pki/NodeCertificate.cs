@@ -26,6 +26,9 @@ public sealed record NodeCertificate(
     DateTimeOffset Ends
 )
 {
+    /// <summary>The file with the cluster's CA, which every node has.</summary>
+    public const string ClusterAuthorityFile = "/etc/kubernetes/pki/ca.crt";
+
     /// <summary>A certificate in memory is valid for a year. The panel warns after 300 days, so that a restart can be planned.</summary>
     private const int DaysInMemory = 65;
 
@@ -35,6 +38,12 @@ public sealed record NodeCertificate(
     /// <summary>The names that clients used when it was read, and for which it is not valid.</summary>
     public IReadOnlyList<string> MissingNames { get; init; } = [];
 
+    /// <summary>Identifies the public key, which an extended CA keeps. Null for a certificate in memory.</summary>
+    public string? KeyHash { get; init; }
+
+    /// <summary>True for a certificate in the file of a CA.</summary>
+    public bool IsAuthority => File.EndsWith("ca.crt", StringComparison.Ordinal) && RenewedAs is null;
+
     /// <summary><see cref="File"/> for readers of any language.</summary>
     public Message Place
     {
@@ -43,7 +52,7 @@ public sealed record NodeCertificate(
     }
 
     /// <summary>
-    /// The name for renewing the certificate (<see cref="RenewableCertificate"/>). Null for a CA, which the panel does not renew.
+    /// The name for renewing the certificate (<see cref="RenewableCertificate"/>). Null for a CA.
     /// </summary>
     public string? RenewedAs => RenewableCertificate.NameOf(File, InMemory);
 

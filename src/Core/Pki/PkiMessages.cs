@@ -40,4 +40,8 @@ internal static class PkiMessages
     public static Message Issuer => Texts.Get();
     public static Message NameList => Texts.Get();
     public static Message Name => Texts.Get();
+
+    public static Message AuthorityFileMissing(string master, string file) => Texts.Get([master, file]);
+
+    public static Message AuthorityHasIssuer(string master, string file, string issuer) => Texts.Get([master, file, issuer]);
 }

@@ -5,6 +5,9 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Plans;
 
+/// <summary>The workers that were off during an extension of the CAs, and a master that has those.</summary>
+public sealed record MissedExtension(IReadOnlyList<ClusterMember> Workers, ClusterMember Source);
+
 /// <summary>Renews certificates on one master at a time, so that the others stay available.</summary>
 public static class RenewCertificatesPlan
 {
@@ -13,20 +16,21 @@ public static class RenewCertificatesPlan
     /// <summary>Computes the plan that renews certificates of nodes.</summary>
     /// <param name="names">Names of the certificates.</param>
     /// <param name="expired">The masters among them with certificates that have expired or lack names, or null.</param>
+    /// <param name="missed">The workers among them that need the extended CA, or null.</param>
     public static Plan Build(
         PlanInput input,
         IReadOnlyList<string> names,
         IReadOnlyList<ClusterMember> nodes,
-        IReadOnlyList<ClusterMember>? expired = null
+        IReadOnlyList<ClusterMember>? expired = null,
+        MissedExtension? missed = null
     )
     {
         var (masters, renewal) = (nodes.Masters(), new CertificateRenewal(names));
         var (ofMasters, ofKubelets) = (names.Any(n => n != RenewableCertificate.Kubelet), names.Contains(RenewableCertificate.Kubelet));
         var plan = new PlanBuilder(input);
-
-        // A restart needs a kubelet that runs, and other masters that can be asked for the quorum.
-        plan.Run(new RenewMasterCertificates(), renewal with { WritesOnly = true }).On(expired ?? []).Suffixed("-expired").When(ofMasters);
-        plan.Run(new IssueKubeletCertificates(), renewal).On(expired ?? []).Suffixed("-expired").When(ofKubelets);
+        plan.RenewExpired(expired ?? [], renewal);
+        plan.Then().Run(new CopyAuthorities(), missed?.Source).On(missed?.Workers ?? []);
+        plan.GiveAuthorityToBalancers(missed?.Workers ?? []);
         plan.Then();
         if (ofMasters && masters.Count > 0)
         {
@@ -49,12 +53,7 @@ public static class RenewCertificatesPlan
         var (nodes, masters) = (input.Spec.Members, input.Spec.Members.Masters());
         var renewal = new CertificateRenewal(RenewableCertificate.Names);
         var plan = new PlanBuilder(input);
-        plan.Run(new RenewMasterCertificates(), renewal with { WritesOnly = true }).On(masters);
-        plan.Then().Run(new RestartWithNewCertificates()).On(masters);
-        // A kubelet that starts anew does not wait after the earlier crashes of its pods.
-        plan.Run(new IssueKubeletCertificates(), renewal).On(masters).Suffixed("-masters");
-        plan.Then().Run(new AwaitControlPlane()).On(masters);
-        plan.UpdateKubectl().On(masters);
+        plan.RenewAllMastersAtOnce();
         plan.Run(new IssueKubeletCertificates(), renewal).On(nodes.Workers());
         plan.Then().Run(new VerifyNode()).On(nodes);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
@@ -82,8 +81,29 @@ public static class RenewCertificatesPlan
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
     }
 
-    // If clients would notice the restart of a component, the workers' load balancers skip that master in the meantime.
-    private static void Renew(this PlanBuilder plan, List<ClusterMember> masters, CertificateRenewal renewal)
+    /// <summary>A restart needs a kubelet that runs, and other masters that can be asked for the quorum.</summary>
+    internal static void RenewExpired(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, CertificateRenewal renewal)
+    {
+        var ofMasters = renewal.Names.Any(n => n != RenewableCertificate.Kubelet);
+        var ofKubelets = renewal.Names.Contains(RenewableCertificate.Kubelet);
+        plan.Run(new RenewMasterCertificates(), renewal with { WritesOnly = true }).On(masters).Suffixed("-expired").When(ofMasters);
+        plan.Run(new IssueKubeletCertificates(), renewal).On(masters).Suffixed("-expired").When(ofKubelets);
+    }
+
+    internal static void RenewAllMastersAtOnce(this PlanBuilder plan)
+    {
+        var masters = plan.Input.Spec.Members.Masters();
+        var renewal = new CertificateRenewal(RenewableCertificate.Names);
+        plan.Run(new RenewMasterCertificates(), renewal with { WritesOnly = true }).On(masters);
+        plan.Then().Run(new RestartWithNewCertificates()).On(masters);
+        // A kubelet that starts anew does not wait after the earlier crashes of its pods.
+        plan.Run(new IssueKubeletCertificates(), renewal).On(masters).Suffixed("-masters");
+        plan.Then().Run(new AwaitControlPlane()).On(masters);
+        plan.UpdateKubectl().On(masters);
+    }
+
+    /// <summary>If clients would notice the restart of a component, the workers' load balancers skip that master in the meantime.</summary>
+    internal static void Renew(this PlanBuilder plan, List<ClusterMember> masters, CertificateRenewal renewal)
     {
         if (plan.Input.Spec.ControlPlane.Count() == 1 || !RenewableCertificate.Restarted(renewal.Names).Any(RenewableCertificate.IsNoticed))
         {

@@ -44,7 +44,8 @@ internal sealed class DoctorCommand(ClientCommands commands)
         {
             Remedy.Repair => $"repair {node}",
             Remedy.Rebuild => $"rebuild {node}",
-            Remedy.RenewCertificates => "renew",
+            Remedy.RenewCertificates => member is null ? "renew" : $"renew --node {node}",
+            Remedy.ExtendCas => "renew --extend-cas",
             Remedy.Replace => $"replace {node} --with HOST" + (finding.Code == "Health.HostDead" ? " --powered-off" : ""),
             Remedy.Remove => $"clean --{(member?.Role == NodeRole.Worker ? "node" : "master")} {member?.Address}"
                 + (finding.Code == "Health.HostDead" ? $" --powered-off {member?.Address}" : ""),

@@ -23,6 +23,10 @@ internal sealed class RemedyCommands(ClientCommands commands)
     private readonly Option<bool> _isOff = Flags.Switch("--powered-off", "Confirm that the old master is powered off");
     private readonly Option<string[]> _names = Flags.New<string[]>("--certificate", "NAME", "Only this one, such as apiserver or kubelet");
     private readonly Option<string[]> _only = Flags.New<string[]>("--node", "NODE", "Only on this node");
+    private readonly Option<bool> _extendCas = Flags.Switch(
+        "--extend-cas",
+        "First give the CAs the cluster's validity, with the same keys"
+    );
 
     public IEnumerable<Command> Create() =>
         [
@@ -49,14 +53,7 @@ internal sealed class RemedyCommands(ClientCommands commands)
                     },
                 "rebuild master2"
             ),
-            New(
-                "renew",
-                "Renew certificates, also expired ones",
-                "certificates/renew",
-                [_names, _only],
-                (s, c) => new { certificates = Flags.List(s.Line, _names), hosts = Hosts(c, Flags.List(s.Line, _only)) },
-                "renew"
-            ),
+            New("renew", "Renew certificates, also expired ones", "certificates/renew", [_names, _only, _extendCas], Renewal, "renew"),
             commands.New(
                 "replace",
                 "Replace a master with another host",
@@ -111,6 +108,21 @@ internal sealed class RemedyCommands(ClientCommands commands)
     {
         var cluster = await session.ClusterAsync();
         await session.ChangeAsync($"/clusters/{cluster.Id}/etcd/recover", new { name = cluster.Name }, cluster.Name);
+    }
+
+    // A panel before 1.2 refuses the field extendCas.
+    private object Renewal(Session session, ClusterAnswer cluster)
+    {
+        var certificates = Flags.List(session.Line, _names);
+        var hosts = Hosts(cluster, Flags.List(session.Line, _only));
+        return session.Line.GetValue(_extendCas)
+            ? new
+            {
+                certificates,
+                hosts,
+                extendCas = true,
+            }
+            : new { certificates, hosts };
     }
 
     private string Node(Session session, ClusterAnswer cluster) => Hosts(cluster, [session.Line.GetRequiredValue(_node)])[0];

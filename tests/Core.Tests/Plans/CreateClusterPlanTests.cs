@@ -135,6 +135,8 @@ public sealed class CreateClusterPlanTests
                 "keep-pods-admitted",
                 "node-labels",
                 "add-on",
+                "copy-cas",
+                "confirm-extension",
                 "configure-control-plane",
                 "configure-kubelet",
                 "configure-kubeadm-add-on",

@@ -131,7 +131,7 @@ public sealed class AdoptionTests
         await cluster.User.IsHealthyAsync();
         await browser.ShootAsync("adopt-cluster", whole: true);
 
-        Assert.Contains("does not replace a CA", await cluster.SucceedsAsync("renew", "--yes"), StringComparison.Ordinal);
+        Assert.Contains("unless a renewal extends the CAs", await cluster.SucceedsAsync("renew", "--yes"), StringComparison.Ordinal);
         await cluster.SucceedsAsync("backups", "create");
         await cluster.IsRestoredAsync();
         await lab.RunAsync("h2", "kubectl --kubeconfig /dev/stdin get secret kept", await cluster.SucceedsAsync("kubeconfig"));

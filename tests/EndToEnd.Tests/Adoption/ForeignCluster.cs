@@ -63,11 +63,17 @@ internal sealed class ForeignCluster(Scenario scenario, HttpClient api, int node
         await Lab.RunAsync("h1", "kubectl --kubeconfig /root/.kube/config get nodes");
     }
 
-    /// <summary>The panel has the cluster, and its hosts still have these files.</summary>
-    public async Task IsAdoptedAsync(string[] files)
+    /// <summary>The panel has the cluster, and gets a recovery key.</summary>
+    public async Task IsAdoptedAsync()
     {
         User = new(scenario, api, Assert.Single(await scenario.Backend.Clusters.ListAsync(None)).Id);
         await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
+    }
+
+    /// <summary>The same, and its hosts still have these files.</summary>
+    public async Task IsAdoptedAsync(string[] files)
+    {
+        await IsAdoptedAsync();
         Assert.All((await ReadFilesAsync()).Zip(files), host =>
         {
             var (now, then) = (host.First.Split('\n'), host.Second.Split('\n'));

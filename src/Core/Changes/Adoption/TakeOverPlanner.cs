@@ -75,7 +75,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             : throw new InvalidInputException("podSubnet", PreflightMessages.SubnetInvalid(PreflightMessages.PodCidr));
     }
 
-    private static IEnumerable<Message> Warnings(ClusterSpec spec, FoundCluster found)
+    private IEnumerable<Message> Warnings(ClusterSpec spec, FoundCluster found)
     {
         if (spec.TakenOver!.Endpoint != spec.ControlPlaneEndpoint)
         {
@@ -92,7 +92,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             yield return MasterWorkloadMessages.MastersFoundUntainted;
         }
 
-        if (CertificateFindings.FirstAuthorityToEnd(found.Certificates) is { } ca)
+        if (CertificateFindings.FirstShortAuthority(found.Certificates, services.Time.GetUtcNow()) is { } ca)
         {
             yield return AdoptionMessages.EndWithAuthority(ca.File, ca.Ends);
         }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 
@@ -25,6 +26,31 @@ internal static class ExpiredCertificates
         CancellationToken cancellationToken
     )
     {
+        var all = await ReadWithoutCheckAsync(services, nodes, spec, cancellationToken);
+        return CertificateFindings.WhyNotRenew(all, services.Time.GetUtcNow()) is { } why ? throw new ConflictException(why) : all;
+    }
+
+    /// <summary>True if etcd has no quorum, or if the panel cannot ask it.</summary>
+    public static async Task<bool> LacksQuorumAsync(PlannerServices services, ClusterSpec spec, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is not null;
+        }
+        catch (ConflictException)
+        {
+            return true;
+        }
+    }
+
+    /// <summary>All certificates of the nodes that respond.</summary>
+    public static async Task<List<NodeCertificate>> ReadWithoutCheckAsync(
+        PlannerServices services,
+        IEnumerable<ClusterMember> nodes,
+        ClusterSpec? spec,
+        CancellationToken cancellationToken
+    )
+    {
         var answers = await services.Members.RunAsync(
             nodes,
             MonitoringMessages.ReadCertificates,
@@ -32,7 +58,6 @@ internal static class ExpiredCertificates
             (node, result) => CertificateScript.Parse(node, result, services.Time.GetUtcNow(), spec),
             cancellationToken
         );
-        List<NodeCertificate> all = [.. answers.SelectMany(a => a.Answer ?? [])];
-        return CertificateFindings.WhyNotRenew(all, services.Time.GetUtcNow()) is { } why ? throw new ConflictException(why) : all;
+        return [.. answers.SelectMany(a => a.Answer ?? [])];
     }
 }

@@ -7,5 +7,8 @@ namespace ClusterPanel.Core.Changes;
 public sealed record RenewCertificates(Guid ClusterId, IReadOnlyCollection<string> Certificates, IReadOnlyCollection<Guid> HostIds)
     : ClusterChange(ClusterId)
 {
+    /// <summary>True to first give the CAs the cluster's validity. The change then renews all certificates of all nodes.</summary>
+    public bool ExtendCas { get; init; }
+
     internal override ChangePlanner NewPlanner(PlannerServices services) => new RenewCertificatesPlanner(services);
 }

@@ -5,6 +5,7 @@ using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -36,24 +37,48 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
             errors.Add(new("hosts", ChangesMessages.CertificateNotOnWorkers));
         }
 
+        if (change.ExtendCas && (names.Count < RenewableCertificate.Names.Count || nodes.Count < cluster.Spec.Members.Count))
+        {
+            errors.Add(new("extendCas", AuthorityMessages.OnlyForAll));
+        }
+
         InvalidInputException.ThrowIfAny(errors);
+        if (change.ExtendCas)
+        {
+            return await new ExtendAuthoritiesPlanner(services).PlanAsync(cluster, cancellationToken);
+        }
+
         var input = new PlanInput(cluster.Id, cluster.Spec, null);
         var present = await ExpiredCertificates.ReadAllAsync(services, cluster.Spec.ControlPlane, cluster.Spec, cancellationToken);
         var expired = present.FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
 
         // API servers and etcd load new serving certificates by themselves, so the files alone bring back clients and quorum.
         var invalid = expired.Concat(present.Where(c => c.MissingNames.Count > 0 && names.Contains(c.RenewedAs))).ToList();
+        var workers = names.Contains(RenewableCertificate.Kubelet) ? nodes.Workers() : [];
+        var missed = await FindMissedAsync(cluster.Spec, workers, present, cancellationToken);
         var plan = await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
             ? RenewCertificatesPlan.BuildForLostQuorum(input)
-            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => invalid.Any(c => c.HostId == n.HostId)));
+            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => invalid.Any(c => c.HostId == n.HostId)), missed);
 
         // kubeadm's CAs last ten years, and the panel's own as long as all other certificates.
-        return cluster.Spec.OtherMaker is not null && CertificateFindings.FirstAuthorityToEnd(present) is { } ca
+        return cluster.Spec.OtherMaker is not null && CertificateFindings.FirstShortAuthority(present, services.Time.GetUtcNow()) is { } ca
             ? plan with
             {
                 Warning = ChangesMessages.Together(plan.Warning, AdoptionMessages.EndWithAuthority(ca.File, ca.Ends)),
             }
             : plan;
+    }
+
+    private async Task<MissedExtension> FindMissedAsync(
+        ClusterSpec spec,
+        List<ClusterMember> workers,
+        List<NodeCertificate> ofMasters,
+        CancellationToken cancellationToken
+    )
+    {
+        var ofWorkers = await ExpiredCertificates.ReadWithoutCheckAsync(services, workers, null, cancellationToken);
+        var outdated = AuthorityFindings.Outdated(spec, [.. ofMasters, .. ofWorkers]);
+        return new(workers.FindAll(w => outdated.Exists(c => c.HostId == w.HostId)), AuthorityFindings.MasterWithLongest(spec, ofMasters));
     }
 
     // Both must hold: the panel cannot ask etcd for its quorum with an expired client certificate either.
@@ -65,18 +90,7 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
     {
         var masters = spec.ControlPlane.Count();
         var stopped = expired.Where(c => c.RenewedAs is "etcd-peer" or "etcd-server" or RenewableCertificate.Kubelet);
-        if (masters - stopped.DistinctBy(c => c.HostId).Count() >= EtcdQuorum.Majority(masters))
-        {
-            return false;
-        }
-
-        try
-        {
-            return EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is not null;
-        }
-        catch (ConflictException)
-        {
-            return true;
-        }
+        return masters - stopped.DistinctBy(c => c.HostId).Count() < EtcdQuorum.Majority(masters)
+            && await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
     }
 }

@@ -54,4 +54,7 @@ public enum Remedy
 
     /// <summary>Test the cluster again.</summary>
     TestCluster,
+
+    /// <summary>Extend the CAs, and renew all certificates.</summary>
+    ExtendCas,
 }

@@ -9,7 +9,14 @@ internal static class UpkeepFindings
 {
     public static IEnumerable<HealthFinding> Of(ClusterSpec spec, ClusterView view, CertificateLimits limits, DateTimeOffset now)
     {
-        var ending = OnNodes(spec, view.Certificates?.All.Where(c => c.EndsSoon(now, limits.WarnDays)).OrderBy(c => c.Ends));
+        var certificates = OnNodes(spec, view.Certificates?.All);
+        foreach (var missed in AuthorityFindings.Of(spec, certificates))
+        {
+            yield return missed;
+        }
+
+        var current = certificates.Except(AuthorityFindings.Outdated(spec, certificates));
+        var ending = current.Where(c => c.EndsSoon(now, limits.WarnDays)).OrderBy(c => c.Ends).ToList();
         if (ending is [var first, ..])
         {
             var text = MonitoringMessages.CertificateExpires(first, now);
@@ -19,7 +26,7 @@ internal static class UpkeepFindings
                 ending.Count == 1 ? text : text + " " + HealthMessages.CertificatesEnding(ending.Count)
             )
             {
-                Remedy = ending.Any(c => c.RenewedAs is not null) ? Remedy.RenewCertificates : null,
+                Remedy = RemedyFor(ending),
             };
         }
         else if (OnNodes(spec, view.Certificates?.MadeForLess(spec)) is [_, ..] shorter)
@@ -76,6 +83,16 @@ internal static class UpkeepFindings
         version.Release.SupportEnds is { } end && end < DateOnly.FromDateTime(now.UtcDateTime)
             ? [new(HealthFinding.VersionKey, HealthLevel.Healthy, KubernetesMessages.WithoutPatches(version.Minor, end))]
             : [];
+
+    private static Remedy? RemedyFor(List<NodeCertificate> ending)
+    {
+        if (ending.Exists(c => c.IsAuthority))
+        {
+            return Remedy.ExtendCas;
+        }
+
+        return ending.Exists(c => c.RenewedAs is not null) ? Remedy.RenewCertificates : null;
+    }
 
     // After a later change, such as one of the settings, a stopped upgrade can no longer be resumed.
     private static List<ClusterMember> NotUpgraded(ClusterSpec spec, ClusterView view) =>

@@ -68,6 +68,9 @@ public static class RestorePlan
         // Before any pod is replaced.
         plan.Run(new KeepPodsAdmitted(), nodes.PrivilegedNamespaces).On(first).Optional().When(HardenedSettings.EnforcesBaseline(spec));
         var started = plan.For(new PlanInput(input.ClusterId, spec with { Members = [.. starting, .. spec.Workers] }, null));
+        // The backup can be from before an extension of the CAs, and its CAs can have expired.
+        plan.Run(new PublishAuthority()).On(first).Optional();
+        plan.Then().Run(new CopyAuthorities(), first).On(nodes.Kept.Workers()).Optional().When(built.Count > 0);
         started.Then().UpdateLoadBalancers(BackupPlanMessages.ListRestoredMasters).On(nodes.Kept.Workers()).Named("lists-of-restored");
         plan.Run(new RestartKubelet()).On(nodes.Kept.Workers()).Optional();
         plan.Then().Run(new RenewPodAddresses(), new RenewPodAddresses.Since(backup.TakenAt)).On(nodes.Kept).Optional();

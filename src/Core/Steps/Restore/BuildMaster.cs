@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubeadm;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -41,12 +42,19 @@ internal sealed class BuildMaster : IStep<RestoreSource>
     public async Task RunAsync(StepContext context)
     {
         var source = context.Arguments<RestoreSource>();
-        var pki = SaveBackup.PkiOf(await SnapshotFile.ReadAsync(context, source.BackupId));
         var (spec, now) = (context.Spec, context.Time.GetUtcNow());
+        var ofBackup = FileArchive.Read(SaveBackup.PkiOf(await SnapshotFile.ReadAsync(context, source.BackupId)));
+        var stored = await context.Kubeconfig.OpenAsync();
+        var pki = AuthoritiesOfBackup.Extend(ofBackup, stored?.Authority, spec.CertificateYears, now);
+        if (stored?.WithExtended(pki["ca.crt"]) is { } extended && extended.Authority != stored.Authority)
+        {
+            await context.Kubeconfig.SaveAsync(extended);
+        }
+
         var files = MasterFiles.ForJoining(
             spec,
             context.Target,
-            pki,
+            pki.ToTar(),
             source.ServerNames,
             KubeletFiles.Extent.Kubeconfig,
             now,

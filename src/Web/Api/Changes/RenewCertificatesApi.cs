@@ -7,10 +7,15 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="PlanHash">hash from the dry run. Required unless dryRun=true.</param>
 /// <param name="Certificates">kubeadm's names (apiserver, etcd-server, admin.conf, …), kubelet, or in-memory. Default: all.</param>
 /// <param name="Hosts">IDs or names of the nodes. Default: all.</param>
-internal sealed record Renewal(string? PlanHash, IReadOnlyList<string>? Certificates, IReadOnlyList<string>? Hosts) : IChangeBody;
+/// <param name="ExtendCas">True to first give the CAs the cluster's validity. They keep their keys. Default: false.</param>
+internal sealed record Renewal(string? PlanHash, IReadOnlyList<string>? Certificates, IReadOnlyList<string>? Hosts, bool? ExtendCas = null)
+    : IChangeBody;
 
 internal sealed class RenewCertificatesApi() : ChangeApi<Renewal>("/certificates/renew", "Renew certificates, one master at a time")
 {
     protected override ClusterChange Change(Cluster cluster, Renewal body) =>
-        new RenewCertificates(cluster.Id, body.Certificates ?? [], NamedHosts.Members(body.Hosts, cluster, "hosts"));
+        new RenewCertificates(cluster.Id, body.Certificates ?? [], NamedHosts.Members(body.Hosts, cluster, "hosts"))
+        {
+            ExtendCas = body.ExtendCas == true,
+        };
 }

@@ -56,6 +56,7 @@ internal enum BackupOrigin
     BeforeRestore,
     Imported,
     BeforeTakeOver,
+    BeforeExtension,
 }
 
 /// <summary>A file on a target that is to become one of the panel's backups.</summary>

@@ -53,4 +53,5 @@ internal enum Remedy
     SpreadDns,
     SwitchOffFloatingIps,
     TestCluster,
+    ExtendCas,
 }

@@ -146,7 +146,7 @@ public sealed class CauseTests
 
     [Theory]
     [InlineData("apiserver", -1, 0, "h1: the certificate in /etc/kubernetes/pki/apiserver.crt expired", Remedy.RenewCertificates)]
-    [InlineData("ca", -1, 0, "h1: the CA in /etc/kubernetes/pki/ca.crt expired", null)]
+    [InlineData("ca", -1, 0, "h1: the CA in /etc/kubernetes/pki/ca.crt expired", Remedy.ExtendCas)]
     [InlineData("apiserver", 400, 500, "The clock of h1 shows", null)]
     [InlineData("apiserver", 400, -500, "The clock of h1 shows", null)]
     [InlineData("apiserver", -1, -30, "The clock of h1 shows", null)]
@@ -170,6 +170,27 @@ public sealed class CauseTests
 
         Assert.StartsWith(text, findings[0].Text.English, StringComparison.Ordinal);
         Assert.Equal([remedy, null], findings.Select(f => f.Remedy));
+    }
+
+    [Theory]
+    [InlineData(1, 20, 20, "h1: the certificate in /etc/kubernetes/pki/ca.crt expires", Remedy.ExtendCas)]
+    [InlineData(4, 900, 20, "h4 has missed the extension", Remedy.RenewCertificates)]
+    [InlineData(4, 900, -1, "h4 has missed the extension", Remedy.RenewCertificates)]
+    [InlineData(2, 900, 400, "h2 has missed the extension", Remedy.ExtendCas)]
+    public void Judge_CaEndsSoonOrANodeHasAnOlderOne_LeadsToWhatCompletesIt(int host, int daysOfFirst, int days, string text, Remedy remedy)
+    {
+        _cluster.View = _cluster.View with { Certificates = new([Ca(1, daysOfFirst), Ca(host, days)], [], _cluster.Now) };
+
+        var finding = Assert.Single(_cluster.Judge().Findings);
+
+        Assert.StartsWith(text, finding.Text.English, StringComparison.Ordinal);
+        Assert.Equal(remedy, finding.Remedy);
+
+        NodeCertificate Ca(int number, int left) =>
+            new(_cluster[number].HostId, "", NodeCertificate.ClusterAuthorityFile, false, "", "", [], default, _cluster.Now.AddDays(left))
+            {
+                KeyHash = "same",
+            };
     }
 
     private void Work(ClusterWork work) => _cluster.View = _cluster.View with { Work = work.After(_cluster.View.Work) };

@@ -15,7 +15,12 @@ public sealed partial class RenewCertificatesPage
 
     private readonly HashSet<string> _names = [];
     private readonly HashSet<Guid> _hosts = [];
+    private bool _extendsCas;
     private RenewCertificates? _change;
+
+    /// <summary>True if the extension of the CAs is selected initially.</summary>
+    [SupplyParameterFromQuery]
+    public bool ExtendCas { get; set; }
 
     /// <summary>Certificates that are selected initially; none for all.</summary>
     [SupplyParameterFromQuery(Name = "certificate")]
@@ -29,6 +34,12 @@ public sealed partial class RenewCertificatesPage
     {
         _names.UnionWith(Certificates is { Length: > 0 } names ? names.Intersect(RenewableCertificate.Names) : RenewableCertificate.Names);
         _hosts.UnionWith(Nodes.Select(m => m.HostId).Where(h => Hosts is not { Length: > 0 } hosts || hosts.Contains(h)));
+        ExtendCasChanged(ExtendCas);
+    }
+
+    private void ExtendCasChanged(bool isSelected)
+    {
+        _extendsCas = isSelected;
         Plan();
     }
 
@@ -58,6 +69,12 @@ public sealed partial class RenewCertificatesPage
 
     private void Plan()
     {
+        if (_extendsCas)
+        {
+            _change = new RenewCertificates(Id, [], []) { ExtendCas = true };
+            return;
+        }
+
         var members = Nodes.Where(m => _hosts.Contains(m.HostId)).ToList();
         _change =
             _names.Count > 0 && members.Any(m => m.Role == NodeRole.ControlPlane || _names.Contains(RenewableCertificate.Kubelet))

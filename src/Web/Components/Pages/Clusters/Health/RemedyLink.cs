@@ -28,7 +28,9 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
             Remedy.TestCluster => new(T("Test again"), $"{root}/test"),
             Remedy.RecoverEtcd => new(T("Recover etcd"), $"{root}/etcd/recover"),
             Remedy.FreeSpace => new(T("Free space in etcd"), $"{root}/etcd/free-space"),
+            Remedy.RenewCertificates when host is not null => new(T("Renew certificates"), $"{root}/certificates/renew?host={host.HostId}"),
             Remedy.RenewCertificates => new(T("Renew certificates"), $"{root}/certificates/renew"),
+            Remedy.ExtendCas => new(T("Extend the CAs"), $"{root}/certificates/renew?extendCas=true"),
             Remedy.Upgrade => new(T("Complete the upgrade"), $"{root}/upgrade"),
             Remedy.Diagnose when host is not null => new(
                 T("Diagnose {0}", host.NodeName),

@@ -1,0 +1,87 @@
+using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
+
+namespace ClusterPanel.Core.Changes;
+
+/// <summary>Plans a renewal that also extends the CAs. It reads only files and etcd, because an expired CA closes the API.</summary>
+internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
+{
+    public async Task<Plan> PlanAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        var spec = cluster.Spec;
+        var now = services.Time.GetUtcNow();
+        await ThrowIfNotExtendableAsync(spec, cancellationToken);
+        var certificates = await ExpiredCertificates.ReadWithoutCheckAsync(services, spec.Members, null, cancellationToken);
+        if (CertificateFindings.WrongClock(certificates, now) is { } clock)
+        {
+            throw new ConflictException(clock);
+        }
+
+        var authorities = certificates.FindAll(c => c.IsAuthority);
+        ThrowIfMastersDiffer(spec, authorities);
+        var ofCluster = authorities.FindAll(c => c.File == NodeCertificate.ClusterAuthorityFile);
+        var nodes = spec.Members.Where(m => spec.ControlPlane.Contains(m) || ofCluster.Exists(c => c.HostId == m.HostId)).ToList();
+        var silent = spec.Members.Except(nodes).Select(m => m.NodeName).ToList();
+        var stopping = certificates.FindAll(c => CertificateFindings.Stops(c, now) || (c.IsAuthority && c.Ends < now));
+        var expired = nodes.Masters().FindAll(m => stopping.Exists(c => c.HostId == m.HostId));
+
+        // Files do not tell: after a stopped extension, a running etcd can still have the expired CA.
+        var lacksQuorum = await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
+        var works = !lacksQuorum && expired.Count == 0;
+        var hasKey = await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
+        var oldEnd = ofCluster.Min(c => c.Ends);
+        var found = new FoundAuthorities(AuthorityFindings.MasterWithLongest(spec, certificates), nodes, oldEnd)
+        {
+            Expired = expired,
+            LacksQuorum = lacksQuorum,
+            RestartsPods = lacksQuorum || oldEnd < now,
+            BacksUp = works && hasKey && !spec.IsSimulator,
+        };
+        return ExtendAuthoritiesPlan.Build(new PlanInput(cluster.Id, spec, null), found) with
+        {
+            Warning = ChangesMessages.Together(
+                lacksQuorum ? RepairMessages.AllAtOnce : null,
+                works ? null : AuthorityMessages.WithoutQuorum,
+                works && !hasKey ? AuthorityMessages.WithoutKey : null,
+                silent.Count > 0 ? AuthorityMessages.WorkersUnread(silent) : null,
+                AuthorityMessages.Duties(oldEnd, now)
+            ),
+        };
+    }
+
+    private static void ThrowIfMastersDiffer(ClusterSpec spec, List<NodeCertificate> authorities)
+    {
+        // The key belongs to the first certificate of a file.
+        var signing = authorities.Where(c => spec.ControlPlane.Any(m => m.HostId == c.HostId)).DistinctBy(c => (c.HostId, c.File));
+        if (signing.GroupBy(c => c.File).FirstOrDefault(file => file.DistinctBy(c => c.KeyHash).Count() > 1) is { } different)
+        {
+            throw new ConflictException(AuthorityMessages.MastersDiffer(different.Key));
+        }
+    }
+
+    private async Task ThrowIfNotExtendableAsync(ClusterSpec spec, CancellationToken cancellationToken)
+    {
+        var answers = await services.Members.RunAsync(
+            spec.ControlPlane,
+            AuthorityMessages.ReadKeys,
+            _ => ExtendAuthorities.ReadScript,
+            (master, result) =>
+                HostAnswer.Read(master.HostName, "/etc/kubernetes/pki", () =>
+                    AuthorityExtension.WhyNot(master.NodeName, FileArchive.Read(result.RawOutput))
+                )!,
+            cancellationToken
+        );
+        foreach (var (_, whyNot, error) in answers)
+        {
+            if ((error is null ? whyNot : AuthorityMessages.MasterUnread(error.Reason)) is { } why)
+            {
+                throw new ConflictException(why);
+            }
+        }
+    }
+}

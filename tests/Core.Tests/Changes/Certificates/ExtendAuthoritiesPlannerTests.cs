@@ -1,0 +1,95 @@
+using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Pki;
+using ClusterPanel.Core.Tests.Steps;
+
+namespace ClusterPanel.Core.Tests.Changes;
+
+public sealed class ExtendAuthoritiesPlannerTests
+{
+    private static readonly RenewCertificates Extension = new(Samples.ClusterId, [], []) { ExtendCas = true };
+
+    private readonly ClusterChangeBench _bench = new();
+
+    [Fact]
+    public async Task Plan_CasAreValid_GivesAllNodesTheFilesAndRestartsOneMasterAtATime()
+    {
+        NodesHave(AuthorityExtensionTests.Authorities(_bench.Time.GetUtcNow().AddYears(2)));
+        _bench.SwitchOff("h5");
+
+        var plan = await _bench.PlanAsync(Extension);
+
+        var keys = plan.Stages.Select(s => s.Key).Where(k => !k.StartsWith("lists-", StringComparison.Ordinal));
+        Assert.Equal(
+            "extend-cas copy-cas renew-certificates-h1 renew-certificates-h2 renew-certificates-h3 kubectl kubelet-certificate-masters "
+                + "publish-ca load-balancer-with-ca kubelet-certificate verify-node verify-cluster confirm-extension",
+            string.Join(' ', keys)
+        );
+        Assert.DoesNotContain(plan.Stages.Where(s => !s.Optional).SelectMany(s => s.Hosts), h => h.Member.HostName == "h5");
+        Assert.Matches("(?s)without a backup.*keep the old CA: h5.*restart all pods", plan.Warning!.English);
+    }
+
+    [Theory]
+    [InlineData("h1! h2! h3!", true)]
+    [InlineData("h1 h2 h3", false)]
+    public async Task Plan_CasHaveExpired_RestartsAllAtOnceOnlyWithoutAQuorum(string members, bool atOnce)
+    {
+        _bench.Etcd = Etcdctl.Members(members.Split(' '));
+        NodesHave(AuthorityExtensionTests.Authorities(_bench.Time.GetUtcNow().AddDays(-5)));
+
+        var plan = await _bench.PlanAsync(Extension);
+
+        Assert.Equal(atOnce, plan.Stages.Any(s => s.Step == "restart-with-new-certificates"));
+        Assert.Contains(plan.Stages, s => s.Step == "restart-network-pods");
+        await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension with { ExtendCas = false }));
+    }
+
+    [Fact]
+    public async Task Plan_KeyIsNotOnTheMasters_IsRefusedWithTheFile()
+    {
+        var pki = AuthorityExtensionTests.Authorities(_bench.Time.GetUtcNow().AddYears(2));
+        pki["front-proxy-ca.key"] = "";
+        NodesHave(pki);
+
+        var refusal = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension));
+
+        Assert.StartsWith("h1 lacks /etc/kubernetes/pki/front-proxy-ca.key", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Plan_MasterIsOffOrOnlySomeAreChosen_IsRefused()
+    {
+        NodesHave(AuthorityExtensionTests.Authorities(_bench.Time.GetUtcNow().AddYears(2)));
+        await Assert.ThrowsAsync<InvalidInputException>(() => _bench.PlanAsync(Extension with { Certificates = ["apiserver"] }));
+
+        _bench.SwitchOff("h2");
+        var refusal = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension));
+
+        Assert.EndsWith("on all masters. no route", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Renewal_WorkerHasMissedTheExtension_GivesOnlyThatOneTheCa()
+    {
+        var now = _bench.Time.GetUtcNow();
+        var pki = AuthorityExtensionTests.Authorities(now.AddDays(-5));
+        var old = pki["ca.crt"];
+        pki["ca.crt"] = AuthorityExtension.Update(old, AuthorityExtension.Sign(pki, now.AddYears(99)));
+        NodesHave(pki, onLastWorker: old);
+
+        var plan = await _bench.PlanAsync(Extension with { ExtendCas = false });
+
+        Assert.Equal(["copy-cas", "load-balancer-with-ca"], plan.Stages.Take(2).Select(s => s.Key));
+        Assert.All(plan.Stages.Take(2), stage => Assert.Equal("h5", Assert.Single(stage.Hosts).Member.HostName));
+    }
+
+    private void NodesHave(FileArchive pki, string? onLastWorker = null) =>
+        _bench.Sessions.Respond = (host, command, _) =>
+        {
+            var ca = host.Name == "h5" ? onLastWorker ?? pki["ca.crt"] : pki["ca.crt"];
+            var text = command.Script == CertificateScript.Text ? $"file {NodeCertificate.ClusterAuthorityFile}\n{ca}" : _bench.Etcd;
+            var result = FakeSessions.Ok(text);
+            return Task.FromResult(command.Script == ExtendAuthorities.ReadScript ? result with { RawOutput = pki.ToTar() } : result);
+        };
+}
