@@ -58,7 +58,7 @@ internal static class ExtendAuthoritiesPlan
         plan.Then().Run(new RestartNetworkPods()).On(found.Source).When(found.RestartsPods);
         plan.Then().Run(new VerifyNode()).On(found.Nodes);
         plan.Then().Run(new VerifyCluster()).On(found.Source);
-        plan.Run(new ConfirmExtension(), new ConfirmExtension.Before(found.OldEnd)).On(found.Source);
+        plan.Run(new ConfirmExtension(), new ConfirmExtension.Before(found.OldEnd.UtcDateTime)).On(found.Source);
         return plan.Build(AuthorityMessages.PlanTitle(input.Spec.Name));
     }
 

@@ -12,7 +12,7 @@ internal sealed class ConfirmExtension : IStep<ConfirmExtension.Before>
 
     public Message Title => AuthorityMessages.ConfirmTitle;
 
-    public Before DefaultArguments(PlanInput input) => new(DateTimeOffset.UnixEpoch);
+    public Before DefaultArguments(PlanInput input) => new(DateTime.UnixEpoch);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, Before arguments) =>
         [AuthorityCopies.PlanAuthorities];
@@ -25,6 +25,6 @@ internal sealed class ConfirmExtension : IStep<ConfirmExtension.Before>
         context.Remark(AuthorityMessages.Extended(certificates[0].NotAfter.ToUniversalTime()) + " " + duties);
     }
 
-    /// <param name="End">The end of the cluster's CA before the extension.</param>
-    internal sealed record Before(DateTimeOffset End);
+    /// <param name="End">The end of the cluster's CA before the extension, in UTC.</param>
+    internal sealed record Before(DateTime End);
 }
