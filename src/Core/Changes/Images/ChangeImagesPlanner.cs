@@ -31,20 +31,10 @@ internal sealed class ChangeImagesPlanner(PlannerServices services)
             spec = ImageRules.Add(input, change.Add, services.Images.List(), "add", ofPodNetwork);
         }
 
-        var plan = new PlanBuilder(new(cluster.Id, spec, package));
-        plan.Run(new LoadImages()).On(spec.Members).AtOnce(5);
-
-        // A later package can have an image of the same name, which must stay.
         var ofPackage = removed.Intersect(package?.Manifest.Images.Select(ImageName.Full) ?? []).ToList();
-        if (ofPackage.Count > 0)
-        {
-            plan.SendPackageTo(spec.Members, withPrograms: false);
-            plan.Run(new ImportImages()).On(spec.Members);
-            plan.FreeDisks(spec.Members);
-        }
-
+        var plan = ChangeImagesPlan.Build(new PlanInput(cluster.Id, spec, package), importsPackage: ofPackage.Count > 0);
         var replaced = present.Where(p => spec.Images?.Any(i => i.Name == p.Name && i.Piece != p.Piece) == true).Select(p => p.Name);
-        return plan.Build(Kind.Text(spec.Name)) with
+        return plan with
         {
             Warning = ChangesMessages.Together(
                 replaced.ToList() is [_, ..] some ? ImageMessages.Replaces(some) : null,

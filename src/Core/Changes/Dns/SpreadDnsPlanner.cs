@@ -15,8 +15,6 @@ internal sealed class SpreadDnsPlanner() : ChangePlanner<SpreadDns>(DeploymentKi
             throw new ConflictException(DnsMessages.NotManaged(cluster.Name));
         }
 
-        var plan = new PlanBuilder(new PlanInput(cluster.Id, cluster.Spec, null));
-        plan.Run(new SpreadDnsPods()).On(cluster.Spec.ControlPlane.First());
-        return Task.FromResult(plan.Build(DeploymentKind.SpreadDns.Text(cluster.Name)));
+        return Task.FromResult(SpreadDnsPlan.Build(new PlanInput(cluster.Id, cluster.Spec, null)));
     }
 }

@@ -9,11 +9,17 @@ internal static class PartsChoice
 {
     public static PartsUpdate Of(ClusterSpec spec, RunningParts running, PackageManifest package, bool allowsDowngrade)
     {
-        var parts = running.Beside(package).Where(p => p.Kind is PartKind.Runtime or PartKind.AddOn or PartKind.PodNetwork).ToList();
-        var nodes = parts.Where(p => p.Kind == PartKind.Runtime).SelectMany(p => p.Replaced(allowsDowngrade)).SelectMany(r => r.Nodes);
+        var parts = running
+            .Beside(package)
+            .Where(p => p.Kind is ClusterPartKind.Runtime or ClusterPartKind.AddOn or ClusterPartKind.PodNetwork)
+            .ToList();
+        var nodes = parts
+            .Where(p => p.Kind == ClusterPartKind.Runtime)
+            .SelectMany(p => p.Replaced(allowsDowngrade))
+            .SelectMany(r => r.Nodes);
         // A worker that is down fails in the plan, where a user can skip it.
         var unread = spec.Runtime == RuntimeKind.Containerd ? running.Unread : [];
-        var addOns = parts.Where(p => p.Kind == PartKind.AddOn && p.Replaced(allowsDowngrade).Any()).Select(p => p.Name);
+        var addOns = parts.Where(p => p.Kind == ClusterPartKind.AddOn && p.Replaced(allowsDowngrade).Any()).Select(p => p.Name);
         return new(
             [.. spec.Members.IntersectBy(nodes.Concat(unread.Select(m => m.NodeName)), m => m.NodeName)],
             [.. package.AddOns.IntersectBy(addOns, a => a.Name)],
@@ -27,8 +33,8 @@ internal static class PartsChoice
         var replaced = part.Replaced(allowsDowngrade).Select(r => r.Version).Distinct().ToList();
         return part switch
         {
-            { Kind: PartKind.PodNetwork, State: PartState.Outdated } => PartMessages.NetworkStays(part.Name, part.Offered!),
-            { Kind: PartKind.PodNetwork } => null,
+            { Kind: ClusterPartKind.PodNetwork, State: PartState.Outdated } => PartMessages.NetworkStays(part.Name, part.Offered!),
+            { Kind: ClusterPartKind.PodNetwork } => null,
             { Offered: null } when replaced.Count > 0 => PartMessages.NodesCompare(part.Name),
             { Offered: { } offered } when replaced.Count > 0 => PartMessages.Changes(part.Name, replaced, offered),
             { State: PartState.Newer } => PartMessages.NewerStays(part.Name, part.Offered!),

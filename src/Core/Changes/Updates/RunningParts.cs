@@ -62,11 +62,11 @@ internal sealed class RunningParts(
         var etcd = package?.Images.Where(i => PartVersion.NameOf(i) == "etcd").Select(PartVersion.TagOf).MaxBy(PartVersion.Number);
         return
         [
-            new(PartKind.Kubernetes, "Kubernetes", [.. versions], package?.Version.ToString()),
-            new(PartKind.Kubernetes, "etcd", OnNodes("etcd"), etcd),
+            new(ClusterPartKind.Kubernetes, "Kubernetes", [.. versions], package?.Version.ToString()),
+            new(ClusterPartKind.Kubernetes, "etcd", OnNodes("etcd"), etcd),
             .. spec.Runtime == RuntimeKind.Docker
-                ? [new ClusterPart(PartKind.Docker, "Docker", OnNodes("dockerd"), null)]
-                : RuntimeParts.Select(name => new ClusterPart(PartKind.Runtime, name, OnNodes(name), Stated(package, name))),
+                ? [new ClusterPart(ClusterPartKind.Docker, "Docker", OnNodes("dockerd"), null)]
+                : RuntimeParts.Select(name => new ClusterPart(ClusterPartKind.Runtime, name, OnNodes(name), Stated(package, name))),
             .. images["image"].TakeLast(1).Select(image => PodNetwork(image, package)),
             .. (spec.AddOns ?? []).Select(addOn => AddOn(addOn, package)),
         ];
@@ -96,7 +96,7 @@ internal sealed class RunningParts(
         var pattern = $@"image: *[""']?(\S*/)?{Regex.Escape(PartVersion.NameOf(image))}:(?<tag>[-.\w]+)";
         var offered = package?.CniTexts?.Values.Select(text => Regex.Match(text, pattern).Groups["tag"]).FirstOrDefault(t => t.Success);
         return new(
-            PartKind.PodNetwork,
+            ClusterPartKind.PodNetwork,
             NetworkSupport.Of([.. images["image"]])?.Name ?? PartVersion.NameOf(image),
             [new(PartVersion.TagOf(image), [], spec.HasOwnNetwork || spec.OtherMaker is not null)],
             offered?.Value
@@ -113,7 +113,7 @@ internal sealed class RunningParts(
             ?.AddOns.FirstOrDefault(a => a.Name == addOn.Name)
             ?.Images.FirstOrDefault(i => main is null || PartVersion.NameOf(i) == main);
         return new(
-            PartKind.AddOn,
+            ClusterPartKind.AddOn,
             addOn.Name,
             [.. running.Where(i => PartVersion.NameOf(i) == main).Select(i => new RunningVersion(PartVersion.TagOf(i), []))],
             offered is null ? null : PartVersion.TagOf(offered)

@@ -18,7 +18,7 @@ internal static class PartVerdict
     private static Message Describe(ClusterPart part, KubernetesVersion kubernetes, DateOnly today) =>
         part switch
         {
-            { Kind: PartKind.Docker } => PartMessages.ChangeToContainerd,
+            { Kind: ClusterPartKind.Docker } => PartMessages.ChangeToContainerd,
             { NeedsNewerPackage: true } when kubernetes.Minor < BuildOrder.OldestMinor => PartMessages.OldWithoutBuild(
                 BuildOrder.OldestMinor
             ),
@@ -34,7 +34,7 @@ internal static class PartVerdict
             { State: PartState.Newer } => PartMessages.PackageIsOlder,
             { State: PartState.Owners } => PartMessages.OnlyReported,
             { State: PartState.Absent } => PartMessages.NotRunning,
-            { Kind: PartKind.Runtime } => PartMessages.ComparedOnNodes,
+            { Kind: ClusterPartKind.Runtime } => PartMessages.ComparedOnNodes,
             _ => PartMessages.NotComparable,
         };
 }

@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="Name">Its name, such as <c>runc</c>.</param>
 /// <param name="Running">Each version that runs. Empty if none does, or none could be read.</param>
 /// <param name="Offered">The package's version. Null if the package lacks the part, or does not state its version.</param>
-public sealed record ClusterPart(PartKind Kind, string Name, IReadOnlyList<RunningVersion> Running, string? Offered)
+public sealed record ClusterPart(ClusterPartKind Kind, string Name, IReadOnlyList<RunningVersion> Running, string? Offered)
 {
     /// <summary>The version that a new package gets. Null for a part whose version the builder does not choose.</summary>
     public string? Newest { get; init; }
@@ -30,7 +30,7 @@ public sealed record ClusterPart(PartKind Kind, string Name, IReadOnlyList<Runni
                 PartState.Outdated => true,
                 PartState.Newer => allowsDowngrade,
                 // Nodes ask the programs themselves.
-                PartState.Unknown => Kind == PartKind.Runtime,
+                PartState.Unknown => Kind == ClusterPartKind.Runtime,
                 _ => false,
             }
         );
@@ -53,7 +53,7 @@ public sealed record ClusterPart(PartKind Kind, string Name, IReadOnlyList<Runni
 public sealed record RunningVersion(string Version, IReadOnlyList<string> Nodes, bool IsOwners = false);
 
 /// <summary>What a part belongs to.</summary>
-public enum PartKind
+public enum ClusterPartKind
 {
     /// <summary>Kubernetes and etcd, which only an upgrade changes.</summary>
     Kubernetes,

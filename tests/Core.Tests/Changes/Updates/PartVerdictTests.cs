@@ -9,12 +9,12 @@ public sealed class PartVerdictTests
     private static readonly string Runc = DefaultVersions.For(34)["runc"];
 
     [Theory]
-    [InlineData(PartKind.Runtime, "runc", "1.1.5", "1.1.5")]
-    [InlineData(PartKind.Runtime, "runc", "1.1.5", "1.2.0")]
-    [InlineData(PartKind.Runtime, "runc", "1.1.5", null)]
-    [InlineData(PartKind.PodNetwork, "Calico", "v3.31.2", "v3.31.2")]
-    [InlineData(PartKind.AddOn, "traefik", "v3.7.1", "v3.7.1")]
-    public void Judge_PackageIsOldToo_LeadsToANewPackage(PartKind kind, string name, string running, string? offered)
+    [InlineData(ClusterPartKind.Runtime, "runc", "1.1.5", "1.1.5")]
+    [InlineData(ClusterPartKind.Runtime, "runc", "1.1.5", "1.2.0")]
+    [InlineData(ClusterPartKind.Runtime, "runc", "1.1.5", null)]
+    [InlineData(ClusterPartKind.PodNetwork, "Calico", "v3.31.2", "v3.31.2")]
+    [InlineData(ClusterPartKind.AddOn, "traefik", "v3.7.1", "v3.7.1")]
+    public void Judge_PackageIsOldToo_LeadsToANewPackage(ClusterPartKind kind, string name, string running, string? offered)
     {
         var part = Judge(new(kind, name, [new(running, [])], offered));
 
@@ -39,7 +39,7 @@ public sealed class PartVerdictTests
     [InlineData(36, "does not look for newer patches")]
     public void Judge_KubernetesOfThePackage_IsNeverCalledCurrent(int minor, string expected)
     {
-        var part = new ClusterPart(PartKind.Kubernetes, "Kubernetes", [new($"v1.{minor}.0", [])], $"v1.{minor}.0");
+        var part = new ClusterPart(ClusterPartKind.Kubernetes, "Kubernetes", [new($"v1.{minor}.0", [])], $"v1.{minor}.0");
 
         Assert.Contains(expected, Judge(part, minor).Verdict!.English, StringComparison.Ordinal);
     }
@@ -55,7 +55,7 @@ public sealed class PartVerdictTests
         Assert.Equal(warns, build.Warning?.English.Contains("--with", StringComparison.Ordinal) == true);
     }
 
-    private static ClusterPart Runtime(RunningVersion running, string offered) => new(PartKind.Runtime, "runc", [running], offered);
+    private static ClusterPart Runtime(RunningVersion running, string offered) => new(ClusterPartKind.Runtime, "runc", [running], offered);
 
     private static ClusterPart Judge(ClusterPart part, int minor = 34) => PartVerdict.Judge(part, new(1, minor, 3), Today);
 }
