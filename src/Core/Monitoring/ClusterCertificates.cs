@@ -16,7 +16,7 @@ public sealed record ClusterCertificates(
     /// <summary>Certificates that are valid for less time than the cluster's setting. Nobody has chosen that of an adopted one.</summary>
     public IReadOnlyList<NodeCertificate> MadeForLess(ClusterSpec spec)
     {
-        var authority = All.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
+        var authority = NodeCertificate.EndOfClusterAuthority(All);
         return [.. All.Where(c => spec.Adopted is null && c.IsShort(spec.CertificateYears, authority))];
     }
 

@@ -56,6 +56,10 @@ public sealed record NodeCertificate(
     /// </summary>
     public string? RenewedAs => RenewableCertificate.NameOf(File, InMemory);
 
+    /// <summary>The latest end of the cluster's CA among these certificates. Null if the CA is not among them.</summary>
+    public static DateTimeOffset? EndOfClusterAuthority(IEnumerable<NodeCertificate> certificates) =>
+        certificates.Where(c => c.File == ClusterAuthorityFile).Max(c => (DateTimeOffset?)c.Ends);
+
     /// <summary>
     /// True if the certificate is valid for much less time than the cluster's others, because somebody ran <c>kubeadm certs renew</c> or
     /// upgraded the cluster.

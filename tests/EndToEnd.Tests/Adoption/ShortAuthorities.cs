@@ -47,7 +47,8 @@ internal sealed class ShortAuthorities(LabHosts lab, string[] nodes)
                     host,
                     $$"""
                     set -e
-                    long() { openssl x509 -noout -enddate | awk -v what="$1" '{ print what, $0 } END { exit $4 < {{End.Year + 98}} }' >&2; }
+                    long() { openssl x509 -noout -enddate |
+                      awk -v what="$1" '{ print what, $0 } END { exit NR == 0 || $4 < {{End.Year + 98}} }' >&2; }
                     for f in {{Pki}}/*.crt {{Pki}}/etcd/*.crt /etc/clusterpanel/ca.crt /var/lib/kubelet/pki/kubelet.crt; do
                       [ ! -e $f ] || long $f < $f
                     done
@@ -55,6 +56,10 @@ internal sealed class ShortAuthorities(LabHosts lab, string[] nodes)
                     for f in /etc/kubernetes/*.conf /root/.kube/config; do [ ! -e $f ] || ca < $f | long $f; done
                     [ -e {{Pki}}/ca.key ] || exit 0
                     {{Life.Kubectl}} -n kube-public get configmap cluster-info -o 'jsonpath={.data.kubeconfig}' | ca | long cluster-info
+                    account() { {{Life.Kubectl}} -n default get "$@" --ignore-not-found; }
+                    mounted=$(account configmap kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}')
+                    [ -n "$mounted" ] || mounted=$(account secrets -o 'jsonpath={.items[0].data.ca\.crt}' | base64 -d)
+                    echo "$mounted" | long pods
                     """
                 )
             )

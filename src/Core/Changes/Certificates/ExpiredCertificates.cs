@@ -18,7 +18,7 @@ internal static class ExpiredCertificates
             CertificateFindings.Stops(c, services.Time.GetUtcNow())
         );
 
-    /// <summary>The same with the valid certificates too, and with the names that they lack for a spec.</summary>
+    /// <summary>All certificates of the nodes that respond, with the names that they lack for a spec.</summary>
     public static async Task<List<NodeCertificate>> ReadAllAsync(
         PlannerServices services,
         IEnumerable<ClusterMember> nodes,
@@ -28,6 +28,14 @@ internal static class ExpiredCertificates
     {
         var all = await ReadWithoutCheckAsync(services, nodes, spec, cancellationToken);
         return CertificateFindings.WhyNotRenew(all, services.Time.GetUtcNow()) is { } why ? throw new ConflictException(why) : all;
+    }
+
+    /// <summary>True if these expired certificates leave too few masters for etcd's quorum.</summary>
+    public static bool StopEtcd(ClusterSpec spec, IEnumerable<NodeCertificate> expired)
+    {
+        var stopping = expired.Where(c => c.IsAuthority || c.RenewedAs is "etcd-peer" or "etcd-server" or RenewableCertificate.Kubelet);
+        var working = spec.ControlPlane.ExceptBy(stopping.Select(c => c.HostId), m => m.HostId);
+        return working.Count() < EtcdQuorum.Majority(spec.ControlPlane.Count());
     }
 
     /// <summary>True if etcd has no quorum, or if the panel cannot ask it.</summary>

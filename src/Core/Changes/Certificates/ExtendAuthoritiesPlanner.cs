@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
@@ -8,7 +9,7 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
-/// <summary>Plans a renewal that also extends the CAs. It reads only files and etcd, because an expired CA closes the API.</summary>
+/// <summary>Plans a renewal that also extends the CAs. An expired CA closes the API, so the planner reads only files and etcd.</summary>
 internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
 {
     public async Task<Plan> PlanAsync(Cluster cluster, CancellationToken cancellationToken)
@@ -30,11 +31,19 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
         var stopping = certificates.FindAll(c => CertificateFindings.Stops(c, now) || (c.IsAuthority && c.Ends < now));
         var expired = nodes.Masters().FindAll(m => stopping.Exists(c => c.HostId == m.HostId));
 
-        // Files do not tell: after a stopped extension, a running etcd can still have the expired CA.
-        var lacksQuorum = await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
+        var endInMemory = await StoppedExtension.FindOldEndAsync(services.Deployments, cluster.Id, cancellationToken);
+        var endInFiles = ofCluster.Min(c => c.Ends);
+        var oldEnd = endInMemory < endInFiles ? endInMemory.Value : endInFiles;
+
+        var mayStopEtcd = endInMemory < now || ExpiredCertificates.StopEtcd(spec, stopping);
+        var lacksQuorum = mayStopEtcd && await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
         var works = !lacksQuorum && expired.Count == 0;
+        if (works && EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is { } lost)
+        {
+            throw new ConflictException(lost);
+        }
+
         var hasKey = await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
-        var oldEnd = ofCluster.Min(c => c.Ends);
         var found = new FoundAuthorities(AuthorityFindings.MasterWithLongest(spec, certificates), nodes, oldEnd)
         {
             Expired = expired,
@@ -78,9 +87,14 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
         );
         foreach (var (_, whyNot, error) in answers)
         {
-            if ((error is null ? whyNot : AuthorityMessages.MasterUnread(error.Reason)) is { } why)
+            if (error is not null)
             {
-                throw new ConflictException(why);
+                throw new ConflictException(AuthorityMessages.MasterUnread(error.Reason));
+            }
+
+            if (whyNot is not null)
+            {
+                throw new ConflictException(whyNot);
             }
         }
     }

@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
@@ -56,7 +55,12 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
         var invalid = expired.Concat(present.Where(c => c.MissingNames.Count > 0 && names.Contains(c.RenewedAs))).ToList();
         var workers = names.Contains(RenewableCertificate.Kubelet) ? nodes.Workers() : [];
         var missed = await FindMissedAsync(cluster.Spec, workers, present, cancellationToken);
-        var plan = await HasCostQuorumAsync(cluster.Spec, expired, cancellationToken)
+
+        // A failed question alone proves no loss: the panel cannot ask etcd with an expired client certificate either.
+        var hasCostQuorum =
+            ExpiredCertificates.StopEtcd(cluster.Spec, expired)
+            && await ExpiredCertificates.LacksQuorumAsync(services, cluster.Spec, cancellationToken);
+        var plan = hasCostQuorum
             ? RenewCertificatesPlan.BuildForLostQuorum(input)
             : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => invalid.Any(c => c.HostId == n.HostId)), missed);
 
@@ -79,18 +83,5 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
         var ofWorkers = await ExpiredCertificates.ReadWithoutCheckAsync(services, workers, null, cancellationToken);
         var outdated = AuthorityFindings.Outdated(spec, [.. ofMasters, .. ofWorkers]);
         return new(workers.FindAll(w => outdated.Exists(c => c.HostId == w.HostId)), AuthorityFindings.MasterWithLongest(spec, ofMasters));
-    }
-
-    // Both must hold: the panel cannot ask etcd for its quorum with an expired client certificate either.
-    private async Task<bool> HasCostQuorumAsync(
-        ClusterSpec spec,
-        IReadOnlyList<NodeCertificate> expired,
-        CancellationToken cancellationToken
-    )
-    {
-        var masters = spec.ControlPlane.Count();
-        var stopped = expired.Where(c => c.RenewedAs is "etcd-peer" or "etcd-server" or RenewableCertificate.Kubelet);
-        return masters - stopped.DistinctBy(c => c.HostId).Count() < EtcdQuorum.Majority(masters)
-            && await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
     }
 }

@@ -53,7 +53,7 @@ internal sealed class IssueKubeletCertificates : IStep<CertificateRenewal>
         var replace = context.Arguments<CertificateRenewal>().Names.Contains(RenewableCertificate.Kubelet);
         var served = !replace && await IsServedAsync(context);
         var current = CertificateScript.Parse(context.Target, await context.FetchAsync(ReadCurrent));
-        var ca = current.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
+        var ca = NodeCertificate.EndOfClusterAuthority(current);
         bool IsShort(string file) => current.Any(c => c.File == file && c.IsShort(context.Spec.CertificateYears, ca));
         if (served && !IsShort(ServingFile) && !IsShort(KubeletFiles.ClientFile))
         {

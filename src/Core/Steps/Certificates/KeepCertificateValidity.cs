@@ -29,7 +29,7 @@ internal sealed class KeepCertificateValidity : IStep
     public async Task RunAsync(StepContext context)
     {
         var current = CertificateScript.Parse(context.Target, await context.FetchAsync(ReadCurrent));
-        var authority = current.Where(c => c.File == "/etc/kubernetes/pki/ca.crt").Select(c => (DateTimeOffset?)c.Ends).Max();
+        var authority = NodeCertificate.EndOfClusterAuthority(current);
         var shorter = current.Where(c => c.IsShort(context.Spec.CertificateYears, authority)).Select(c => c.RenewedAs).ToHashSet();
         List<string> names = [.. Names.Where(shorter.Contains)];
         if (names.Count == 0)

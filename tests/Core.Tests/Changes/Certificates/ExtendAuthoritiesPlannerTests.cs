@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Pki;
@@ -43,6 +44,38 @@ public sealed class ExtendAuthoritiesPlannerTests
         Assert.Equal(atOnce, plan.Stages.Any(s => s.Step == "restart-with-new-certificates"));
         Assert.Contains(plan.Stages, s => s.Step == "restart-network-pods");
         await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension with { ExtendCas = false }));
+    }
+
+    [Theory]
+    [InlineData("")]
+    [InlineData("h1 h2! h3!")]
+    public async Task Plan_EtcdFailsAlthoughNothingHasExpired_IsRefused(string members)
+    {
+        _bench.Etcd = members == "" ? "etcdctl: not found" : Etcdctl.Members(members.Split(' '));
+        NodesHave(AuthorityExtensionTests.Authorities(_bench.Time.GetUtcNow().AddYears(2)));
+
+        var refusal = await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension));
+
+        Assert.Contains("etcd", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Plan_StoppedExtensionHasOnlyChangedTheFiles_RestartsWhatStillHasTheExpiredCa()
+    {
+        var now = _bench.Time.GetUtcNow();
+        _bench.Etcd = Etcdctl.Members("h1!", "h2!", "h3!");
+        NodesHave(AuthorityExtensionTests.Authorities(now.AddDays(-5)));
+        var stopped = await _bench.StartAsync(Extension, (await _bench.PlanAsync(Extension)).Hash());
+        _bench.Store.Set(stopped.Id, DeploymentStatus.Canceled);
+        NodesHave(AuthorityExtensionTests.Authorities(now.AddYears(99)));
+
+        var plan = await _bench.PlanAsync(Extension);
+
+        Assert.Contains(plan.Stages, s => s.Step == "restart-with-new-certificates");
+        Assert.Contains("have the expired CA", plan.Warning!.English, StringComparison.Ordinal);
+
+        _bench.Store.Set(stopped.Id, DeploymentStatus.Succeeded);
+        await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension));
     }
 
     [Fact]

@@ -121,6 +121,24 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("switch-runtime-h1", "h1", Change, 5),
     ];
 
+    private static readonly (string Stage, string Host, string Command, double After)[] ExtensionStages =
+    [
+        ("extend-cas", "h1", ReplaceCopies, 0),
+        ("copy-cas", "h2", ReplaceCopies, 0),
+        ("renew-certificates-h2", "h2", Change, 1),
+        ("kubelet-certificate-masters", "h3", Change, 0.5),
+        ("publish-ca", "h1", ReplaceMap, 0),
+        ("load-balancer-with-ca", "h4", Change, 0.2),
+        ("confirm-extension", "h1", Look, 0),
+    ];
+
+    private static readonly (string Stage, string Host, string Command, double After)[] ExpiredExtensionStages =
+    [
+        ("restart-with-new-certificates", "h2", Change, 0),
+        ("await-control-plane", "h3", Look, 0),
+        ("restart-network-pods", "h1", Change, 0),
+    ];
+
     // Each host of a cleaning is disturbed in another of its commands.
     private static readonly (string Stage, string Host, string Command, double After)[] CleaningStages =
     [
@@ -134,6 +152,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     // The path of the fence's file is in every changing command.
     private const string Change = "/var/lib/clusterpanel/lease.new";
     private const string Look = "";
+    private const string ReplaceCopies = "read -r old new";
     private const string PatchLease = "patch lease";
     private const string ReplaceMap = "replace -f -";
 
@@ -165,6 +184,14 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     public static IReadOnlyList<CrashPoint> EverywhereInRuntimeChange(CrashFault fault, FaultMoment when) =>
         [.. RuntimeStages.Select(s => At(s.Stage, s.Host, fault, when))];
 
+    /// <summary>The points of an extension of the CAs.</summary>
+    public static IReadOnlyList<CrashPoint> EverywhereInExtension(CrashFault fault, FaultMoment when) =>
+        [.. ExtensionStages.Select(s => At(s.Stage, s.Host, fault, when))];
+
+    /// <summary>The points that an extension has only if the CAs have expired.</summary>
+    public static IReadOnlyList<CrashPoint> EverywhereInExtensionAfterExpiry(CrashFault fault, FaultMoment when) =>
+        [.. ExpiredExtensionStages.Select(s => At(s.Stage, s.Host, fault, when))];
+
     /// <summary>One point. In the stages of changes, it is a command that changes something.</summary>
     public static CrashPoint At(string stage, string host, CrashFault fault, FaultMoment when)
     {
@@ -175,6 +202,8 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
             .Concat(RestoreStages)
             .Concat(TakeOverStages)
             .Concat(RuntimeStages)
+            .Concat(ExtensionStages)
+            .Concat(ExpiredExtensionStages)
             .Concat(CleaningStages)
             .Where(s => s.Stage == stage)
             .OrderByDescending(s => s.Host == host)
