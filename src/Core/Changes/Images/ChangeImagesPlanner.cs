@@ -3,7 +3,6 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Runtime;
-using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
