@@ -56,6 +56,7 @@ public static class AllSteps
             new ExtendAuthorities(),
             new CopyAuthorities(),
             new PublishAuthority(),
+            new AwaitReadyPods(),
             new RestartNetworkPods(),
             new ConfirmExtension(),
             new DrainNode(),

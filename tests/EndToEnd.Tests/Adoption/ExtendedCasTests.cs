@@ -28,7 +28,7 @@ public sealed class ExtendedCasTests
         var package = await RealPackage.OfAsync("1.33");
         var cluster = await ForeignCluster.CreateAsync(scenario, api, "keepalived", package, nodes: 5);
         var authorities = new ShortAuthorities(lab, ["h1", "h2", "h3", "h4", "h5"]);
-        await ExtendBeforeTheEndAsync(scenario, cluster, authorities, "h4", TimeSpan.FromMinutes(9));
+        await ExtendBeforeTheEndAsync(scenario, cluster, authorities, "h4", TimeSpan.FromMinutes(12));
         await authorities.AreLongAsync("h1", "h2", "h3", "h4", "h5");
 
         await cluster.TakeOverAsync(() => cluster.SucceedsAsync("take-over", "--yes"));
@@ -45,7 +45,7 @@ public sealed class ExtendedCasTests
         var package = await RealPackage.WithDockerAsync("1.17");
         var cluster = await ForeignCluster.CreateAsync(scenario, api, "sealos3", package, nodes: 3);
         var authorities = new ShortAuthorities(scenario.Lab, ["h1", "h2", "h3"]);
-        await ExtendBeforeTheEndAsync(scenario, cluster, authorities, "h2", TimeSpan.FromMinutes(5));
+        await ExtendBeforeTheEndAsync(scenario, cluster, authorities, "h2", TimeSpan.FromMinutes(7));
         await authorities.AreLongAsync("h1", "h2", "h3");
 
         await cluster.TakeOverAsync(() => cluster.SucceedsAsync("take-over", "--yes"));

@@ -22,15 +22,18 @@ internal sealed record FoundAuthorities(ClusterMember Source, IReadOnlyList<Clus
     public bool RestartsPods { get; init; }
 
     public bool BacksUp { get; init; }
+
+    /// <summary>True if nothing that has expired stops a master.</summary>
+    public bool Works => !LacksQuorum && Expired.Count == 0;
 }
 
 /// <summary>Extends the CAs, and then renews all certificates. All nodes get the files before anything restarts.</summary>
 internal static class ExtendAuthoritiesPlan
 {
+    private static readonly CertificateRenewal Renewal = new(RenewableCertificate.Names);
+
     public static Plan Build(PlanInput input, FoundAuthorities found)
     {
-        var renewal = new CertificateRenewal(RenewableCertificate.Names);
-        var masters = found.Nodes.Masters();
         var workers = found.Nodes.Workers();
         var plan = new PlanBuilder(input);
         if (found.BacksUp)
@@ -38,7 +41,9 @@ internal static class ExtendAuthoritiesPlan
             plan.BackUp(new(BackupOrigin.BeforeExtension, input.Spec), found.Source);
         }
 
-        plan.Run(new ExtendAuthorities()).On(found.Source);
+        // kubeadm leaves all DNS pods on the first master, and the restart of its kubelet would take them out of their Service together.
+        plan.Then().Run(new SpreadDnsPods()).On(found.Source).Optional().When(found.Works && SpreadDnsPods.Suits(input.Spec));
+        plan.Then().Run(new ExtendAuthorities()).On(found.Source);
         plan.Then().Run(new CopyAuthorities(), found.Source).On(found.Nodes.Except([found.Source]));
         if (found.LacksQuorum)
         {
@@ -46,15 +51,13 @@ internal static class ExtendAuthoritiesPlan
         }
         else
         {
-            plan.Then().RenewExpired(found.Expired, renewal);
-            plan.Then().Renew(masters, renewal);
-            plan.Then().UpdateKubectl().On(masters);
-            plan.Then().Run(new IssueKubeletCertificates(), renewal).On(masters).Suffixed("-masters");
+            plan.Then().RenewExpired(found.Expired, Renewal);
+            plan.RenewMastersInTurns(found);
         }
 
         plan.Then().Run(new PublishAuthority()).On(found.Source);
         plan.Then().GiveAuthorityToBalancers(workers);
-        plan.Run(new IssueKubeletCertificates(), renewal).On(workers);
+        plan.RenewWorkers(found);
         plan.Then().Run(new RestartNetworkPods()).On(found.Source).When(found.RestartsPods);
         plan.Then().Run(new VerifyNode()).On(found.Nodes);
         plan.Then().Run(new VerifyCluster()).On(found.Source);
@@ -65,4 +68,32 @@ internal static class ExtendAuthoritiesPlan
     /// <summary>A load balancer reads the CA only at its start. The step restarts it if the worker has another one.</summary>
     public static void GiveAuthorityToBalancers(this PlanBuilder plan, IEnumerable<ClusterMember> workers) =>
         plan.Run(new InstallLoadBalancer()).On(workers).Suffixed("-with-ca").When(plan.Input.Spec.Adopted is null);
+
+    private static void RenewMastersInTurns(this PlanBuilder plan, FoundAuthorities found)
+    {
+        var masters = found.Nodes.Masters();
+        foreach (var master in masters)
+        {
+            plan.Then().Unlist(master);
+            plan.Then().Run(new RenewMasterCertificates(), Renewal).InTurnOf(master);
+            plan.Run(new IssueKubeletCertificates(), Renewal).InTurnOf(master);
+            plan.Run(new AwaitReadyPods()).InTurnOf(master).When(found.Works);
+        }
+
+        plan.Then().ListAllMasters();
+        plan.Then().UpdateKubectl().On(masters);
+    }
+
+    // While the cluster works, a tenth of the kubelets restart at a time, so that Services keep most of their pods.
+    private static void RenewWorkers(this PlanBuilder plan, FoundAuthorities found)
+    {
+        var workers = found.Nodes.Workers();
+        var stage = plan.Then().Run(new IssueKubeletCertificates(), Renewal).On(workers);
+        if (found.Works)
+        {
+            var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
+            stage.StartsWave(new WorkerWave(atOnce, atOnce));
+            plan.Run(new AwaitReadyPods()).On(workers);
+        }
+    }
 }

@@ -23,10 +23,13 @@ public sealed class ExtendAuthoritiesPlannerTests
 
         var keys = plan.Stages.Select(s => s.Key).Where(k => !k.StartsWith("lists-", StringComparison.Ordinal));
         Assert.Equal(
-            "extend-cas copy-cas renew-certificates-h1 renew-certificates-h2 renew-certificates-h3 kubectl kubelet-certificate-masters "
-                + "publish-ca load-balancer-with-ca kubelet-certificate verify-node verify-cluster confirm-extension",
+            "spread-dns extend-cas copy-cas renew-certificates-h1 kubelet-certificate-h1 await-ready-pods-h1 "
+                + "renew-certificates-h2 kubelet-certificate-h2 await-ready-pods-h2 renew-certificates-h3 kubelet-certificate-h3 "
+                + "await-ready-pods-h3 kubectl publish-ca load-balancer-with-ca kubelet-certificate await-ready-pods "
+                + "verify-node verify-cluster confirm-extension",
             string.Join(' ', keys)
         );
+        Assert.Equal(1, plan.Stages.Single(s => s.Key == "kubelet-certificate").Wave);
         Assert.DoesNotContain(plan.Stages.Where(s => !s.Optional).SelectMany(s => s.Hosts), h => h.Member.HostName == "h5");
         Assert.Matches("(?s)without a backup.*keep the old CA: h5.*restart all pods", plan.Warning!.English);
     }

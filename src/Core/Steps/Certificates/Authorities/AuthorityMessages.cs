@@ -62,4 +62,14 @@ internal static class AuthorityMessages
     public static Message WithoutQuorum => Texts.Get();
 
     public static Message Missed(string node, string file, DateTimeOffset end) => Texts.Get([node, file, end]);
+
+    public static Message AwaitPodsTitle => Texts.Get();
+
+    public static Message ReadUnreadyPods => Texts.Get();
+
+    public static Message ReadyPods => Texts.Get();
+
+    public static Message KubeletProbes => Texts.Get();
+
+    public static Message PodIsNotReady(string pod) => Texts.Get([pod]);
 }
