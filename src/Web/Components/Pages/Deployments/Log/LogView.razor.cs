@@ -27,6 +27,8 @@ public sealed partial class LogView : IAsyncDisposable
     private long _middle;
     private LogFilter? _filter;
     private (LogTail?, long?) _shown;
+    private FoldedLog? _folded;
+    private (LogTail? Tail, long? Marked, int Count, long Last) _foldedFrom;
 
     [Inject]
     public required IJSRuntime Js { get; init; }
@@ -59,7 +61,24 @@ public sealed partial class LogView : IAsyncDisposable
     [Parameter]
     public EventCallback<bool> FollowChanged { get; set; }
 
-    private IReadOnlyList<LogLine> Lines => Tail.Lines;
+    private IReadOnlyList<LogLine> Lines => Folded.Lines;
+
+    // A render asks many times, and the tail can get lines between two renders.
+    private FoldedLog Folded
+    {
+        get
+        {
+            var all = Tail.Lines;
+            var source = (Tail, Line, all.Count, all.Count > 0 ? all[^1].Sequence : 0);
+            if (_folded is null || _foldedFrom != source)
+            {
+                _folded = new FoldedLog(all, Line);
+                _foldedFrom = source;
+            }
+
+            return _folded;
+        }
+    }
 
     private (int Start, int End) Window =>
         !Follow && IndexOf(_middle) is var middle
