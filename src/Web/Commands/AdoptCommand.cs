@@ -89,7 +89,7 @@ internal sealed class AdoptCommand(ClientCommands commands)
         var named = await PrepareAsync(
             session,
             name,
-            addresses is [var first, ..] ? [first] : Flags.List(line, _masters),
+            addresses is [var first, ..] ? [first] : HostNames.List(line, _masters),
             proposed.FirstOrDefault()?.Host.User
         );
         var report = await ReadAsync(session, named, addresses);
@@ -116,7 +116,7 @@ internal sealed class AdoptCommand(ClientCommands commands)
     // The hosts get into the inventory as those of init do. Returns their IDs.
     private async Task<List<string>> PrepareAsync(Session session, string name, string[] masters, string? user)
     {
-        var workers = Flags.List(session.Line, _nodes);
+        var workers = HostNames.List(session.Line, _nodes);
         user = session.Line.GetValue(commands.Hosts.Login.User) ?? user;
         var wanted = SealosCommands.Expand(_masters.Name, masters).Concat(SealosCommands.Expand(_nodes.Name, workers)).ToList();
         var file = ClusterFile.Write(

@@ -82,7 +82,7 @@ internal sealed class BackupCommands(ClientCommands commands)
 
     private async Task RestoreAsync(Session session)
     {
-        var (cluster, backup, masters) = (await session.ClusterAsync(), session.Line.GetValue(_id), Flags.List(session.Line, _masters));
+        var (cluster, backup, masters) = (await session.ClusterAsync(), session.Line.GetValue(_id), HostNames.List(session.Line, _masters));
         var route = $"/clusters/{cluster.Id}/restore";
         var report =
             masters.Length > 0 ? await session.Api.PostAsync<PreflightReport>($"{route}/preflight", new { backup, masters }) : null;

@@ -36,7 +36,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
     internal static string? Advice(HealthFinding finding, ClusterAnswer cluster, StateAnswer? state)
     {
         var member = cluster.Members.FirstOrDefault(m => m.HostId == finding.HostId);
-        var node = member?.NodeName ?? finding.HostId?.ToString();
+        var node = member?.NodeName ?? NameOfFormerNode(finding.HostId, cluster);
         var edits = (state?.Edits?.All ?? []).Where(e =>
             e.CanRevert && e.Nodes.Contains(node) && finding.Text.Contains(e.Field, StringComparison.Ordinal)
         );
@@ -68,6 +68,14 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.CheckAccess => "get hosts",
             _ => null,
         };
+    }
+
+    // Commands take a name for that of a present node first, so only the ID names a host whose name such a node has.
+    private static string? NameOfFormerNode(Guid? hostId, ClusterAnswer cluster)
+    {
+        var former = cluster.NotCleaned.FirstOrDefault(m => m.HostId == hostId);
+        var name = former is null ? null : Terminal.Hosts.Of(former.HostName);
+        return name is null || cluster.Members.Any(m => m.NodeName == name) ? hostId?.ToString() : name;
     }
 
     // What the command leaves to the user.

@@ -70,7 +70,9 @@ internal sealed class GetCommand(ClientCommands commands)
                 break;
             case "hosts":
                 var hosts = (await api.ListAsync<HostAnswer>("/hosts")).FindAll(h => cluster?.Members.Any(m => m.HostId == h.Id) != false);
-                Print(hosts, "NAME ADDRESS PORT KEY ANSWERED PROBLEM", h => [h.Name, h.Address, h.Port, Key(h), h.AnsweredAt, h.LastError]);
+                Print(hosts, "NAME ADDRESS PORT KEY ANSWERED PROBLEM", h =>
+                    [Terminal.Hosts.Of(h.Name), h.Address, h.Port, Key(h), h.AnsweredAt, h.LastError]
+                );
                 break;
             case "packages":
                 Print(await api.ListAsync<PackageAnswer>("/packages"), "FILE VERSION ARCH MIB PROBLEM", p =>

@@ -119,6 +119,11 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
         Assert.Equal("host-10-0-0-78", (string?)host["name"]);
         Assert.Contains("# alder: ", plan, StringComparison.Ordinal);
         Assert.DoesNotContain("host-10-0-0-78", plan, StringComparison.Ordinal);
+        Assert.Matches(@"(?m)^alder +10\.0\.0\.78 ", await RunAsync("get hosts", 0));
+        foreach (var name in new[] { "alder", "host-10-0-0-78" })
+        {
+            Assert.Contains("# alder: ", await RunAsync($"join --cluster prod --node {name} --dry-run", 0), StringComparison.Ordinal);
+        }
     }
 
     [Fact]

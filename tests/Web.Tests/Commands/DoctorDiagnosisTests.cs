@@ -74,33 +74,26 @@ public sealed class DoctorDiagnosisTests
     [InlineData("Health.EtcdFailed", "backups restore ID")]
     public void Advice_Backups_IsTheCommandThatEndsTheFinding(string code, string command)
     {
-        var cluster = new Contracts.ClusterAnswer(
-            Guid.Empty,
-            "prod",
-            default,
-            "",
-            "",
-            "",
-            "",
-            "",
-            false,
-            [Node],
-            [],
-            default,
-            null!,
-            null,
-            null,
-            [],
-            null,
-            []
-        );
+        Assert.Equal(command, DoctorCommand.Advice(Finding(code, "") with { Remedy = Contracts.Remedy.Backups }, Cluster(), null));
+    }
 
-        Assert.Equal(command, DoctorCommand.Advice(Finding(code, "") with { Remedy = Contracts.Remedy.Backups }, cluster, null));
+    [Theory]
+    [InlineData("old-worker", "clean-host old-worker")]
+    [InlineData("h2", "clean-host 00000000-0000-0000-0000-000000000007")]
+    public void Advice_HostHasLeftUncleaned_NamesItUnlessANodeHasThatName(string name, string command)
+    {
+        var former = Node with { HostId = new Guid("00000000-0000-0000-0000-000000000007"), HostName = name };
+        var finding = Finding(null, "") with { Remedy = Contracts.Remedy.Clean, HostId = former.HostId };
+
+        Assert.Equal(command, DoctorCommand.Advice(finding, Cluster() with { NotCleaned = [former] }, null));
     }
 
     private static Contracts.PodAnswer Pod(string name) => new("shop", name, "h2", null, "Pending", "", 0, true, null);
 
     private static Contracts.EventAnswer Event(string kind, string name) => new(null, 1, kind, "shop", name, "Failed", "two\nlines");
+
+    private static Contracts.ClusterAnswer Cluster() =>
+        new(Guid.Empty, "prod", default, "", "", "", "", "", false, [Node], [], default, null!, null, null, [], null, []);
 
     private static Contracts.HealthFinding Finding(string? code, string text) =>
         new("key", Contracts.HealthLevel.Degraded, text, code, Contracts.Remedy.Diagnose, null, null);

@@ -1,3 +1,4 @@
+using System.CommandLine;
 using ClusterPanel.Core;
 using ClusterPanel.Web.Api.Contracts;
 
@@ -6,6 +7,10 @@ namespace ClusterPanel.Web.Commands;
 /// <summary>Lets commands call hosts as pages do.</summary>
 internal static class HostNames
 {
+    /// <summary>The words of an option that names hosts, with the inventory's name for each name that pages show.</summary>
+    public static string[] List(ParseResult line, Option<string[]> option) =>
+        [.. Flags.List(line, option).Select(Terminal.Hosts.InInventory)];
+
     public static async Task<ShownNames> ReadAsync(PanelClient api)
     {
         var (hosts, clusters) = (api.ListAsync<HostAnswer>("/hosts"), api.ClustersAsync());

@@ -128,12 +128,12 @@ internal sealed class SealosCommands(ClientCommands commands)
         new()
         {
             ["ssh"] = new { user = line.GetValue(commands.Hosts.Login.User) },
-            ["masters"] = Flags.List(line, _masters),
-            ["workers"] = Flags.List(line, _nodes),
+            ["masters"] = HostNames.List(line, _masters),
+            ["workers"] = HostNames.List(line, _nodes),
         };
 
     private static List<(string Address, int? Port)> Expand(ParseResult line, Option<string[]> option) =>
-        Expand(option.Name, Flags.List(line, option));
+        Expand(option.Name, HostNames.List(line, option));
 
     /// <summary>The single hosts in the addresses and ranges of an option.</summary>
     public static List<(string Address, int? Port)> Expand(string option, string[] words)
