@@ -173,7 +173,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
     private IEnumerable<Message> Consequences(ClusterMember member, MasterProbe? failed)
     {
-        if (failed is not null && masters.HasNoSpare)
+        if (failed is not null && masters.HasNoSpare && !IsReplacedByRestore(member))
         {
             yield return HealthMessages.NoSpareMaster;
         }
@@ -183,6 +183,10 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
             yield return HealthMessages.DnsLost;
         }
     }
+
+    // A restore onto new masters makes a new etcd, in which the old masters have no vote.
+    private bool IsReplacedByRestore(ClusterMember member) =>
+        readings.View.Deployment is { Deployment.Kind: DeploymentKind.Restore, Plan: { } plan } && plan.IsLeaving(member);
 
     private HealthFinding? JudgeWorking(ClusterMember member, NodeState? node)
     {

@@ -106,6 +106,20 @@ public sealed class PlannedWorkTests
         _cluster.Is(Healthy, "Worker h5: Not joined.", "The deployment \"Add nodes\" failed, so its change is incomplete.");
     }
 
+    [Theory]
+    [InlineData(DeploymentKind.Restore, "Master h2 does not respond.")]
+    [InlineData(DeploymentKind.ReplaceMaster, HealthJudgeTests.H2IsDead)]
+    public void Judge_DeadMasterLeaves_WarnsOfTheQuorumUnlessARestoreMakesANewOne(DeploymentKind kind, string finding)
+    {
+        var spec = _cluster.Cluster.Spec;
+        var after = spec with { Members = [.. spec.Members.Except([_cluster[2]])], NotCleaned = [_cluster[2]] };
+        _cluster.Run(kind, new VerifyNode(), 1, after);
+
+        _cluster.Kill(2);
+
+        _cluster.Is(Degraded, finding);
+    }
+
     [Fact]
     public void Judge_MasterIsRemoved_RaisesNoAlarm()
     {
