@@ -81,6 +81,15 @@ public static class Show
     /// <summary>"Master" or "Worker".</summary>
     public static string Role(NodeRole role) => role == NodeRole.ControlPlane ? T("Master") : T("Worker");
 
+    /// <summary>"Off", "Standard" or "Strict".</summary>
+    public static string Hardening(HardeningLevel level) =>
+        level switch
+        {
+            HardeningLevel.Standard => T("Standard"),
+            HardeningLevel.Strict => T("Strict"),
+            _ => T("Off"),
+        };
+
     /// <summary>A node's name, and its host's name in the inventory if only that tells it from another one.</summary>
     public static string Node(ClusterMember member) =>
         member.NodeName == Host(member.HostName) ? member.NodeName : $"{member.NodeName} ({member.HostName})";

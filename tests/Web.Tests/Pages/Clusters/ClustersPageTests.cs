@@ -50,6 +50,7 @@ public sealed class ClustersPageTests : WebTestContext
         var page = Render<HomePage>();
 
         Assert.Equal("/clusters/new", Button(page, "Create cluster").GetAttribute("href"));
+        Assert.Equal("/clusters/adopt", Button(page, "Adopt a cluster").GetAttribute("href"));
     }
 
     private static IEnumerable<string?> Links<T>(IRenderedComponent<T> page, string table)

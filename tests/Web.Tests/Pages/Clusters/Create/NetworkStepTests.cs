@@ -38,9 +38,10 @@ public sealed class NetworkStepTests : CreateClusterPageContext
         await UntilAsync(() => Assert.False(Button(page, "Review plan").HasAttribute("disabled")));
         await ClickAsync(page, "Review plan");
 
-        var settings = page.Find("[aria-label='Additional settings'] .diff").TextContent;
-        Assert.Contains("standard", settings, StringComparison.OrdinalIgnoreCase);
-        Assert.Equal(encrypts, settings.Contains("+encryptsSecrets: true", StringComparison.Ordinal));
+        var facts = page.FindAll(".summary div").ToDictionary(f => f.Children[0].TextContent, f => f.Children[1].TextContent);
+        Assert.Equal("Standard", facts["Hardening"]);
+        Assert.Equal(encrypts ? "On" : "Off", facts["Encryption of Secrets"]);
+        Assert.Empty(page.FindAll("[aria-label='Additional settings']"));
     }
 
     [Fact]
