@@ -19,9 +19,9 @@ public sealed partial class RecursiveDeletionTests
           configure-control-plane.sh: rm -rf "$staged"
           forget-detached.sh: rm -rf @DIRECTORY@
           forget-previous-function.sh: rm -rf "${previous:?}.old"; rm -rf "$previous.old"
-          kept-kubelet-functions.sh: rm -rf "${kubelet_copies%/*}"
           receive-snapshot.sh: rm -rf "$work"
           restore-etcd.sh: rm -rf "$work/restored" "$work/log"; rm -rf "$new"; rm -rf "$work" "$new"
+          rollback-copies-functions.sh: rm -rf "${rollback_copies%/*}"
           set-nameserver.sh: rm -rf "$kept.new"
           snapshot-functions.sh: rm -rf "$work/data"
           start-detached.sh: rm -rf "$d"

@@ -1,7 +1,7 @@
 . start-kubelet-functions.sh
 cp -p "$kubelet_config" config.yaml || :
 cat > config.yaml
-kubelet_goes_back || :
+node_goes_back || :
 # What kubeadm adds on each node.
 if ! grep -q '^resolvConf:' config.yaml && systemctl is-active -q systemd-resolved; then
   apply_patch config.yaml merge 'resolvConf: /run/systemd/resolve/resolv.conf'
@@ -29,15 +29,15 @@ if cp "$kubelet_config" current.yaml && apply_patch current.yaml merge '{}' && c
   echo "kubelet already has these settings"
   exit 0
 fi
-keep_kubelet
+keep_copies
 replace_file config.yaml "$kubelet_config"
 replace_file flags "$kubelet_flags"
 echo "restarting kubelet"
 if ! start_kubelet; then
   error=$reason
   outcome="this node has its previous settings again"
-  kubelet_goes_back || outcome="also with its previous settings, kubelet is not back yet"
+  node_goes_back || outcome="also with its previous settings, kubelet is not back yet"
   echo "$error ($outcome)" >&2
   exit @REJECTED@
 fi
-forget_kubelet
+forget_copies

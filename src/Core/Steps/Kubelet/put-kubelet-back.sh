@@ -1,2 +1,2 @@
 . start-kubelet-functions.sh
-kubelet_goes_back
+node_goes_back

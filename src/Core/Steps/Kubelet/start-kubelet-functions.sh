@@ -1,9 +1,9 @@
-## "start_kubelet" restarts kubelet, and fails with $reason if it does not come up. "kubelet_goes_back" undoes an unfinished change.
-. kept-kubelet-functions.sh
+## "start_kubelet" restarts kubelet, and fails with $reason if it does not come up. "node_goes_back" undoes an unfinished change.
+. rollback-copies-functions.sh
 . kubelet-error-functions.sh
 node_state() (
   # For the cache of kubectl, which must not stay on a worker.
-  export HOME="${kubelet_copies%/*}"
+  export HOME="${rollback_copies%/*}"
 . node-readiness.sh
 )
 # Demands only what was true before: the API server can be down, and the pod network can be missing.
@@ -25,7 +25,7 @@ drop_refused_state() {
   done
 }
 start_kubelet() {
-  started=${kubelet_copies%/*}/started rounds=0 starts=0 steady=0 process='' dropped=''
+  started=${rollback_copies%/*}/started rounds=0 starts=0 steady=0 process='' dropped=''
   reported=$(node_state 2> /dev/null) || reported=
   : > "$started"
   systemctl restart kubelet || :
@@ -40,11 +40,11 @@ start_kubelet() {
   reason="[ERROR kubelet]: does not come up: $(kubelet_error "$started")"
   return 1
 }
-kubelet_goes_back() {
-  [ -d "$kubelet_copies" ] || return 0
+node_goes_back() {
+  [ -d "$rollback_copies" ] || return 0
   echo "kubelet rolls back to its previous files"
-  restore_kubelet && systemctl daemon-reload || exit
+  restore_copies && systemctl daemon-reload || exit
   if start_kubelet; then reason=; fi
-  forget_kubelet
+  forget_copies
   [ -z "$reason" ] || { echo "also with its previous files, kubelet ${reason#*: }" >&2; return 1; }
 }

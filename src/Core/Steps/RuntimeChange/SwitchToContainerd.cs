@@ -37,7 +37,7 @@ internal sealed class SwitchToContainerd : IStep
             .. target.Role == NodeRole.ControlPlane ? [EtcdCommands.PlanMembers] : Array.Empty<PlannedCommand>(),
             Switch.Plan(RuntimeChangeMessages.Switch, script, minutes: 20),
             UsesContainerd.Plan(RuntimeChangeMessages.ReadNodeRuntime, KubeadmText.NodeScript("node-runtime", target)).OnAnyMaster(),
-            ForgetCopies.Plan(KubeletStepMessages.ForgetCopies, ShellScript.Text("forget-kubelet", ("CHANGE", Change))),
+            ForgetCopies.Plan(KubeletStepMessages.ForgetCopies, ShellScript.Text("forget-copies", ("CHANGE", Change))),
             .. SocketAnnotation.Plan(input.Spec, [target]),
             RollBack.Plan(RuntimeChangeMessages.RollBack, ShellScript.Text("return-to-docker", kubelet), minutes: 10),
             .. new UncordonNode().Commands(input, target),

@@ -5,11 +5,11 @@ kill_pods() {
 . kill-pods.sh
 }
 roll_back() {
-  [ -d "$kubelet_copies" ] || return 0
+  [ -d "$rollback_copies" ] || return 0
   if ! with_docker; then
     systemctl stop kubelet
 . end-containerd-pods.sh
     kill_pods
   fi
-  kubelet_goes_back
+  node_goes_back
 }

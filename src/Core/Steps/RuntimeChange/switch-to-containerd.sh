@@ -3,7 +3,7 @@
 . as-left-functions.sh
 . within-function.sh
 unit=/etc/systemd/system/kubelet.service drop_in=/etc/systemd/system/kubelet.service.d/10-kubeadm.conf
-expected=${kubelet_copies%/*}/containers
+expected=${rollback_copies%/*}/containers
 edit() {
   edited=$1
   shift
@@ -45,8 +45,8 @@ has_all_containers() {
     return 1
   done < "$expected"
 }
-[ -d "$kubelet_copies" ] || with_docker || exit 0
-keep_kubelet "$unit" "$drop_in"
+[ -d "$rollback_copies" ] || with_docker || exit 0
+keep_copies "$unit" "$drop_in"
 if [ ! -e "$expected" ]; then
   docker ps --filter label=io.kubernetes.docker.type=container \
     --format '{{.Label "io.kubernetes.pod.uid"}} {{.Label "io.kubernetes.pod.name"}} {{.Label "io.kubernetes.container.name"}}' \

@@ -57,7 +57,7 @@ internal sealed class UpgradeNode : IStep<DrainOptions>
             ),
             KubeletAccepts.Plan(NodeStepMessages.CheckKubeletRejection, ShellScript.Text("kubelet-rejection")),
             ConfigureKubelet.PlanGoBack(target, input.Spec.Version.ToString()),
-            ForgetCopies.Plan(KubeletStepMessages.ForgetCopies, ShellScript.Text("forget-kubelet", ("CHANGE", input.Spec.Version))),
+            ForgetCopies.Plan(KubeletStepMessages.ForgetCopies, ShellScript.Text("forget-copies", ("CHANGE", input.Spec.Version))),
         ];
 
     public async Task RunAsync(StepContext context)

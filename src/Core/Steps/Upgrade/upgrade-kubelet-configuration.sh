@@ -1,5 +1,5 @@
 . patch-kubelet-function.sh
-keep_kubelet /usr/bin/kubelet /usr/bin/kubeadm /usr/bin/kubectl \
+keep_copies /usr/bin/kubelet /usr/bin/kubeadm /usr/bin/kubectl \
   /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/10-kubeadm.conf
 @KUBEADM@ upgrade @ARGUMENTS@
 patch_kubelet

@@ -126,7 +126,7 @@ public sealed class ConfigureControlPlaneTests : IDisposable
         _box.Folder.Program("sync", "exit 0\n");
         var script = Sandbox.Planned("upgrade-control-plane", "h1", "upgrade");
 
-        await _box.RunAsync(script.Replace("\nkeep_kubelet\n", "\nexit\n", StringComparison.Ordinal));
+        await _box.RunAsync(script.Replace("\nkeep_copies\n", "\nexit\n", StringComparison.Ordinal));
 
         Assert.Equal("right\n", (await _box.RunPlannedAsync(Step, "h1", "unfinished")).Output);
     }

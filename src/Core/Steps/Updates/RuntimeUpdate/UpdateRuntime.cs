@@ -38,7 +38,7 @@ internal sealed class UpdateRuntime : IStep<RuntimeUpdateOptions>
                 ShellScript.Text("update-runtime", [.. kubelet, .. Arguments(input, arguments)]),
                 minutes: 20
             ),
-            ForgetCopies.Plan(RuntimeUpdateMessages.ForgetCopies, ShellScript.Text("forget-kubelet", ("CHANGE", change))),
+            ForgetCopies.Plan(RuntimeUpdateMessages.ForgetCopies, ShellScript.Text("forget-copies", ("CHANGE", change))),
             RollBack.Plan(RuntimeUpdateMessages.RollBack, rollBack, minutes: 10),
             .. new UncordonNode().Commands(input, target),
         ];

@@ -1,6 +1,6 @@
 . start-kubelet-functions.sh
 . restart-runtime-function.sh
-updated=${kubelet_copies%/*}/updated
+updated=${rollback_copies%/*}/updated
 major_of() { version_of "$1" | cut -d . -f 1; }
 ## "end_pods_for PROGRAM" before that containerd starts. No version is sure to manage the sandboxes and shims of another major version.
 end_pods_for() {
@@ -15,9 +15,9 @@ end_pods_for() {
 }
 roll_back() {
   end_trial_pod
-  [ -d "$kubelet_copies" ] || return 0
+  [ -d "$rollback_copies" ] || return 0
   echo "the runtime rolls back to its previous programs"
   rm -f "$updated"
-  [ ! -e "$kubelet_copies/usr/local/bin/containerd" ] || end_pods_for "$kubelet_copies/usr/local/bin/containerd"
-  restore_kubelet && restart_runtime containerd && kubelet_goes_back
+  [ ! -e "$rollback_copies/usr/local/bin/containerd" ] || end_pods_for "$rollback_copies/usr/local/bin/containerd"
+  restore_copies && restart_runtime containerd && node_goes_back
 }

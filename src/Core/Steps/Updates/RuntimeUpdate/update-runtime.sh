@@ -14,7 +14,7 @@ each_program() {
     if [ ! -e "$files$file" ] && [ -e @KUBE@/bin/crictl ] && is_ours $file; then "$1" @KUBE@/bin/crictl $file; fi
   done
 }
-keep_old() { keep_kubelet "$2"; }
+keep_old() { keep_copies "$2"; }
 install_new() { install_program "$1" "${2%/*}/"; }
 update() {
   case $parts in *containerd*) end_pods_for "$files/usr/local/bin/containerd" ;; esac
@@ -22,7 +22,7 @@ update() {
   case $parts in *containerd*) restart_runtime containerd ;; esac
   systemctl start kubelet
 }
-if [ -d "$kubelet_copies" ] && [ -e "$updated" ]; then exit 0; fi
+if [ -d "$rollback_copies" ] && [ -e "$updated" ]; then exit 0; fi
 # A reboot can have ended an attempt between two programs.
 roll_back
 choose_parts

@@ -7,7 +7,7 @@
 . keep-dns-functions.sh
 . patch-kubelet-function.sh
 . forget-unfinished-settings.sh
-keep_kubelet
+keep_copies
 mkdir -p /var/lib/clusterpanel/kubeadm
 [ "$(cat "$begun" 2>/dev/null)" = @VERSION@ ] || echo @VERSION@ > "$begun"
 # An interrupted kubeadm can leave static pods without a manifest or with one that does not work. It would not start again then.
@@ -41,7 +41,7 @@ watched @KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
 kill "$hurrying" 2>/dev/null || :
 trap - EXIT
 # The old kubelet can restart before its own upgrade, and must not lose its patches then.
-if { [ "$code" != 0 ] || ! patch_kubelet; } && restore_kubelet; then forget_kubelet; fi
+if { [ "$code" != 0 ] || ! patch_kubelet; } && restore_copies; then forget_copies; fi
 if [ "$code" = 0 ] && ! all_work; then
   echo "$component does not respond" >&2
   code=1

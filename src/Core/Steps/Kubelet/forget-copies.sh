@@ -1,0 +1,2 @@
+. rollback-copies-functions.sh
+forget_copies

@@ -1,2 +1,0 @@
-. kept-kubelet-functions.sh
-forget_kubelet
