@@ -1,8 +1,8 @@
-## "commit_all FILE" marks all entries in a log of etcd as committed, by appending a record. etcd must not run. It does not change files of
-## another format, or if nothing is missing. A member writes an entry to its disk before the entry is committed, and records the commit only
-## with the next entry. Clients have their response by then. If a cluster loses power, the last acknowledged writes are therefore only in
-## the log, and etcd drops them when it has to continue alone. Frames and records: server/storage/wal (encoder.go, walpb/record.proto) and
-## raftpb (Entry, HardState), the same from etcd 3.0 to 3.7, except that 3.7 omits the type of usual entries.
+## "commit_all FILE" marks all entries in a log of etcd as committed, by appending a record. etcd must not run. The function leaves a file
+## unchanged if it has another format, or if nothing is missing. A member writes an entry to its disk before the entry is committed, and
+## records the commit only with the next entry. Clients have their response by then. If a cluster loses power, the last acknowledged writes
+## are therefore only in the log, and etcd drops them when it has to continue alone. Frames and records: server/storage/wal (encoder.go,
+## walpb/record.proto) and raftpb (Entry, HardState), the same from etcd 3.0 to 3.7, except that 3.7 omits the type of usual entries.
 commit_all() {
   # A frame begins with eight bytes: the length of the record in seven, and its padding to a multiple of eight in the last one. Then comes
   # the record: 8 TYPE 16 CRC 26 LENGTH DATA.

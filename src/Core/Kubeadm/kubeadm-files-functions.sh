@@ -1,4 +1,5 @@
-## These functions print those of kubeadm's files that exist. All other files in the same folders are the owner's.
+## "kubeadm_manifests" and "kubeadm_certificates" print those of kubeadm's files that exist. All other files in the same folders are the
+## owner's.
 existing() { for path; do if [ -e "$path" ] || [ -L "$path" ]; then echo "$path"; fi; done; }
 kubeadm_manifests() {
   for name in etcd kube-apiserver kube-controller-manager kube-scheduler; do existing "/etc/kubernetes/manifests/$name.yaml"; done

@@ -1,5 +1,6 @@
 ## "watched COMMAND..." runs kubeadm, which would wait for minutes for a static pod or a kubelet that rejects its configuration. After the
-## third such exit, it stops kubeadm and returns 78. It leaves the error in the file "rejected", and all last words in "starts".
+## third such exit, the function stops kubeadm and returns 78. The function leaves the error in the file "rejected", and all last words in
+## "starts".
 . last-words-functions.sh
 # kubelet deletes the logs of earlier starts within seconds, so they are collected.
 look() {

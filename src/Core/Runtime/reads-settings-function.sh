@@ -1,4 +1,4 @@
-## "reads_settings" fails unless the containerd in PATH can use the file $settings. It follows check_containerd.
+## "reads_settings" fails unless the containerd in PATH can use the file $settings. check_containerd must run first.
 reads_settings() {
   containerd config dump > /dev/null || return
   # containerd 2 still starts with these runtimes, but can run no pod.

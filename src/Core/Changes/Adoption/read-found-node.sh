@@ -1,4 +1,5 @@
-## Describes a node that another tool has made. It writes nothing, and prints only named values, because these files can hold secrets.
+## Describes a node that another tool has made. The script writes nothing, and prints only named values, because these files can hold
+## secrets.
 . environment.sh
 cd /etc/kubernetes 2> /dev/null && [ -e kubelet.conf ] || exit 0
 say() { [ -z "$2" ] || printf '%s %s\n' "$1" "$2"; }

@@ -1,5 +1,5 @@
-## Prints the KiB on the disk of a folder that end with the pods, or that the package already has. It enters no persistent volume, whose
-## server can be dead.
+## Prints the KiB on the disk of a folder that end with the pods, or that the package already has. The script enters no persistent volume,
+## whose server can be dead.
 . environment.sh
 folder=@FOLDER@
 while [ ! -d "$folder/" ]; do folder=${folder%/*}; done

@@ -2,7 +2,7 @@
 . read-containerd-function.sh
 [ ! -e /var/lib/clusterpanel/installed/docker ] || echo "ours dockerd"
 [ ! -e /var/lib/clusterpanel/installed/containerd ] || echo "ours containerd"
-## Its state after the cleaning, which starts it if it is stopped, and deletes kubelet.conf.
+## Prints containerd's state as it will be after the cleaning, which starts a stopped containerd and deletes kubelet.conf.
 if command -v containerd > /dev/null; then
   whose=ours
   read_containerd

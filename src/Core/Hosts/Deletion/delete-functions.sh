@@ -7,8 +7,8 @@ resolve() {
   resolved=${resolved%?.}
   resolved=${resolved%/}/${1##*/}
 }
-## "mounts_at PATH" prints the mounts at and below a path, and "mounts_at FOLDER/" only those below, the newest first. They are in the
-## kernel's notation, which has \040 for a blank and \012 for a line break.
+## "mounts_at PATH" prints the mounts at and below a path, and "mounts_at FOLDER/" only those below, the newest first. The paths are in
+## the kernel's notation, which has \040 for a blank and \012 for a line break.
 mounts_at() {
   resolve "$1"
   WANTED=$resolved LC_ALL=C awk -F '[ ]' -v exactly="${2:-}" '

@@ -1,4 +1,5 @@
-## "firewalls" and "guards" print one name in each line, after $guard_key if that is set. They start a program only if it can say something.
+## "firewalls" and "guards" print one name in each line, after $guard_key if that is set. Both functions start a program only if it can say
+## something.
 firewalls() {
   if command -v firewall-cmd >/dev/null 2>&1; then
     # A firewall that is off until the next boot has its own name, so that restoring it does not start it.

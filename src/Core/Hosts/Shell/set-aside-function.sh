@@ -1,6 +1,6 @@
 ## "set_aside NAMES HOSTS" prints a hosts file. A line that gives one of the cluster's names another address is set aside: "#clusterpanel# "
 ## precedes it, and a copy after it keeps its other names. NAMES has lines "ADDRESS NAME", the node's own name first. Distributions have
-## that name at a loopback address, too, and owners at an IPv6 address. These lines do no harm and stay.
+## that name at a loopback address, too, and owners at an IPv6 address. Lines with those addresses do no harm and stay.
 set_aside() {
   awk '
     FNR == 1 { file++ }

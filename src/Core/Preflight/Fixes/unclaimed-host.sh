@@ -1,5 +1,5 @@
 . lock-host.sh
-## Only deployments change nodes. They have a lease for the whole cluster.
+## Only deployments change nodes. A deployment has a lease for the whole cluster.
 if [ -s /var/lib/clusterpanel/lease ]; then
   echo "this host belongs to a cluster" >&2
   exit 1

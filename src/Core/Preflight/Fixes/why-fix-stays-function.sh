@@ -1,5 +1,5 @@
 ## "why_fix_stays FILE" prints why the way back in that file must not run, or nothing. Needs as-left-functions.sh.
-## It is not part of those files, because earlier versions of the panel have stored theirs on hosts.
+## The check is not part of the way back, because hosts still have the ways back that earlier versions of the panel have stored.
 . fixed-files-function.sh
 why_fix_stays() {
   for fixed in $(fixed_files "${1##*/}"); do is_as_left "$fixed" || { echo "$fixed has changed since"; return; }; done

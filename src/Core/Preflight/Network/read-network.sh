@@ -1,6 +1,6 @@
 . environment.sh
 . set-aside-function.sh
-## kubeadm gives kubelet the file of systemd-resolved if that runs. It creates the folder when it starts.
+## kubeadm gives kubelet the file of systemd-resolved if that runs. systemd-resolved creates the folder when it starts.
 resolver=/etc/resolv.conf
 if [ -d /run/systemd/resolve ] && systemctl is-active -q systemd-resolved 2>/dev/null; then
   resolver=/run/systemd/resolve/resolv.conf

@@ -1,4 +1,4 @@
-## "free_packages" prints "deb NAME" or "rpm NAME" for each of them that an update of the system could replace.
+## "free_packages" prints "deb NAME" or "rpm NAME" for each package of Kubernetes' programs that an update of the system could replace.
 . system-packages-functions.sh
 free_packages() {
   for package in $(deb_packages); do dpkg --get-selections "$package" | grep -q 'hold$' || echo "deb $package"; done

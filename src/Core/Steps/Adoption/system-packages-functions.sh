@@ -1,4 +1,4 @@
-## These functions print the packages of apt and dnf that own Kubernetes' programs, and the main configuration of dnf or yum.
+## "deb_packages" and "rpm_packages" print the packages that own Kubernetes' programs, and "dnf_file" the main configuration of dnf or yum.
 deb_packages() { dpkg -S /usr/bin/kubeadm /usr/bin/kubectl /usr/bin/kubelet 2> /dev/null | grep -v '^diversion' | cut -d : -f 1 | sort -u; }
 rpm_packages() {
   for program in kubeadm kubectl kubelet; do

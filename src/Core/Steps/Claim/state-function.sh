@@ -1,4 +1,4 @@
-## "state" prints the host's settings, one per line, so that two states can be compared. It omits what changes by itself: counters,
+## "state" prints the host's settings, one per line, so that two states can be compared. The list omits what changes by itself: counters,
 ## lifetimes, and built-in iptables chains that accept.
 state() {
   systemctl list-unit-files --no-legend --no-pager 2>/dev/null | awk '$2 != "transient" { print "unit", $1, $2 }'

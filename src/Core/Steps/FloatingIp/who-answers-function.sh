@@ -1,5 +1,6 @@
 ## "who_answers ADDRESS OWN" asks the network of this host's address OWN who has ADDRESS, which no firewall hides. If another machine
-## answers, it prints its MAC address, and its own IP address if this host knows one. It needs no program that a minimal host lacks.
+## answers, the function prints that machine's MAC address, and its own IP address if this host knows one. The function needs no program
+## that a minimal host lacks.
 who_answers() (
   device=$(ip -o -4 addr show to "$2" | awk '{ print $2; exit }') nobody=ff:ff:ff:ff:ff:ff
   answer() { ip neigh show to "$1" dev "$device" | sed -n "/$nobody/d; s/.* lladdr \([^ ]*\).*/\1/p"; }

@@ -1,4 +1,4 @@
-## The API server judges the running pods of each namespace that would get the level. It names one pod of each kind of violation.
+## The API server judges the running pods of each namespace that would get the level. The response names one pod of each kind of violation.
 . environment.sh
 level=pod-security.kubernetes.io/enforce
 said=$(@KUBECTL@ label namespaces --dry-run=server -l "!$level" --field-selector @NAMESPACES@ "$level=baseline" 2>&1 > /dev/null) ||

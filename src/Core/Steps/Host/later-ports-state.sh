@@ -1,4 +1,4 @@
-## A node can get these after it has joined.
+## A node can get these ports after it has joined.
 case $on in
   *firewalld*)
     while read -r line; do

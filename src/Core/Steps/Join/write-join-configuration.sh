@@ -1,4 +1,5 @@
-## Both files contain the token. They are in the command's own directory, and are deleted at the end.
+## Writes discovery.conf and join.yaml. Both files contain the token, so they are in the command's own directory, and are deleted at the
+## end.
 read -r token
 read -r ca
 mkdir -p /var/lib/clusterpanel/kubeadm

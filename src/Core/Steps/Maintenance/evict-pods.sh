@@ -18,7 +18,7 @@ while read -r pod uid dns; do
     started="$started $!"
     continue
   fi
-  ## This is decided here, under the master's lock, because several nodes can be drained at once.
+  ## Whether a pod of the DNS may go is decided here, under the master's lock, because several nodes can be drained at once.
   name=${pod#*/}
   list=$(dns_pods)
   if ! serves_alone "$list" "$name"; then

@@ -1,4 +1,5 @@
-## Cleaning runs this too, in case a rebuild was abandoned.
+## Removes what only a rebuild needs, and brings back the CNI configurations that it has hidden.
+## Cleaning runs this script too, in case a rebuild was abandoned.
 for hidden in /etc/cni/net.d/*.clusterpanel-hidden; do
   [ ! -e "$hidden" ] || [ -e "${hidden%.*}" ] || mv "$hidden" "${hidden%.*}"
 done

@@ -1,5 +1,5 @@
-## "start_trial_pod SECONDS HOST_NETWORK" starts a new pod on this node, and sets $trial_process, or fails with $reason. It is a static
-## pod, so it needs neither the panel nor an API server, and a cordon does not stop it. "end_trial_pod" must follow in both cases.
+## "start_trial_pod SECONDS HOST_NETWORK" starts a new pod on this node, and sets $trial_process, or fails with $reason. The pod is static,
+## so it needs neither the panel nor an API server, and a cordon does not stop it. "end_trial_pod" must follow in both cases.
 . within-function.sh
 trial_file=/etc/kubernetes/manifests/clusterpanel-trial.yaml
 end_trial_pod() { rm -f $trial_file; }

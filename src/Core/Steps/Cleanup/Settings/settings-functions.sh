@@ -1,4 +1,4 @@
-## Which settings of the host go back. Those that others have changed or need by now stay.
+## Which settings of the host go back. Settings that others have changed or need by now stay.
 . guards-function.sh
 has_new_links() {
   link_names up | grep -vE -e "$pod_links" -e '^veth' |

@@ -1,4 +1,4 @@
-## "hurry" runs beside "kubeadm upgrade". It can end at any moment. Where the kernel cannot close connections, kubeadm only waits longer.
+## "hurry" runs beside "kubeadm upgrade", and can end at any moment. Where the kernel cannot close connections, kubeadm only waits longer.
 ## Needs kept-manifests-functions.sh.
 . hurry-etcd-function.sh
 refresh() {

@@ -1,4 +1,4 @@
-## "save_dns" comes before kubeadm, and "restore_dns" after it. Their files outlast an interruption in between.
+## "save_dns" comes before kubeadm, and "restore_dns" after it. The saved files outlast an interruption in between.
 saved_dns=/var/lib/clusterpanel/kubeadm/coredns-@VERSION@
 on_dns() { @KUBECTL@ -n kube-system "$@"; }
 save_dns() {
