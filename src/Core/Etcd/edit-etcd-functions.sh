@@ -1,4 +1,6 @@
 ## "edit_etcd PROGRAM [CHECK]" restarts etcd with its manifest as an awk program prints it, or rolls back and fails.
+## $manifest is the path of etcd's manifest.
+## Sets: $manifest
 . static-pod-functions.sh
 # Apart from a change of settings, which can be unfinished.
 previous=/var/lib/clusterpanel/settings/previous-etcd

@@ -1,3 +1,4 @@
+## "rewrite" copies kubeadm's ClusterConfiguration from standard input, with the new quota of etcd.
 rewrite() {
   awk -v quota='"@QUOTA@"' '
     { line[++n] = $0 }

@@ -1,3 +1,5 @@
+## Saves a snapshot of etcd, and checks it. $limit is only for the call of "etcd" that saves it.
+## Sets: $limit
 mkdir -p /var/lib/clusterpanel/snapshots
 chmod 700 /var/lib/clusterpanel/snapshots
 umask 077

@@ -1,3 +1,5 @@
+## Restarts kubelet whenever it rejects etcd's pod. $watcher is the ID of the process that does so in the background.
+## Sets: $watcher
 since=$(date +%s)
 watch_etcd() {
   while sleep 2 >/dev/null 2>&1; do

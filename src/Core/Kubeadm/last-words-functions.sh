@@ -1,6 +1,8 @@
 ## "pod_words FILE" and "kubelet_words FILE" print a line for each start of a static pod or of kubelet that has logged since FILE was
 ## written: the program, the start and its last words, separated by tabs. "configuration_error COUNT" reads such lines, and prints the
 ## error if COUNT starts of a program have ended with the same one.
+## $last_words is the part of an awk program that finds those words.
+## Sets: $last_words
 . static-pod-names-functions.sh
 # The last words are the line with which a program gives up, which its usage or a stack trace can follow. Old programs do not mark it:
 # it is then their last line, and not in the format of their log.

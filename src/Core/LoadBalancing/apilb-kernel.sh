@@ -1,4 +1,7 @@
 ## The kernel's rules for the virtual IP, for apilb and apilb-rules.
+## The includer first reads apilb.conf, which has MODE, PORT, SOURCE and VIP. $expected is what "kernel" printed after the rules were set,
+## or empty if they are not set.
+## Sets: $expected
 expected='' homeless='' failed=''
 among() { case " $2 " in *" $1 "*) return 0 ;; *) return 1 ;; esac; }
 

@@ -1,4 +1,5 @@
 ## "kubelet_accepts PROGRAM FLAG…" also sets $said and $code to kubelet's output and exit code.
+## Sets: $code $said
 kubelet_accepts() {
   code=0
   # kubelet checks its flags and feature gates, and then ends, because this file cannot exist.

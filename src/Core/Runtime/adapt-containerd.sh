@@ -1,4 +1,5 @@
 ## Writes the settings from $file to $file.new, as kubelet needs them. Needs cgroup-driver-function.sh.
+## Reads: $file
 # Docker's package disables the plugin for kubelet. containerd prints only the settings of enabled plugins.
 : > "${file:?}.new"
 if [ -e "$file" ]; then

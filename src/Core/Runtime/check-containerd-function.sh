@@ -1,4 +1,6 @@
 ## "check_containerd" exits unless the containerd and runc in PATH run on this host and fit the cluster. Needs install-program-function.sh.
+## $number is then containerd's version, such as 1006 for 1.6.
+## Sets: $number
 runs() { said=$(containerd --version 2>&1 && runc --version 2>&1); }
 check_containerd() {
   if ! runs; then

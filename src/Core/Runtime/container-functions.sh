@@ -1,5 +1,7 @@
 ## "running NAME" prints the IDs of the running containers of that static pod, and takes further options of "ps".
 ## "inside NAME COMMAND..." runs a command in the newest one.
+## A caller can set $ps_limit to the seconds that "running" waits for the runtime.
+## Reads: $ps_limit
 . static-pod-names-functions.sh
 # Not every package contains crictl, and it reaches Docker only through kubelet, which may be stopped.
 with_docker() { grep -qs -e '--network-plugin=cni' /var/lib/kubelet/kubeadm-flags.env; }

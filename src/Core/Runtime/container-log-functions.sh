@@ -1,4 +1,6 @@
 ## "containers" lists all containers. "log_of NAME" prints the end of a static pod's newest log. Needs container-functions.sh.
+## $ps_limit is only for the call of "running".
+## Sets: $ps_limit
 containers() { if with_docker; then timeout 10 docker ps -a --filter label=io.kubernetes.pod.uid; else timeout 10 crictl ps -a; fi; }
 log_of() {
   newest=$(ps_limit=10 running "$1" -a | sed -n 1p)

@@ -1,3 +1,5 @@
+## "sandbox PROGRAM…" runs a program of $image without a network, with $memory bytes, and with the folder $work as /work.
+## Reads: $image $memory $work
 sandbox() {
   ctr -n k8s.io run --rm --cpus 1 --memory-limit "${memory:?}" --env ETCDCTL_API=3 \
     --mount "type=bind,src=${work:?},dst=/work,options=rbind:rw" "${image:?}" clusterpanel-sandbox "$@" < /dev/null

@@ -1,3 +1,5 @@
+## Prints what is wrong with containerd and ends the script, or continues. $whose is "ours" or "foreign".
+## Reads: $whose
 . read-containerd-function.sh
 read_containerd
 [ -z "$unfit" ] || { echo "$whose $unfit"; exit 0; }

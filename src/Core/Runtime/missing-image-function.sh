@@ -1,3 +1,4 @@
+## "missing" prints the first of the images that containerd lacks, among them its pause image.
 . sandbox-image-function.sh
 missing() {
   have=$(ctr -n k8s.io images ls -q)

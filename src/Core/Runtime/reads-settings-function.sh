@@ -1,4 +1,5 @@
 ## "reads_settings" fails unless the containerd in PATH can use the file $settings. check_containerd must run first.
+## Reads: $number $settings
 reads_settings() {
   containerd config dump > /dev/null || return
   # containerd 2 still starts with these runtimes, but can run no pod.

@@ -1,3 +1,5 @@
+## Gives containerd the package's pause image if the settings are the panel's, and sets $pause to the one that containerd uses.
+## Sets: $pause
 . sandbox-image-function.sh
 . pause-image-function.sh
 . as-left-functions.sh

@@ -1,3 +1,5 @@
+## Prints etcd's members as JSON, and then their health. $list is set only if etcd lacks a quorum and the list is the one for its peers.
+## Sets: $list
 . environment.sh
 . etcd-function.sh
 . members-health-function.sh

@@ -1,3 +1,4 @@
+## Moves etcd's leadership to another member, if this master's member has it.
 . etcd-function.sh
 . etcd-leads-function.sh
 own=$(etcd endpoint status 2>/dev/null | leads | cut -d ' ' -f 1) || own=

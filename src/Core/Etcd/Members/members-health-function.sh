@@ -1,5 +1,7 @@
 ## "members_health" prints what "etcdctl endpoint health" reports of the members in its argument, which is their list as JSON. etcdctl waits
 ## its whole time limit for a member that is off, so only members that accept connections get that much time.
+## $endpoints and $limit are only for its own calls of "etcd".
+## Sets: $endpoints $limit
 accepts() {
   code=0
   connected=$(curl -gs -o /dev/null -w '%{time_connect}' --noproxy '*' --max-time 2 "http://${1#*://}") || code=$?

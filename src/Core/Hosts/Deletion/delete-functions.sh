@@ -1,5 +1,6 @@
 ## The one way to delete folders that others can write to. A path can have any character, so it is an argument, never a line.
 ## Only /proc/mounts says what is mounted, because a look at the mount of a dead server never returns.
+## Sets: $resolved
 ##
 ## "resolve PATH" sets $resolved to the path without links, except for its last part. With a slash at its end, that is resolved too.
 resolve() {

@@ -1,4 +1,7 @@
 ## Keeps what is in the way, and lists it for KeptFiles.cs. Needs delete-functions.sh.
+## Reads: $resolved
+## Sets: $place
+##
 aside=clusterpanel-kept/$(date -u +%Y%m%d-%H%M%S)
 ## "report_kept KIND PATH". The list consists of links, because they can hold any path.
 report_kept() {

@@ -1,5 +1,6 @@
 ## "firewalls" and "guards" print one name in each line, after $guard_key if that is set. Both functions start a program only if it can say
 ## something.
+## Reads: $guard_key
 firewalls() {
   if command -v firewall-cmd >/dev/null 2>&1; then
     # A firewall that is off until the next boot has its own name, so that restoring it does not start it.

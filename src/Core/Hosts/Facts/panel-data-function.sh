@@ -1,3 +1,4 @@
+## "has_panel_data" succeeds if a panel on this host has its data in /var/lib/clusterpanel.
 # Earlier versions of the panel keep their data in the folder of nodes, and their user can write to it.
 has_panel_data() {
   [ ! -e /var/lib/clusterpanel/clusterpanel.db ] || return 0

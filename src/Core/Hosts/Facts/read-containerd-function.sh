@@ -1,4 +1,7 @@
 ## "read_containerd" sets $version and $driver, the cgroup driver, and $unfit to what no cluster can use, or to nothing.
+## $file is the file of the settings, or /dev/null. With whose=ours, a pending restart does not make containerd unfit.
+## Reads: $whose
+## Sets: $driver $file $unfit $version
 read_containerd() {
   driver=cgroupfs unfit=
   # The third word, such as v1.7.24.

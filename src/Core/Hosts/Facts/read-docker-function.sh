@@ -1,4 +1,5 @@
 ## "read_docker" sets $unfit to what kubelet cannot use, or to nothing, and $said to the output of "docker version".
+## Sets: $said $unfit
 read_docker() {
   said='' unfit=
   if ! systemctl is-active -q docker; then unfit=stopped; return; fi

@@ -1,3 +1,4 @@
+## Brings the panel's lines from /etc/clusterpanel/hosts into /etc/hosts, and prints a line if that has changed the file.
 . set-aside-function.sh
 (
   flock 8

@@ -1,3 +1,4 @@
+## Prints "api" and the HTTP status of an API server's /readyz, after "lacks etcd" if its check of etcd fails.
 . environment.sh
 ask() {
   curl -s -w '\napi %{http_code}\n' --noproxy '*' --cacert /etc/kubernetes/pki/ca.crt --connect-timeout 4 --max-time 6 \

@@ -1,4 +1,6 @@
-## Not by the exit code, which can also report a repository that was not needed.
+## Fails if a program is still missing after its installation, and quotes $said, the output of the package manager.
+## The package manager's exit code does not count, because it can also report a repository that was not needed.
+## Reads: $said
 set -- @COMMANDS@
 for name; do
   if command -v "$name" >/dev/null; then continue; fi

@@ -1,3 +1,4 @@
+## Begins a fix or its undoing: sets the shell's options, and takes the host's lock. Fails if a panel has its data in the folder of nodes.
 set -eu
 umask 022
 . environment.sh

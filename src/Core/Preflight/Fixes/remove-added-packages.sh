@@ -1,3 +1,5 @@
+## The includer defines "can_remove PACKAGE", and sets $manager to dpkg or rpm.
+## Reads: $manager
 # Removes the packages that the fix has added, except those that others need by now. Each round can free libraries for the next.
 added=/var/lib/clusterpanel/added-for-@NAME@
 while [ -e "$added" ]; do

@@ -1,3 +1,5 @@
+## The panel sets $nameserver to the user's input, in a line before this script.
+## Reads: $nameserver
 . resolver-files.sh
 looping='^[[:space:]]*nameserver[[:space:]]+(127[.]|0[.]0[.]0[.]0|::1([[:space:]]|$))'
 if [ -d /run/systemd/resolve ] && systemctl is-active -q systemd-resolved; then

@@ -1,3 +1,4 @@
+## Reads: $before
 # A panel has set this host up. It gets the state back that was recorded before.
 if [ -e "$before/done" ]; then
 @LEAVE_RUNTIMES@

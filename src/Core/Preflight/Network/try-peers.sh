@@ -1,3 +1,4 @@
+## Prints the ports of other hosts that this host cannot reach, and the MTU of the path to a master if that is too small.
 ## A refused connection is a response, because nothing listens there yet. bash reports "/dev/tcp/10.0.0.11/6443: Connection refused", and
 ## "try" prints the same if a connection is accepted. The control is the last, so it proves that all were tried. Programs of a host without
 ## bash cannot connect.

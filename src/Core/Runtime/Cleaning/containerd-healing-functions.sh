@@ -1,3 +1,5 @@
+## What heal-runtime.sh needs to know about containerd. $setting_files lists the paths of its settings.
+## Sets: $setting_files
 setting_files='/etc/containerd/config.toml /etc/systemd/system/containerd.service /etc/crictl.yaml'
 # A restart ends no container, and shows whether the settings in the files work.
 needs_restart() { :; }

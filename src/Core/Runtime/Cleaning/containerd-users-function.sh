@@ -1,3 +1,4 @@
+## "containerd_users" prints who uses containerd besides Kubernetes.
 containerd_users() {
   # Docker from a distribution's packages has no containerd of its own.
   if command -v dockerd > /dev/null && [ ! -e /var/lib/clusterpanel/installed/docker ] && [ ! -d /run/docker/containerd/daemon ]; then

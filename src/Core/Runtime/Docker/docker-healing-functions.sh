@@ -1,3 +1,5 @@
+## What heal-runtime.sh needs to know about Docker. $setting_files lists the paths of its settings.
+## Sets: $setting_files
 setting_files='/etc/docker/daemon.json /etc/systemd/system/docker.service'
 # A restart can end the owner's containers.
 needs_restart() { ! systemctl is-enabled -q docker; }

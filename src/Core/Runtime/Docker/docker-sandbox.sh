@@ -1,3 +1,5 @@
+## "sandbox PROGRAM…" runs a program of $image without a network, with $memory bytes, and with the folder $work as /work.
+## Reads: $image $memory $work
 sandbox() {
   program=$1
   shift

@@ -1,3 +1,4 @@
+## "docker_users" prints the containers, volumes and images that Docker has for others than Kubernetes.
 docker_users() {
   systemctl is-active -q docker && containers=$(timeout 60 docker ps -aq) && volumes=$(timeout 60 docker volume list -q) || return
   echo "$containers" | grep -vxF -e '' -e "$(docker ps -aq --filter label=io.kubernetes.pod.uid)" | sed 's/^/the container /'

@@ -1,5 +1,6 @@
+## "pod_sandbox_image" prints the image with which this node's runtime starts sandboxes.
 . sandbox-image-function.sh
-## The image with which this node's runtime starts sandboxes. The file comes first, because containerd 2.0 can dump its default instead.
+## The file comes first, because containerd 2.0 can dump its default instead.
 pod_sandbox_image() {
   if grep -qs -e '--network-plugin=cni' /var/lib/kubelet/kubeadm-flags.env; then
     sed -n 's/.*--pod-infra-container-image=\([^ "]*\).*/\1/p' /var/lib/kubelet/kubeadm-flags.env

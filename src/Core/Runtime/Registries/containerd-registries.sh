@@ -1,4 +1,6 @@
 ## Logins are in config.toml, where each is bound to one server. In kubelet's config.json, mirrors would get the registry's.
+## $file has the runtime's settings.
+## Sets: $file
 . registry-functions.sh
 . restart-runtime-function.sh
 file=/etc/containerd/config.toml

@@ -1,4 +1,6 @@
 ## Docker reads CAs at each pull and mirrors at a signal, so it never restarts. Docker gets logins from kubelet.
+## $file has the runtime's settings.
+## Sets: $file
 . registry-functions.sh
 file=/etc/docker/daemon.json
 # Not in kubelet's own folder, which the undoing of a failed join empties.

@@ -1,3 +1,4 @@
+## Reads: $differs
 . environment.sh
 refuse() { echo "$*"; exit 0; }
 @FUNCTIONS@

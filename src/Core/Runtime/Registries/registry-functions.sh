@@ -1,4 +1,7 @@
 ## For "configure", which only compares unless $writes is set. Standard input has a line "SERVER BASE64" for each login.
+## $logins has these lines, $state is the folder of the panel's records, and $differs is set if a file is not as wanted.
+## Reads: $writes
+## Sets: $differs $logins $state $writes
 . within-function.sh
 logins=$(cat)
 state=/var/lib/clusterpanel/registries

@@ -1,3 +1,5 @@
+## Removes the system's packages of Kubernetes from an adopted node.
+## Reads: $before
 . system-packages-functions.sh
 # The programs of an adopted node can belong to packages, which would still count as installed without them.
 if [ -e "$before/found" ]; then

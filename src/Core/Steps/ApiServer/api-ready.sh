@@ -1,3 +1,4 @@
+## Exits with 1, and prints why, unless this master's API server is ready.
 address=$(
   sed -n 's/^ *- "\{0,1\}--advertise-address=\([^"]*\)"\{0,1\}$/\1/p' /etc/kubernetes/manifests/kube-apiserver.yaml 2>/dev/null
 )

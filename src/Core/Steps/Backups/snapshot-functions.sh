@@ -1,4 +1,7 @@
 ## Needs the runtime's sandbox, and the snapshot as $work/etcd.db. Sets $tool, the program that restores, and $options, its help.
+## "restore_snapshot OPTION…" writes the data to $work/data. $size is the snapshot's, and the sandbox gets $image and $memory.
+## Reads: $work
+## Sets: $image $memory $options $size $tool
 for manifest in /var/lib/clusterpanel/restore/etcd.yaml /etc/kubernetes/manifests/etcd.yaml; do
   [ ! -e "$manifest" ] || image=$(sed -n "s/^ *-\{0,1\} *image: *[\"']\{0,1\}\([^\"' ]*\).*/\1/p" "$manifest" | head -n 1)
 done

@@ -1,3 +1,4 @@
+## Sets: $work
 @SANDBOX@
 . within-function.sh
 work=@WORK@

@@ -1,3 +1,5 @@
+## Begins a new record of the host in the folder $b, with its hosts file, mounts, swap, modules and sysctls.
+## Reads: $b
 rm -rf "$b"
 mkdir -p "$b"
 chmod 700 "$b"

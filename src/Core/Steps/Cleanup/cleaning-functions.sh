@@ -1,4 +1,6 @@
 ## What all scripts for cleaning begin with.
+## $before is the folder with the record of the host from before the cluster.
+## Sets: $before
 . delete-functions.sh
 . as-left-functions.sh
 before=/var/lib/clusterpanel/before

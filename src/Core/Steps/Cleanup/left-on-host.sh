@@ -1,3 +1,4 @@
+## Reads: $tools $work
 set -u
 . environment.sh
 . cleaning-functions.sh

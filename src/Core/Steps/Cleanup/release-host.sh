@@ -1,3 +1,5 @@
+## The end of cleaning: deletes the panel's tools, the record and the lease, so that the host belongs to no cluster.
+## Reads: $before
 if [ "$(ls /var/lib/clusterpanel/fixes 2>/dev/null)" ]; then
   echo "a fix of the preflight checks could not be undone" >&2
   exit 1

@@ -1,3 +1,4 @@
+## "end_test_pod" removes the pod of a cluster test, with its unit and its files.
 . test-folder.sh
 end_test_pod() {
   systemctl stop clusterpanel-test.service 2> /dev/null || :

@@ -1,3 +1,5 @@
+## "unit" and "script" print the two files that mount each of $folders from the data directory at every boot.
+## Sets: $folders
 unit() {
   printf '[Unit]\nDescription=Folders of Kubernetes on the disk of @DIRECTORY@\n'
   # A disk with "nofail" can come after all others. RequiresMountsFor would wait for a device that hosts without udev never report.

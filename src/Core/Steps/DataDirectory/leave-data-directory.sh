@@ -1,3 +1,4 @@
+## Unmounts the folders that are in the data directory, except that of a runtime that stays.
 data=$(cat /var/lib/clusterpanel/data-directory 2> /dev/null) || :
 [ -z "$data" ] || for name in containerd docker kubelet etcd; do
   if [ -d "$data/clusterpanel/$name" ] && grep -qs "^/etc/$name/" /var/lib/clusterpanel/spared; then

@@ -1,4 +1,5 @@
 ## Writes the standard input to $staged$path, if it has the checksum $wanted.
+## Reads: $path $staged $wanted
 records=/var/lib/clusterpanel/settings
 mkdir -p "$records"
 chmod 700 "$records"

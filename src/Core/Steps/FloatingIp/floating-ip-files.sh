@@ -1,3 +1,5 @@
+## The functions "wanted_…" print the files of a floating IP. $script, $settings and $unit are their paths, and $name is the unit's name.
+## Sets: $name $script $settings $unit
 name=clusterpanel-@NAME@ script=/usr/local/lib/clusterpanel/@NAME@ settings=/etc/clusterpanel/@NAME@.conf
 unit=/etc/systemd/system/$name.service
 wanted_settings() { cat <<'CONF'

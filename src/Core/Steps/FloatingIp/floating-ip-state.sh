@@ -1,3 +1,4 @@
+## Reads: $name $script $settings $unit
 . environment.sh
 @FILES@
 wanted_settings | cmp -s - $settings || { echo "the configuration differs"; exit 0; }

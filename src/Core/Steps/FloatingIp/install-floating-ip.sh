@@ -1,3 +1,4 @@
+## Reads: $name $script $settings $unit
 . keep-function.sh
 @FILES@
 keep $unit

@@ -1,3 +1,5 @@
+## $on lists the firewalls that are on.
+## Reads: $on
 case $on in
   *ufw*)
     # With this file, the unit of a shared address adds the rule whenever it reads its settings.

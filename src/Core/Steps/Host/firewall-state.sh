@@ -1,3 +1,4 @@
+## Sets: $on
 . guards-function.sh
 . missing-ufw-rules-function.sh
 on=$(firewalls)

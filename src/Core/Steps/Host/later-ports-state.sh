@@ -1,4 +1,6 @@
 ## A node can get these ports after it has joined.
+## $on lists the firewalls that are on.
+## Reads: $on
 case $on in
   *firewalld*)
     while read -r line; do

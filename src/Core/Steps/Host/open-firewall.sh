@@ -1,3 +1,4 @@
+## Sets: $on
 . keep-function.sh
 . guards-function.sh
 . missing-ufw-rules-function.sh

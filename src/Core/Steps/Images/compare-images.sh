@@ -1,4 +1,5 @@
 ## Prints the archives that the node needs, and the names that it is to remove.
+## Reads: $folder
 . environment.sh
 @FUNCTIONS@
 have=$(pinned) || exit

@@ -1,3 +1,4 @@
+## Reads: $folder
 @FUNCTIONS@
 . record-images-before.sh
 . decompress-function.sh

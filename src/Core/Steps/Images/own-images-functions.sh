@@ -1,4 +1,6 @@
 ## A runtime does not say which archive an image came from, so the file "loaded" keeps the lines of "wanted" that the node has got.
+## $folder has that file.
+## Sets: $folder
 folder=@FOLDER@
 wanted() { sed '/^$/d' <<'IMAGES'
 @WANTED@

@@ -1,3 +1,4 @@
+## Records the runtime's images once, before the first import.
 # If the container runtime existed before, cleaning the host removes only the images that are imported now.
 if [ ! -e @IMAGES_BEFORE@ ]; then
   mkdir -p /var/lib/clusterpanel/before

@@ -1,3 +1,4 @@
+## "unit", "drop_in" and "network" print kubelet's unit, kubeadm's drop-in and the script for the node's network.
 unit() {
   cat <<'UNIT'
 [Unit]

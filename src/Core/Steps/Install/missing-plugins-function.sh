@@ -1,3 +1,4 @@
+## "missing_plugins" prints the CNI plugins of the runtime's archive that the host lacks.
 # An existing container runtime may have no CNI plugins, because "sealos clean" deletes them, for example.
 missing_plugins() {
   # Pod networks use these plugins, and older versions of Flannel also flannel.

@@ -1,1 +1,2 @@
+## Replaces missing-plugins-function.sh where there is no archive to take plugins from.
 missing_plugins() { :; }

@@ -1,3 +1,4 @@
+## Reads: $watcher
 mkdir -p /var/lib/clusterpanel/kubeadm
 cat > /var/lib/clusterpanel/kubeadm/init.yaml <<'KUBEADM'
 @CONFIGURATION@

@@ -1,3 +1,4 @@
+## Makes kubelet-client.crt and its key, if the working directory has them, kubelet's current certificate.
 # In kubelet's own form: one file, and a link to the latest one.
 if [ -e kubelet-client.crt ]; then
   file=kubelet-client-$(date -u +%Y-%m-%d-%H-%M-%S).pem

@@ -1,4 +1,6 @@
 ## "put FOLDER" replaces objects of the add-on, "rolls_out" fails with $reason if its pods do not come up, and "go_back" undoes a change.
+## The folder $previous has the objects from before the change.
+## Sets: $previous $reason
 . forget-previous-function.sh
 # Objects of another version must never come back.
 previous=/var/lib/clusterpanel/kubeadm/previous-@NAME@-@VERSION@

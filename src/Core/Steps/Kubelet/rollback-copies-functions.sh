@@ -1,4 +1,7 @@
-## Copies of kubelet's files from before a change. A change that runs again keeps those of its first run.
+## Copies of a node's files from before a change, in the folder $rollback_copies. "keep_copies FILE…" copies the arguments and kubelet's
+## two, $kubelet_config and $kubelet_flags. "restore_copies" puts all of them back, and "forget_copies" finishes the change. A change that
+## runs again keeps the copies of its first run.
+## Sets: $kubelet_config $kubelet_flags $rollback_copies
 . replace-file-function.sh
 rollback_copies=/var/lib/clusterpanel/kubelet/before-@CHANGE@
 kubelet_config=/var/lib/kubelet/config.yaml

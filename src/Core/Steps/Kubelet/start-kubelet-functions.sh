@@ -1,4 +1,6 @@
 ## "start_kubelet" restarts kubelet, and fails with $reason if it does not come up. "node_goes_back" undoes an unfinished change.
+## The file $started is written just before the restart, so that "kubelet_log" can begin there.
+## Sets: $reason $started
 . rollback-copies-functions.sh
 . kubelet-error-functions.sh
 node_state() (

@@ -1,3 +1,4 @@
+## Writes the three files of kubelet-unit-functions.sh.
 mkdir -p /etc/systemd/system/kubelet.service.d /etc/cni/net.d /etc/kubernetes/manifests
 will_write /etc/systemd/system/kubelet.service /etc/systemd/system/kubelet.service.d/10-kubeadm.conf
 # If the owner has a link there, such as that of a masked unit, its target must not change.

@@ -1,3 +1,5 @@
+## What the tests of a node's parts begin with. A caller can set $patience to a time limit other than four seconds.
+## Reads: $patience
 . environment.sh
 ## "status_of URL [OPTION…]" prints the HTTP status, "silent" after the time limit, or "closed" if the connection fails.
 # shellcheck disable=SC2317,SC2329

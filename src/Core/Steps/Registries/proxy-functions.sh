@@ -1,4 +1,7 @@
+## "variables" and "drop_in" print the two files that give the unit $runtime the proxy $url. The names of both begin with $file. The file
+## $pending exists until the runtime has restarted.
 ## Standard input has the proxy's URL with its login, or an empty line for no proxy.
+## Sets: $file $pending $runtime $url
 read -r url
 runtime=@RUNTIME@
 file=/etc/systemd/system/$runtime.service.d/clusterpanel-proxy

@@ -1,3 +1,4 @@
+## Reads: $file $logins $state
 refuse() { echo "the host has changed since the comparison: see $2" >&2; exit 1; }
 @FUNCTIONS@
 umask 077

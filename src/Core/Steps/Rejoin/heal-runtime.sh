@@ -1,3 +1,5 @@
+## Reads: $setting_files
+## Sets: $whose
 # The owner's own runtime is never changed.
 [ -e @MARK@ ] || exit 0
 . keep-function.sh

@@ -1,3 +1,4 @@
+## "keep_etcd" moves etcd's data to a folder with the date in its name. "require_room" first exits if the data would not fit there.
 # From the data directory's own path, the move is a renaming. From the bind mount it would be a copy.
 from=@FROM@
 [ -d "$from/member" ] || from=/var/lib/etcd

@@ -1,3 +1,4 @@
+## For the change from Docker to containerd. "roll_back" returns the node to Docker if that change is unfinished.
 . start-kubelet-functions.sh
 with_docker() { grep -q -e '--network-plugin=cni' "$kubelet_flags"; }
 # Also removes their cgroups, which can be those of another driver.

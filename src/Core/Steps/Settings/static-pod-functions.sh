@@ -1,5 +1,7 @@
 ## "replace_pod COMPONENT MANIFEST [CHECK]" gives a static pod another manifest. If the pod does not come up, it rolls back and fails.
 ## "go_back" rolls back a change that is unfinished, and "forget_previous" finishes one. All write to the working directory.
+## $manifests is the folder of the static pods, and the folder $previous has the copies from before the change.
+## Sets: $manifests $previous
 . etcd-function.sh
 . etcd-works-function.sh
 . stop-container-function.sh

@@ -1,3 +1,4 @@
+## Removes the programs that the panel has brought for a minimal host, and their drop-ins.
 ## Needs delete-functions.sh.
 for folder in /usr/local/lib/systemd/system/kubelet.service.d /usr/local/lib/systemd/system/containerd.service.d; do
   [ -e $folder/zz-clusterpanel-tools.conf ] || continue

@@ -1,3 +1,5 @@
+## For the tests that start a trial pod and look at its network. $question is a query for the cluster's DNS, in the notation of printf.
+## Sets: $question
 . trial-pod-functions.sh
 . pod-sandbox-function.sh
 kubelet_setting() {

@@ -1,5 +1,7 @@
 ## "start_trial_pod SECONDS HOST_NETWORK" starts a new pod on this node, and sets $trial_process, or fails with $reason. The pod is static,
 ## so it needs neither the panel nor an API server, and a cordon does not stop it. "end_trial_pod" must follow in both cases.
+## $trial_process is the ID of the pod's process, $trial_file the pod's manifest, and $trial_start the time at which the attempt began.
+## Sets: $reason $trial_file $trial_name $trial_process $trial_start
 . within-function.sh
 trial_file=/etc/kubernetes/manifests/clusterpanel-trial.yaml
 end_trial_pod() { rm -f $trial_file; }

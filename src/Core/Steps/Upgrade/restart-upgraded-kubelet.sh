@@ -1,3 +1,4 @@
+## Reads: $pause
 @USE_PAUSE_IMAGE@
 flags=/var/lib/kubelet/kubeadm-flags.env
 # kubelet does not start with flags that its version no longer has. Not every kubeadm removes those that an earlier one wrote, and none

@@ -1,2 +1,3 @@
+## Reads: $nodes
 @FIND@
 echo "${nodes:+the annotation is missing or outdated on $nodes}"

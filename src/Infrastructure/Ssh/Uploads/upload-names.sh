@@ -1,3 +1,5 @@
+## What the scripts of an upload begin with. $t is the target file, $d its directory, $p the partial file, and $s the SHA-256 of the whole.
+## Sets: $d $p $s $t
 set -eu
 export LC_ALL=C
 umask 022

@@ -1,3 +1,4 @@
+## Sets: $work
 @SANDBOX@
 read -r token revision
 work=@WORK@

@@ -1,4 +1,5 @@
 ## All that cleaning deletes, besides node_files and the files that the panel has recorded. Each function runs a command with the paths.
+## Reads: $before
 . pod-network-functions.sh
 pod_folder() { case ${2##*/} in *[!0-9a-f-]*) ;; *) "$1" "$2" ;; esac; }
 node_paths() {

@@ -1,4 +1,7 @@
+## Tells the files and networks of pods from those of others. $plugins has the names of CNI plugins.
 ## Podman and nerdctl share CNI's folders with pods, and owners write configurations by hand.
+## Reads: $before
+## Sets: $plugins
 # Pod networks copy these to /opt/cni/bin, also over the panel's.
 plugins='antrea bandwidth bridge calico calico-ipam cilium-cni dhcp dummy firewall flannel host-device host-local install ipvlan kube-ovn
   loopback macvlan multus portmap ptp sbr static tap tuning vlan vrf'

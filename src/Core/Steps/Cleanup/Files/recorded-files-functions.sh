@@ -1,4 +1,5 @@
 ## The files for which a step has called "keep".
+## Reads: $before $plugins
 has_original() { [ -e "$before/files$1" ] || [ -L "$before/files$1" ]; }
 is_original() {
   if [ -L "$before/files$1" ]; then [ "$(readlink "$1")" = "$(readlink "$before/files$1")" ]

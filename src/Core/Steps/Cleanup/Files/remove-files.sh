@@ -1,3 +1,5 @@
+## Removes the cluster's files, restores those that the panel has replaced, and lists what stays.
+## Reads: $before
 if [ -e /etc/systemd/system/clusterpanel-hosts.path ]; then
   systemctl disable -q --now clusterpanel-hosts.path clusterpanel-hosts.service || :
 fi

@@ -1,3 +1,4 @@
+## Removes the files that the panel has written for settings and registries, and its logins from the files that stay.
 . remove-logins-function.sh
 # The files of the settings and registries, and the folders that were made for them.
 sort -ru /var/lib/clusterpanel/settings/made 2> /dev/null | while IFS= read -r made; do

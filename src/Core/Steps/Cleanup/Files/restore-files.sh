@@ -1,3 +1,4 @@
+## Reads: $before
 # Restores files that existed before, and removes the others. What somebody has changed since is no longer the panel's.
 # firewalld watches its files, and writes a policy anew if its service goes first.
 policies='^/etc/firewalld/policies/'

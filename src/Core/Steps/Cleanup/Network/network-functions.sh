@@ -1,4 +1,8 @@
+## Each function "our_…" lists a kind of the cluster's network objects. $pod_links is a regular expression for the interfaces of pod
+## networks, and $work a temporary folder.
 ## Needs cleaning-functions.sh and pod-network-functions.sh.
+## Reads: $before
+## Sets: $pod_links $work
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 pod_links='@INTERFACES@'

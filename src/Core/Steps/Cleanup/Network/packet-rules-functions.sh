@@ -1,4 +1,7 @@
+## Lists the cluster's rules in iptables, nftables and firewalls. $tools has the variants of iptables that this host has.
 ## Nothing is ever flushed as a whole.
+## Reads: $before
+## Sets: $tools
 tools=
 for t in iptables-legacy ip6tables-legacy iptables-nft ip6tables-nft; do
   if command -v "$t-save" >/dev/null 2>&1; then tools="$tools $t"; fi

@@ -1,3 +1,6 @@
+## Removes what network-functions.sh lists: the cluster's interfaces, addresses, routes and rules.
+## The units that would add them again are stopped first.
+## Reads: $tools $work
 . stop-sharing-function.sh
 stop_sharing floating-ip
 stop_sharing gateway-ip

@@ -1,4 +1,6 @@
+## Removes the cluster's rules, chains and tables from nftables.
 ## Needs cleaning-functions.sh.
+## Reads: $work
 our_nft_rules > "$work/rules"
 [ ! -s "$work/rules" ] || nft -f "$work/rules" || echo "nft could not remove rules" >&2
 our_chains | while read -r family name chain; do nft delete chain "$family" "$name" "$chain" || :; done

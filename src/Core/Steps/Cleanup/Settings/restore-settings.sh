@@ -1,3 +1,5 @@
+## Gives the host its settings back: firewalls, /etc/hosts, swap, units, modules and sysctls. Then undoes the fixes of preflight.
+## Reads: $before $work
 . reload-firewalld-function.sh
 . restart-runtime-function.sh
 our_ufw_rules | while read -r rule; do

@@ -1,4 +1,5 @@
 ## Which settings of the host go back. Settings that others have changed or need by now stay.
+## Reads: $before $pod_links
 . guards-function.sh
 has_new_links() {
   link_names up | grep -vE -e "$pod_links" -e '^veth' |

@@ -1,4 +1,6 @@
 ## "failing ADDRESS PATTERN" prints the ports whose status matches. No route has this name, so the gateway itself answers.
+## $patience is only for a call of "status_of".
+## Sets: $patience
 failing() {
   for endpoint in "http://$1:80" "https://$1:443"; do
     status_of "$endpoint" -k -H 'Host: clusterpanel.invalid' | grep -qE "$2" && echo "${endpoint##*:}" &

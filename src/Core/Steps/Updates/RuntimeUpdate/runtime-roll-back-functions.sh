@@ -1,3 +1,5 @@
+## "roll_back" undoes an unfinished update of the runtime. The file $updated exists once the new programs have started a pod.
+## Sets: $updated
 . start-kubelet-functions.sh
 . restart-runtime-function.sh
 updated=${rollback_copies%/*}/updated

@@ -1,3 +1,6 @@
+## What an update of the runtime decides before it changes anything. "choose_parts" unpacks the package's programs to the folder $files, and
+## sets $parts to those that change. "choose_trial" sets $host_network to the value with which a trial pod starts before the update.
+## Sets: $files $host_network $parts
 . keep-function.sh
 . install-program-function.sh
 . check-containerd-function.sh

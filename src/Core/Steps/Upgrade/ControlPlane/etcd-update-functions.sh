@@ -1,4 +1,6 @@
 ## "patch_state" prints "old", "right", or nothing if the member does not respond. Needs etcd-function.sh.
+## $image is the image of etcd that the update installs.
+## Sets: $image
 image=@IMAGE@
 has_begun() {
   [ -e /var/lib/clusterpanel/settings/previous-etcd/etcd.yaml ] && grep -qF "image: $image" /etc/kubernetes/manifests/etcd.yaml

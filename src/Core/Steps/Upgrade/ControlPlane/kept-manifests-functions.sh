@@ -1,5 +1,7 @@
 ## "put_back missing" puts back the manifest that kubeadm has kept of each static pod without one, and "put_back broken" also that of each
 ## that does not work. "put_back all" puts back each. Sets $returned then. Needs etcd-function.sh and etcd-works-function.sh.
+## The file $begun is written when the upgrade begins. After "all_work" has failed, $component is the pod that does not respond.
+## Sets: $begun $component $manifests $returned
 . responds-function.sh
 . within-function.sh
 components="etcd kube-apiserver kube-controller-manager kube-scheduler"

@@ -1,3 +1,5 @@
+## How an upgrade changes the configurations in the cluster. $allows_cgroup_v1 is empty unless kubelet needs failCgroupV1: false.
+## Sets: $allows_cgroup_v1
 allows_cgroup_v1='@ALLOWS_CGROUP_V1@'
 kube_system() { @KUBECTL@ -n kube-system "$@"; }
 ## "for_cluster" rewrites kubeadm's ClusterConfiguration. Joins and renewals read the validity, which kubeadm otherwise sets to a year when
