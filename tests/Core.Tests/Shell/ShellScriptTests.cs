@@ -1,13 +1,10 @@
-using System.Runtime.CompilerServices;
-using System.Text.RegularExpressions;
 using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Tests.Shell;
 
-public sealed partial class ShellScriptTests
+public sealed class ShellScriptTests
 {
-    public static TheoryData<string> Scripts =>
-        [.. Directory.GetFiles(Source(), "*.sh", SearchOption.AllDirectories).Select(f => Path.GetRelativePath(Source(), f))];
+    public static TheoryData<string> Scripts => [.. ScriptFile.Paths().Select(f => Path.GetRelativePath(ScriptFile.Folder, f))];
 
     [Fact]
     public void Text_WithArguments_ContainsThemUnchanged()
@@ -46,36 +43,11 @@ public sealed partial class ShellScriptTests
     [MemberData(nameof(Scripts))]
     public void File_OfEachScript_IsInAGoldenFile(string script)
     {
-        var parts = NotInTheText().Split(File.ReadAllText(Path.Combine(Source(), script)).TrimEnd('\n'));
+        var file = ScriptFile.Read(Path.Combine(ScriptFile.Folder, script));
 
-        Assert.Contains(GoldenTexts.Scripts, text => Has(text, parts));
-    }
-
-    // All parts, one after the other.
-    private static bool Has(string text, string[] parts)
-    {
-        var at = 0;
-        foreach (var part in parts)
-        {
-            var found = text.IndexOf(part, at, StringComparison.Ordinal);
-            if (found < 0)
-            {
-                return false;
-            }
-
-            at = found + part.Length;
-        }
-
-        return true;
+        Assert.Contains(GoldenTexts.Scripts, file.IsIn);
     }
 
     private static string Example(params (string Name, object Value)[] arguments) =>
         ShellScript.Text(typeof(ShellScriptTests).Assembly, "example", arguments);
-
-    private static string Source([CallerFilePath] string file = "") =>
-        Path.GetFullPath(Path.Combine(Path.GetDirectoryName(file)!, "../../../src"));
-
-    // Arguments, other scripts, and comments for readers.
-    [GeneratedRegex(@"@[A-Z][A-Z0-9_]*@|^\. [a-z0-9-]+\.sh$|^ *##.*\n", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
-    private static partial Regex NotInTheText();
 }
