@@ -50,7 +50,7 @@ list_scripts() {
   if is_selected container; then echo container; fi
   if is_selected contract; then echo contract; fi
   [ "$mode" = full ] || return 0
-  if is_selected package; then echo upgrade; fi
+  if is_selected package; then printf '%s\n' upgrade upgrade-hardened; fi
   if is_selected container; then printf '%s\n' compose dockerfile; fi
 }
 
@@ -112,6 +112,11 @@ part_upgrade() {
   local release package=${CLUSTERPANEL_KUBE_PACKAGE:-$(lab/real/make-package 1.34)}
   # The last commit that people installed before 1.0, and 1.0.0.
   for release in bf1fa274 bfddf8b6; do run_with_earlier_packages $release "apt from $release" tests/package/upgrade "$package"; done
+}
+
+part_upgrade-hardened() { # 1.1.0 brought the hardening, the floating IPs and the owner's images.
+  use_micromamba || { count_skipped "upgrade of a hardened cluster by apt: install micromamba"; return; }
+  run_with_earlier_packages 0c102f6c "apt from 0c102f6c" tests/package/upgrade-hardened "$(lab/real/make-package 1.34)"
 }
 
 run_with_earlier_packages() { # COMMIT NAME SCRIPT PACKAGE

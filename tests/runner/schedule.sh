@@ -6,7 +6,10 @@ daily_parts=(RealCluster CreateCluster)
 # No part of the rotation starts after this minute of the run, so that the longest still ends within 45 minutes on two slow cores.
 last_start=34
 # The real clusters of --release.
-release_methods=(-method '*.RealClusterTests.Browser_*' -method '*.ClassicExampleTests.*' -method '*.AdoptionTests.Sealos3_*')
+release_methods=(
+  -method '*.RealClusterTests.Browser_*' -method '*.ClassicExampleTests.*' -method '*.AdoptionTests.Sealos3_*'
+  -method '*.GatewayTests.Visitors_*'
+)
 # For a part that minutes.tsv lacks: the average of --full.
 default_minutes=7
 

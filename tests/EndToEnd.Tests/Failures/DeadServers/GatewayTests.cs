@@ -34,6 +34,7 @@ public sealed class GatewayTests
         await user.NoteAsync($"the update\n{Visitors.Describe(update)}");
         await ShowAsync(scenario, gateway.Address);
         await UnusualRequestsWorkAsync(lab, gateway.Address);
+        Assert.DoesNotContain("not tested", await user.SucceedsAsync("doctor", "--test"), StringComparison.Ordinal);
 
         List<double> failed = [];
         for (var round = 0; round < 3; round++)
