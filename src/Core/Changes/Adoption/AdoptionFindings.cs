@@ -26,26 +26,39 @@ internal static class AdoptionFindings
 
     private static IEnumerable<(Message, Message)> Facts(FoundCluster cluster)
     {
-        var (first, stacked) = (cluster.First, cluster.Masters.Count(m => m.HasEtcd));
+        var first = cluster.First;
+        var stacked = cluster.Masters.Count(m => m.HasEtcd);
         yield return (AdoptionMessages.Maker, cluster.Maker);
         yield return ("Kubernetes", List(cluster.All(n => n.ApiVersion)));
         yield return ("kubelet", List(cluster.All(n => n.KubeletVersion)));
         yield return (AdoptionMessages.Runtime, List([.. cluster.Nodes.Select(RuntimeOf).Distinct()]));
         yield return ("etcd", stacked == 0 ? AdoptionMessages.EtcdExternal : AdoptionMessages.EtcdStacked(cluster.All(n => n.EtcdVersion)));
         yield return (AdoptionMessages.Endpoint, first.Endpoint ?? AdoptionMessages.NotFound);
-        yield return (
-            AdoptionMessages.LoadBalancing,
-            cluster.All(n => n.Balancers) is [_, ..] programs ? List([.. programs, .. cluster.All(n => n.VirtualIp)])
-            : cluster.EndpointIsMaster ? AdoptionMessages.NoBalancing
-            : cluster.NamedMaster is { } master ? AdoptionMessages.NameOfMaster(cluster.Endpoint!.Host, master)
-            : AdoptionMessages.BalancedElsewhere
-        );
+        yield return (AdoptionMessages.LoadBalancing, LoadBalancing(cluster));
         yield return (AdoptionMessages.PodNetwork, List([.. first.CniFiles.Take(1).Append(first.PodSubnet).OfType<string>()]));
         yield return ("Service CIDR", List(cluster.All(n => n.ServiceSubnet)));
         if (FirstToEnd(cluster) is { } leaf && CertificateFindings.FirstAuthorityToEnd(cluster.Certificates) is { } authority)
         {
             yield return (AdoptionMessages.Certificates, AdoptionMessages.CertificatesEnd(leaf.Ends, authority.Ends));
         }
+    }
+
+    private static Message LoadBalancing(FoundCluster cluster)
+    {
+        var programs = cluster.All(n => n.Balancers);
+        if (programs.Count > 0)
+        {
+            return List([.. programs, .. cluster.All(n => n.VirtualIp)]);
+        }
+
+        if (cluster.EndpointIsMaster)
+        {
+            return AdoptionMessages.NoBalancing;
+        }
+
+        return cluster.NamedMaster is { } master
+            ? AdoptionMessages.NameOfMaster(cluster.Endpoint!.Host, master)
+            : AdoptionMessages.BalancedElsewhere;
     }
 
     private static IEnumerable<Message> Risks(FoundCluster cluster, DateTimeOffset now)
@@ -163,7 +176,7 @@ internal static class AdoptionFindings
             select (Name: gate, Minor: RemovedNames.FeatureGates.GetValueOrDefault(gate))
         );
 
-        // kubeadm itself has written these two, and leaves them out when it upgrades.
+        // kubeadm itself has written --insecure-port and --port, and drops them when it upgrades.
         var owners = removed.Where(r => r.Minor > cluster.Version?.Minor && r.Name is not ("--insecure-port" or "--port"));
         foreach (var names in owners.GroupBy(r => r.Minor, r => r.Name).OrderBy(g => g.Key))
         {

@@ -3,7 +3,7 @@ using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Changes;
 
-/// <summary>Why backups, restores and renewals would fail on a cluster, or harm it. Its layout decides, not its maker.</summary>
+/// <summary>Why backups, restores and renewals would fail on a cluster, or harm it. Only the layout of its nodes matters.</summary>
 internal static class AdoptionObstacles
 {
     private const int OldestMinor = 16;
@@ -13,7 +13,7 @@ internal static class AdoptionObstacles
             ? FindInLayout(cluster).Prepend(AdoptionMessages.ManagedByPanel(managed))
             : FindInLayout(cluster);
 
-    /// <summary>Those that can also arise after the adoption.</summary>
+    /// <summary>The obstacles that can also arise after the adoption.</summary>
     public static IEnumerable<Message> FindInLayout(FoundCluster cluster) =>
         FindOnNodes(cluster).Where(o => o.Nodes.Count > 0).Select(o => o.Text(o.Nodes)).Concat(FindInCluster(cluster));
 

@@ -26,7 +26,7 @@ public sealed class AdoptionService(
         return AdoptionFindings.Report(await FindAsync(hostIds, cancellationToken), time.GetUtcNow());
     }
 
-    /// <summary>Adds hosts with the login of another host, and reads their keys. It leaves out those without an SSH server.</summary>
+    /// <summary>Adds hosts with the login of another host, and reads their keys. Skips addresses without an SSH server.</summary>
     /// <param name="likeHostId">The host whose credential, user, port and jump host they get.</param>
     /// <param name="addresses">Their addresses, each with a port if it has another.</param>
     /// <returns>The hosts at these addresses that still need an approved key or facts.</returns>

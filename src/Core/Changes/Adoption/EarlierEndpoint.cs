@@ -8,23 +8,28 @@ internal static class EarlierEndpoint
 {
     public static IEnumerable<Message> Warnings(ClusterSpec before, ClusterSpec after)
     {
-        var (had, has) = (before.ControlPlane.Select(m => m.Address).ToHashSet(), after.ControlPlane.Select(m => m.Address).ToHashSet());
-        if (before.TakenOver is not var (_, endpoint, balancers) || has.Count == 0 || had.SetEquals(has))
+        var oldMasters = before.ControlPlane.Select(m => m.Address).ToHashSet();
+        var newMasters = after.ControlPlane.Select(m => m.Address).ToHashSet();
+        if (before.TakenOver is not { } takenOver || newMasters.Count == 0 || oldMasters.SetEquals(newMasters))
         {
             return [];
         }
 
-        return balancers switch
+        var endpoint = takenOver.Endpoint;
+        if (takenOver.Balancers is { } balancers)
         {
-            null when before.TakenOver.NamedMaster is { } master && had.Contains(master) =>
-            [
-                has.Contains(master)
-                    ? TakeOverMessages.NamePointsTo(endpoint, master)
-                    : TakeOverMessages.NamedMasterLeaves(endpoint, master),
-            ],
-            null => had.Except(has).Contains(endpoint.Split(':')[0]) ? [TakeOverMessages.EndpointLeaves(endpoint)] : [],
-            [] => [TakeOverMessages.UpdateOwnBalancer(endpoint)],
-            _ => [TakeOverMessages.UpdateOwnBalancer(endpoint) + " " + TakeOverMessages.CopyOwnBalancer(balancers)],
-        };
+            var update = TakeOverMessages.UpdateOwnBalancer(endpoint);
+            return balancers.Count == 0 ? [update] : [update + " " + TakeOverMessages.CopyOwnBalancer(balancers)];
+        }
+
+        if (takenOver.NamedMaster is { } master && oldMasters.Contains(master))
+        {
+            return newMasters.Contains(master)
+                ? [TakeOverMessages.NamePointsTo(endpoint, master)]
+                : [TakeOverMessages.NamedMasterLeaves(endpoint, master)];
+        }
+
+        var endpointLeaves = oldMasters.Except(newMasters).Contains(endpoint.Split(':')[0]);
+        return endpointLeaves ? [TakeOverMessages.EndpointLeaves(endpoint)] : [];
     }
 }

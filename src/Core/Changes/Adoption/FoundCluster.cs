@@ -29,7 +29,7 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
                 .Order(StringComparer.Ordinal),
         ];
 
-    /// <summary>Those whose hosts were not read.</summary>
+    /// <summary>The addresses of the Nodes whose hosts were not read.</summary>
     public IReadOnlyList<string> Missing =>
         [.. Peers.Except(Nodes.Select(n => n.Host).Concat(Strangers).SelectMany(FoundNode.AddressesOf))];
 
@@ -62,12 +62,20 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
     public bool EndpointIsMaster => Masters.Any(m => m.MasterAddress == Endpoint?.Host);
 
     /// <summary>The master's address to which the endpoint's name leads on all nodes, or null.</summary>
-    public string? NamedMaster =>
-        !EndpointIsMaster
-        && All(n => n.ServerAddresses).Select(r => r.Split(' ')).Where(r => r[0] == Endpoint?.Host).ToList() is [[_, var address]]
-        && Masters.Any(m => m.MasterAddress == address)
-            ? address
-            : null;
+    public string? NamedMaster
+    {
+        get
+        {
+            var namesWithAddresses = All(n => n.ServerAddresses).Select(line => line.Split(' '));
+            var ofEndpoint = namesWithAddresses.Where(words => words[0] == Endpoint?.Host).ToList();
+            if (EndpointIsMaster || ofEndpoint is not [[_, var address]])
+            {
+                return null;
+            }
+
+            return Masters.Any(m => m.MasterAddress == address) ? address : null;
+        }
+    }
 
     public IReadOnlyList<string> Names => [.. Nodes.Select(n => n.Name)];
 
@@ -95,7 +103,7 @@ internal sealed record FoundCluster(IReadOnlyList<FoundNode> Nodes, IReadOnlyLis
             ApiServerName = "kubernetes",
             ApiServerPort = Port!.Value,
             VirtualIp = All(n => n.VirtualIp).FirstOrDefault(Ipv4Networks.IsIPv4, ""),
-            // Kubeconfigs can use it. lvscare's name resolves only on the nodes.
+            // Kubeconfigs can use the endpoint's name, except that lvscare's name resolves only on the nodes.
             ExtraSans = !EndpointIsMaster && Endpoint.Port == Port && !All(n => n.Balancers).Contains("lvscare") ? [Endpoint.Host] : [],
             PodSubnet = First.PodSubnet ?? "",
             ServiceSubnet = First.ServiceSubnet!,

@@ -13,10 +13,9 @@ internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, 
     /// <exception cref="InvalidInputException">Field "hosts": one is no readable node of this cluster, or none is a master.</exception>
     public async Task<FoundCluster> ReadAsync(IEnumerable<Guid> hostIds, Guid? clusterId, CancellationToken cancellationToken)
     {
-        var (all, taken) = (
-            await hosts.ListAsync(cancellationToken),
-            Cluster.ByHost((await clusters.ListAsync(cancellationToken)).Where(c => c.Id != clusterId))
-        );
+        var all = await hosts.ListAsync(cancellationToken);
+        var otherClusters = (await clusters.ListAsync(cancellationToken)).Where(c => c.Id != clusterId);
+        var taken = Cluster.ByHost(otherClusters);
         var inventory = all.Where(h => h.Facts is not null && !taken.ContainsKey(h.Id)).ToList();
         var read = await ReadAllAsync([.. hostIds.Distinct().Select(id => Named(id, all, taken))], cancellationToken);
         InvalidInputException.ThrowIfAny([
@@ -25,7 +24,8 @@ internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, 
         var first = read.Select(r => r.Node!).FirstOrDefault(n => n.IsMaster)
             ?? throw new InvalidInputException("hosts", AdoptionMessages.NoMaster);
         bool Belongs(FoundNode? node) => node is not null && (first.Administrator is not { } cluster || node.BelongsTo(cluster));
-        if (read.Where(r => !Belongs(r.Node)).Select(r => r.Host.Name).ToList() is [_, ..] others)
+        var others = read.Where(r => !Belongs(r.Node)).Select(r => r.Host.Name).ToList();
+        if (others.Count > 0)
         {
             throw new InvalidInputException("hosts", AdoptionMessages.OtherCluster(others, first.Host.Name));
         }
@@ -54,11 +54,17 @@ internal sealed class FoundClusterReader(MemberReader reader, IHostStore hosts, 
     private static Host Named(Guid id, IReadOnlyList<Host> all, IReadOnlyDictionary<Guid, Cluster> taken)
     {
         var host = all.FirstOrDefault(h => h.Id == id) ?? throw new InvalidInputException("hosts", HostsMessages.HostRemoved);
-        var problem =
-            taken.TryGetValue(id, out var cluster) ? AdoptionMessages.InPanel(host.Name, cluster.Name)
-            : host.Facts is null ? AdoptionMessages.HostNotReady(host.Name)
-            : null;
-        return problem is null ? host : throw new InvalidInputException("hosts", problem);
+        if (taken.TryGetValue(id, out var cluster))
+        {
+            throw new InvalidInputException("hosts", AdoptionMessages.InPanel(host.Name, cluster.Name));
+        }
+
+        if (host.Facts is null)
+        {
+            throw new InvalidInputException("hosts", AdoptionMessages.HostNotReady(host.Name));
+        }
+
+        return host;
     }
 
     private async Task<List<(Host Host, FoundNode? Node, Message? Error)>> ReadAllAsync(

@@ -29,7 +29,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
 
     public bool IsMaster => MasterAddress is not null;
 
-    /// <summary>The hostname can have changed since it joined, but its certificate has not.</summary>
+    /// <summary>The name in kubelet's certificate, because the hostname can have changed since the node joined.</summary>
     public string Name =>
         Certificates
             .SelectMany(c => c.File is KubeletFiles.ClientFile or "/etc/kubernetes/kubelet.conf" ? c.Subject.Split(", ") : [])
@@ -120,7 +120,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
 
     public string? ServiceSubnet => this["services"];
 
-    /// <summary>The controller manager's, which kubeadm need not know.</summary>
+    /// <summary>The Pod CIDR of the controller manager. kubeadm's configuration can lack it.</summary>
     public string? PodSubnet => this["pods"];
 
     public bool KubeadmLacksPodSubnet => Values.Contains("kubeadm-pods");
@@ -218,7 +218,7 @@ internal sealed record FoundNode(Host Host, ILookup<string, string> Values, IRea
             GeneratedName = Host.Facts!.GeneratedName,
         };
 
-    // A password that is a part of an address must not change it. Every value that is shown is checked first, or cleaned here.
+    // A password that is a part of an address must not redact that address. Every value that is shown is checked first, or cleaned here.
     private static ILookup<string, string> Parse(string text, Redactor redactor) =>
         HostAnswer
             .Lines(text)

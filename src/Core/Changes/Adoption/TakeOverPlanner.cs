@@ -37,7 +37,8 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         };
         var spec = TakenOverSpec.Of(adopted, found, change.VirtualIp);
         spec = spec with { TakenOver = spec.TakenOver! with { KubeadmLacksPodSubnet = configuration.PodSubnet.Length == 0 } };
-        var edits = await (await services.ReadEditsAsync(cluster.Id, spec, cancellationToken)).ForTakeOverAsync(cancellationToken);
+        var foundEdits = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
+        var edits = await foundEdits.ForTakeOverAsync(cancellationToken);
         spec = ClusterSpecBuilder.WithLoadBalancers(edits.Spec, [.. found.Nodes.Select(n => n.Host)]);
         var labels = await services.Running.ReadLabelsAsync(cluster, cancellationToken);
         spec = spec with
@@ -70,9 +71,12 @@ internal sealed class TakeOverPlanner(PlannerServices services)
             throw new ConflictException(TakeOverMessages.PodCidrMissing);
         }
 
-        return Ipv4Networks.TryParse(range, out _)
-            ? range
-            : throw new InvalidInputException("podSubnet", PreflightMessages.SubnetInvalid(PreflightMessages.PodCidr));
+        if (!Ipv4Networks.TryParse(range, out _))
+        {
+            throw new InvalidInputException("podSubnet", PreflightMessages.SubnetInvalid(PreflightMessages.PodCidr));
+        }
+
+        return range;
     }
 
     private IEnumerable<Message> Warnings(ClusterSpec spec, FoundCluster found)
@@ -98,7 +102,7 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         }
     }
 
-    // The owner can have joined and removed nodes since the adoption. One that is left out would not resolve the new endpoint.
+    // The owner can have joined and removed nodes since the adoption. A node that the plan misses would not resolve the new endpoint.
     private async Task<FoundCluster> ReadNodesAsync(Cluster cluster, CancellationToken cancellationToken)
     {
         var nodes = (await services.Running.ReadStateAsync(cluster, cancellationToken)).Nodes;
@@ -107,9 +111,13 @@ internal sealed class TakeOverPlanner(PlannerServices services)
         var found = await services.Found.ReadAsync(members.Select(m => m.HostId), cluster.Id, cancellationToken);
         ThrowIfAny([.. nodes.Select(n => n.Name).Except(found.Names)], TakeOverMessages.NodesWithoutHost);
         ThrowIfAny(found.NamesWhere(n => !n.HasPrograms), TakeOverMessages.ProgramsMissing);
-        return AdoptionObstacles.FindInLayout(found).ToList() is [_, ..] obstacles
-            ? throw new ConflictException(Message.Join(" ", obstacles))
-            : found;
+        var obstacles = AdoptionObstacles.FindInLayout(found).ToList();
+        if (obstacles.Count > 0)
+        {
+            throw new ConflictException(Message.Join(" ", obstacles));
+        }
+
+        return found;
 
         static void ThrowIfAny(IReadOnlyList<string> names, Func<IEnumerable<string>, Message> why)
         {

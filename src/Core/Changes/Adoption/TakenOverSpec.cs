@@ -24,7 +24,9 @@ internal static class TakenOverSpec
         var keepsName = !Ipv4Networks.IsIPv4(host) && host.Contains('.') && endpoint == $"{host}:{adopted.ApiServerPort}";
         var isMaster = adopted.ControlPlane.Any(m => m.Address == host || m.NodeName == host);
         // A take-over that has stopped has already changed the name, or where it leads.
-        var named = hasLvscare ? null : adopted.Adopted.NamedMaster ?? (found.Endpoint?.Host == host ? found.NamedMaster : null);
+        var namedNow = found.Endpoint?.Host == host ? found.NamedMaster : null;
+        var named = hasLvscare ? null : adopted.Adopted.NamedMaster ?? namedNow;
+        var hasOwnBalancer = !hasLvscare && !isMaster && named is null;
         var spec = adopted with
         {
             Adopted = null,
@@ -34,10 +36,7 @@ internal static class TakenOverSpec
         return spec with
         {
             VirtualIp = hasLvscare ? adopted.VirtualIp : ChooseVirtualIp(spec, found, virtualIp),
-            TakenOver = new(maker, endpoint, hasLvscare || isMaster || named is not null ? null : found.All(n => n.Balancers))
-            {
-                NamedMaster = named,
-            },
+            TakenOver = new(maker, endpoint, hasOwnBalancer ? found.All(n => n.Balancers) : null) { NamedMaster = named },
         };
     }
 

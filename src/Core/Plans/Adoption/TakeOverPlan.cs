@@ -20,9 +20,11 @@ public static class TakeOverPlan
     public static Plan Build(PlanInput input, FoundOnNodes found, EditHandling edits)
     {
         var spec = input.Spec;
-        var (all, masters, workers) = (spec.Members, spec.Members.Masters(), spec.Members.Workers());
+        var all = spec.Members;
+        var masters = spec.Members.Masters();
+        var workers = spec.Members.Workers();
         var plan = new PlanBuilder(input);
-        // The backup needs them.
+        // The backup needs the tools.
         plan.Run(new InstallTools()).On(all);
         plan.For(new(input.ClusterId, found.Adopted, null)).BackUp(new(BackupOrigin.BeforeTakeOver, found.Adopted), masters[0]);
         plan.Run(new RecordNode()).On(all);
@@ -83,7 +85,7 @@ public static class TakeOverPlan
 
     private static List<MapValue> ProxyValues(ClusterSpec spec) => ValuesIn(Difference.ProxyMap, spec, "mode", "ipvs.excludeCIDRs");
 
-    // These fields as the panel would write them for a new cluster, if its version has them.
+    // The values that the panel would write into these fields for a new cluster. Skips fields that its version lacks.
     private static List<MapValue> ValuesIn(string map, ClusterSpec spec, params string[] fields)
     {
         var document = ConfigurationText
