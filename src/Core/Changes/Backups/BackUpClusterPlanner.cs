@@ -35,9 +35,14 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
     protected override async Task<Plan> PlanAsync(Cluster cluster, BackUpCluster change, CancellationToken cancellationToken)
     {
         cluster.ThrowUnlessReady();
-        if (cluster.Spec.IsSimulator || !await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
+        if (cluster.Spec.IsSimulator)
         {
-            throw new ConflictException(cluster.Spec.IsSimulator ? BackupChangeMessages.Simulated : BackupMessages.RecoveryKeyMissing);
+            throw new ConflictException(BackupChangeMessages.Simulated);
+        }
+
+        if (!await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
+        {
+            throw new ConflictException(BackupMessages.RecoveryKeyMissing);
         }
 
         var spec = await services.Running.ReadAnySpecAsync(cluster, cancellationToken);

@@ -23,7 +23,8 @@ public sealed class BackupImport(
     public async Task<Backup> UploadAsync(Stream file, string? recoveryKey, Guid? credentialId, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Administrator, cancellationToken);
-        var (key, name) = (Read(recoveryKey), $"imported-{Guid.NewGuid():N}.tar.gz.gpg");
+        var key = Read(recoveryKey);
+        var name = $"imported-{Guid.NewGuid():N}.tar.gz.gpg";
         using var folder = await vault.OpenFolderAsync(BackupTarget.Disk.Id, cancellationToken);
         await folder.WriteAsync(name, file, cancellationToken);
         try
@@ -106,7 +107,8 @@ public sealed class BackupImport(
         CancellationToken cancellationToken
     )
     {
-        var (manifest, name) = (archive.Manifest, archive.Manifest.Spec.Name);
+        var manifest = archive.Manifest;
+        var name = archive.Manifest.Spec.Name;
         var kubeconfig = BackupCipher.Checked(file, () => AdminKubeconfig.Read(archive.OnMaster("/etc/kubernetes/admin.conf")!));
         var inventory = await hostStore.ListAsync(cancellationToken);
         var missing = manifest.Hosts.Where(h => manifest.Spec.Members.Any(m => m.HostId == h.Id) && h.FindIn(inventory) is null).ToList();

@@ -17,7 +17,7 @@ public sealed class BackupScheduler(
     /// <summary>Starts a backup that is due. However many times were missed, it runs once. If it cannot start, it stays due.</summary>
     public async Task StartAsync(BackupSchedule due, CancellationToken cancellationToken)
     {
-        // The same in every panel, so that the database takes it once, also after a crash before the schedule has advanced.
+        // Every panel computes the same ID, so the database accepts the deployment only once, even after a crash.
         var id = new Guid(SHA256.HashData([.. due.ClusterId.ToByteArray(), .. BitConverter.GetBytes(due.DueAt!.Value.UtcTicks)])[..16]);
         Message? problem = null;
         try

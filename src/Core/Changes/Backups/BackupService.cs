@@ -40,7 +40,8 @@ public sealed class BackupService(
     {
         await access.RequireAsync(Role.Administrator, cancellationToken);
         var key = RecoveryKey.Read(typed) ?? throw new InvalidInputException("recoveryKey", BackupMessages.RecoveryKeyInvalid);
-        var (fingerprint, backups) = (RecoveryKey.Fingerprint(key), await ListAsync(null, cancellationToken));
+        var fingerprint = RecoveryKey.Fingerprint(key);
+        var backups = await ListAsync(null, cancellationToken);
         var isCurrent = key == await store.OpenRecoveryKeyAsync(cancellationToken);
         return (fingerprint, isCurrent, backups.Count(b => b.KeyFingerprint == fingerprint), backups.Count);
     }
@@ -116,10 +117,8 @@ public sealed class BackupService(
     {
         var backups = await ListAsync(null, cancellationToken);
         var all = await packages.ListAsync(cancellationToken);
-        if (
-            all.FirstOrDefault(p => p.Id == packageId)?.Manifest is not { } own
-            || all.Any(p => p.Id != packageId && p.Obstacle is null && Fits(p.Manifest))
-        )
+        var own = all.FirstOrDefault(p => p.Id == packageId)?.Manifest;
+        if (own is null || all.Any(p => p.Id != packageId && p.Obstacle is null && Fits(p.Manifest)))
         {
             return null;
         }
@@ -146,7 +145,8 @@ public sealed class BackupService(
     public async Task<BackupSchedule> SaveScheduleAsync(BackupSchedule schedule, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        var (name, now) = (await NameAsync(schedule.ClusterId, cancellationToken), time.GetUtcNow());
+        var name = await NameAsync(schedule.ClusterId, cancellationToken);
+        var now = time.GetUtcNow();
         var old = await store.GetScheduleAsync(schedule.ClusterId, cancellationToken);
         if (
             schedule.ClusterId == Backup.OfPanel
@@ -158,10 +158,13 @@ public sealed class BackupService(
 
         var targets = (await store.ListTargetsAsync(cancellationToken)).Append(BackupTarget.Disk).ToDictionary(t => t.Id, t => t.Name);
         schedule = schedule with { Cron = string.IsNullOrWhiteSpace(schedule.Cron) ? null : schedule.Cron.Trim(), Problem = null };
-        InvalidInputException.ThrowIfAny([
-            .. schedule.Check(now),
-            .. targets.ContainsKey(schedule.TargetId) ? [] : new FieldError[] { new("targetId", BackupMessages.TargetMissing) },
-        ]);
+        List<FieldError> errors = [.. schedule.Check(now)];
+        if (!targets.ContainsKey(schedule.TargetId))
+        {
+            errors.Add(new("targetId", BackupMessages.TargetMissing));
+        }
+
+        InvalidInputException.ThrowIfAny(errors);
 
         // A backup that is due stays so, for example if somebody only replaces its target.
         schedule = schedule with

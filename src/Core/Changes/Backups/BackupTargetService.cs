@@ -58,7 +58,8 @@ public sealed class BackupTargetService(IAccess access, BackupVault vault, IBack
     public async Task TestAsync(Guid id, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
-        var (name, sent) = ($"clusterpanel-test-{Guid.NewGuid():N}", RandomNumberGenerator.GetBytes(64 * 1024));
+        var name = $"clusterpanel-test-{Guid.NewGuid():N}";
+        var sent = RandomNumberGenerator.GetBytes(64 * 1024);
         using var folder = await vault.OpenFolderAsync(id, cancellationToken);
         await folder.WriteAsync(name, new MemoryStream(sent), cancellationToken);
         var received = new byte[sent.Length + 1];

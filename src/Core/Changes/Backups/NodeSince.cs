@@ -18,11 +18,22 @@ internal sealed record NodeSince(IReadOnlyList<string> Owner, KubernetesVersion?
 
     public static string Script(ClusterSpec spec) => ShellScript.Text("node-since", ("JOINED_AT", SaveBackup.JoinedAt(spec)));
 
-    /// <summary>True if it is the very node that a backup knows. Its age decides only if the backup has not seen it.</summary>
+    /// <summary>True if the node has not joined again since a backup. If the backup lacks its join, the node's age decides.</summary>
     /// <param name="before">A moment before the host was read.</param>
-    public bool IsIn(BackupManifest backup, ClusterMember node, DateTimeOffset before) =>
-        HasVersionOf(backup.Spec)
-        && (backup.Joins is { } joins && joins.TryGetValue(node.NodeName, out var join) ? join == Join : Age >= before - backup.TakenAt);
+    public bool IsIn(BackupManifest backup, ClusterMember node, DateTimeOffset before)
+    {
+        if (!HasVersionOf(backup.Spec))
+        {
+            return false;
+        }
+
+        if (backup.Joins is { } joins && joins.TryGetValue(node.NodeName, out var join))
+        {
+            return join == Join;
+        }
+
+        return Age >= before - backup.TakenAt;
+    }
 
     public static NodeSince Parse(string output)
     {

@@ -53,7 +53,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             return await PlanAsync(cluster.With(present), change, keepsNodes, cancellationToken);
         }
 
-        var nodes = Sort(cluster, change, found, n => keepsNodes && IsIn(then, n) && found[n].IsIn(archive.Manifest, n, before)) with
+        bool IsUnchanged(ClusterMember node) => keepsNodes && IsIn(then, node) && found[node].IsIn(archive.Manifest, node, before);
+        var nodes = Sort(cluster, change, found, IsUnchanged) with
         {
             WithQuorum = health is { HasQuorum: true, ForeignEtcd: null }
                 ? BackUpClusterPlanner.WithQuorum(present, [.. health.Etcd.Select(e => e.Member)])
@@ -67,7 +68,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         }
 
         // A panel that knows the cluster only from a backup lacks the masters that have joined since.
-        if (health.StrangeMembers(present).Where(m => m.Healthy).ToList() is [_, ..] unknown)
+        var unknown = health.StrangeMembers(present).Where(m => m.Healthy).ToList();
+        if (unknown.Count > 0)
         {
             throw new ConflictException(BackupChangeMessages.UnknownMastersRun(unknown.Select(m => $"{m.Name} ({m.PeerUrl})")));
         }
@@ -135,7 +137,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         }
     }
 
-    // A host that joins again keeps its files. Earlier backups lack those outside of kubeadm's folders, and none has a socket.
+    // A host that joins again keeps its files. Earlier backups lack files outside of kubeadm's folders, and all lack sockets.
     private async Task ThrowIfPathMissingAsync(
         ClusterSpec spec,
         RestoredNodes nodes,
@@ -149,7 +151,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 m => m,
                 m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).Where(p => backup?.Brings(p) != true).ToList()
             );
-        if (await NewPaths.FindMissingAsync(needed, services.Members, cancellationToken) is [_, ..] missing)
+        var missing = await NewPaths.FindMissingAsync(needed, services.Members, cancellationToken);
+        if (missing.Count > 0)
         {
             throw new ConflictException(
                 Message.Join(" ", missing.Select(m => BackupChangeMessages.PathMissing(m.Master.HostName, m.Path)))
@@ -202,7 +205,8 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         Func<ClusterMember, bool> isUnchanged
     )
     {
-        if (found.FirstOrDefault(f => f.Value.Owner is [_, var other] && other != cluster.Id.ToString()).Key is { } taken)
+        var taken = found.Keys.FirstOrDefault(n => found[n].Owner is [_, var other] && other != cluster.Id.ToString());
+        if (taken is not null)
         {
             throw new ConflictException(BackupChangeMessages.HostOfOtherCluster(taken.HostName));
         }
@@ -248,15 +252,12 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
         CancellationToken cancellationToken
     )
     {
-        var (path, kept) = (archive.Manifest.EncryptionFile, nodes.Kept.Masters());
+        var path = archive.Manifest.EncryptionFile;
+        var kept = nodes.Kept.Masters();
         if (kept.Count > 0)
         {
-            await services.Encryption.ThrowUnlessReadableAsync(
-                kept,
-                path is null ? null : archive.OnMaster(path),
-                change,
-                cancellationToken
-            );
+            var encryptionOfBackup = path is null ? null : archive.OnMaster(path);
+            await services.Encryption.ThrowUnlessReadableAsync(kept, encryptionOfBackup, change, cancellationToken);
             return present with { Members = [.. kept, .. present.Members.Except(kept)], HasKeptMasters = false };
         }
 
@@ -268,12 +269,12 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             Members = present.Members,
             NotCleaned = present.NotCleaned,
             HasKeptMasters = false,
-            // It suits the present members, among which there may be no worker.
+            // The present setting suits the present members, among which there may be no worker.
             WorkloadsOnMasters = present.WorkloadsOnMasters,
-            // Clients use these, and the backup's may belong to other machines by now.
+            // Clients use the present addresses, and the backup's may belong to other hosts by now.
             FloatingIp = present.FloatingIp,
             GatewayIp = present.GatewayIp,
-            // Workers that are kept have them.
+            // Workers that are kept have the present images, registries and proxy.
             Images = present.Images,
             Registries = present.Registries,
             ImageProxy = present.ImageProxy,
@@ -326,9 +327,12 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
         }
 
-        return package.Obstacle is { } obstacle
-            ? throw new InvalidInputException("package", obstacle)
-            : new(change.ClusterId, spec with { PackageId = package.Id }, package);
+        if (package.Obstacle is { } obstacle)
+        {
+            throw new InvalidInputException("package", obstacle);
+        }
+
+        return new(change.ClusterId, spec with { PackageId = package.Id }, package);
     }
 
     private async Task<bool> KeepRuntimeAsync(ClusterSpec spec, IReadOnlyList<ClusterMember> nodes, CancellationToken cancellationToken)
@@ -338,6 +342,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             (node, session) => RejoiningHost.ReadAsync(spec, node, session, cancellationToken),
             cancellationToken
         );
-        return read.All(r => r.Answer?.KeepsRuntime(spec) ?? throw new ConflictException(r.Error!.Reason));
+        var hosts = read.Select(r => r.Answer ?? throw new ConflictException(r.Error!.Reason));
+        return hosts.All(host => host.KeepsRuntime(spec));
     }
 }

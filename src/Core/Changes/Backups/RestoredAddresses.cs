@@ -59,7 +59,7 @@ internal static class RestoredAddresses
             return null;
         }
 
-        // Only the MAC address, because the plan must stay the same until its start, and a host's cache of neighbors does not.
+        // The warning names only the MAC address: the plan must stay the same until its start, and a host's cache of neighbors changes.
         return uses.Select(u => u.Responder?.Mac ?? u.UsedBy).FirstOrDefault(user => user is not null);
     }
 }

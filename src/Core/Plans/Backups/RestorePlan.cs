@@ -12,7 +12,7 @@ namespace ClusterPanel.Core.Plans;
 /// </summary>
 public static class RestorePlan
 {
-    // Every node runs the pod network, so more would have no other images.
+    // Every node runs the pod network, so more sources would add no images.
     private const int MaxSources = 5;
 
     /// <summary>Computes the plan.</summary>
@@ -23,7 +23,8 @@ public static class RestorePlan
     public static Plan Build(PlanInput input, ClusterSpec present, Backup backup, ClusterSpec then, RestoredNodes nodes)
     {
         var spec = input.Spec;
-        var (kept, first) = (nodes.Kept.Masters(), spec.ControlPlane.First());
+        var kept = nodes.Kept.Masters();
+        var first = spec.ControlPlane.First();
         List<ClusterMember> built = kept.Count > 0 ? [] : [first];
         List<ClusterMember> starting = [.. kept, .. built];
         var bare = spec.Members.Where(m => nodes.Added.Contains(m) || nodes.Cleaned.Contains(m)).ToList();
@@ -35,7 +36,7 @@ public static class RestorePlan
         plan.Run(new ClaimHost()).On(nodes.Added).Named("claim-new-hosts");
         var fresh = nodes.Added.ExceptBy(nodes.Cleaned.Select(m => m.HostId), m => m.HostId).ToList();
         var renewed = bare.Except(fresh).ToList();
-        // Before the backup, so that the time for this does not outdate it. Without such nodes, the plan has no package.
+        // Hosts are prepared before the backup, which would otherwise age meanwhile. If no node joins, the plan has no package.
         if (bare.Count > 0)
         {
             plan.Ahead().Prepare(fresh);
@@ -46,7 +47,7 @@ public static class RestorePlan
         plan.Run(new CheckRoomForEtcd(), apart).On(nodes.Stopped).When(nodes.KeepsDataApart);
         if (nodes.WithQuorum is { } master)
         {
-            // While the old masters still have them.
+            // The images are copied while the old masters still have them.
             plan.Then().Ahead().CopyImages([master], fresh);
             var running = new PlanInput(input.ClusterId, spec with { Runtime = present.Runtime }, null);
             plan.For(running).BackUp(new(BackupOrigin.BeforeRestore, present), master);
@@ -61,9 +62,13 @@ public static class RestorePlan
             plan.Run(new BuildMaster(), source with { ServerNames = nodes.ServerNames }).On(built);
             plan.Run(new PrepareRestoredData(), source).On(built);
         }
+        else
+        {
+            plan.Then();
+        }
 
-        (built.Count > 0 ? plan : plan.Then()).Run(new StartRestored()).On(starting).AtOnce(starting.Count);
-        // At once, and again at the end, because an admission webhook can refuse it until its pods run.
+        plan.Run(new StartRestored()).On(starting).AtOnce(starting.Count);
+        // Kubeconfigs are bound now and again at the end, because an admission webhook can refuse that until its pods run.
         plan.Run(new BindKubeconfigs()).On(first).Optional();
         // Before any pod is replaced.
         plan.Run(new KeepPodsAdmitted(), nodes.PrivilegedNamespaces).On(first).Optional().When(HardenedSettings.EnforcesBaseline(spec));
@@ -100,7 +105,7 @@ public static class RestorePlan
         plan.Then().CopyImages([first, .. nodes.Kept.Union(renewed).Except([first]).Take(MaxSources)], bare);
         plan.Then().JoinMasters(joining.Masters());
         plan.Then().Run(new RegisterNode()).On(built);
-        // Their Nodes have the taints of the backup again.
+        // The Nodes of the started masters have the taints of the backup again.
         plan.SwitchWorkloads(starting, when: spec.WorkloadsOnMasters != then.WorkloadsOnMasters);
 
         // Side by side, because the verification of a master waits for cluster DNS, which may run only on workers.
@@ -120,7 +125,7 @@ public static class RestorePlan
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }
 
-    // One by one, because a source has one file for its export. Without them, a node can still pull them from their registry.
+    // Hosts copy one by one, because a source has one file for its export. If the copy fails, a node can still pull the images.
     private static void CopyImages(this PlanBuilder plan, IReadOnlyList<ClusterMember> sources, List<ClusterMember> hosts) =>
         plan.Run(new CopyImagesOfNodes(), sources).On(hosts).OneByOne().Optional();
 

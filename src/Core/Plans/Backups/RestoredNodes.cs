@@ -11,7 +11,7 @@ public sealed record RestoredNodes
     /// <summary>Responding nodes that are cleaned. Those that are members afterwards join again.</summary>
     public IReadOnlyList<ClusterMember> Cleaned { get; init; } = [];
 
-    /// <summary>Those of them that can take the package before they are cleaned.</summary>
+    /// <summary>The nodes of <see cref="Cleaned"/> that can take the package before they are cleaned.</summary>
     public IReadOnlyList<ClusterMember> WithRoom { get; init; } = [];
 
     /// <summary>Hosts that were no members.</summary>
