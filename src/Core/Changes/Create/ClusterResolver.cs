@@ -100,8 +100,11 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
             throw new ConflictException(RequestMessages.PreflightFailed(failed.Distinct(), source));
         }
 
-        return report.NotAccepted(accepted).FirstOrDefault() is { } other
-            ? throw new ConflictException(RequestMessages.WarningsNotAccepted(source, other.Sentence))
-            : [.. report.Warnings];
+        if (report.NotAccepted(accepted).FirstOrDefault() is { } other)
+        {
+            throw new ConflictException(RequestMessages.WarningsNotAccepted(source, other.Sentence));
+        }
+
+        return [.. report.Warnings];
     }
 }

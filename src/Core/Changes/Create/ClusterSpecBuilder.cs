@@ -69,7 +69,11 @@ public static class ClusterSpecBuilder
         List<Host> hosts = [.. masters, .. workers];
         MemberRules.CheckLabels(request, hosts, errors);
         CheckHosts(request, hosts, 0, errors);
-        errors.AddRange(package is null ? [] : PodNetworkRules.Check(request, package, hosts));
+        if (package is not null)
+        {
+            errors.AddRange(PodNetworkRules.Check(request, package, hosts));
+        }
+
         var addOns = package is null ? [] : AddOnRules.Choose(package, request.AddOns, errors);
         var own = package is null ? null : OwnConfiguration.Read(request.Settings.KubeadmConfiguration, package.Manifest.Version, errors);
         List<string> ownNames = [.. (own?.ServerNames ?? []).Except(request.Settings.ExtraSans)];
@@ -230,24 +234,26 @@ public static class ClusterSpecBuilder
         IPNetwork? services = Ipv4Networks.TryParse(request.Settings.ServiceSubnet, out subnet) ? subnet : null;
 
         // Each node gets a /24 of the Pod CIDR, the controller manager's default (node-cidr-mask-size).
-        if (pods is { PrefixLength: <= 24 } forPods && 1L << (24 - forPods.PrefixLength) < members + hosts.Count)
+        if (pods is { PrefixLength: <= 24 } forPods)
         {
-            errors.Add(
-                new("podSubnet", ChangesMessages.PodCidrTooSmall(forPods, 1L << (24 - forPods.PrefixLength), members + hosts.Count))
-            );
+            var maxNodes = 1L << (24 - forPods.PrefixLength);
+            var nodes = members + hosts.Count;
+            if (maxNodes < nodes)
+            {
+                errors.Add(new("podSubnet", ChangesMessages.PodCidrTooSmall(forPods, maxNodes, nodes)));
+            }
         }
 
         foreach (var host in hosts)
         {
-            // Preflight finds those of an earlier cluster, and another range would not help. None of them can be the node's own address.
             var nodeAddress = ClusterMember.AddressOf(host, request);
-            foreach (
-                var text in host.Facts!.Addresses.Select(a => a.Split(' '))
-                    .Where(a => !InterfacesCheck.IsOfCluster(a[0]) || a[^1].Split('/')[0] == nodeAddress)
-                    .Select(a => a[^1])
-                    .Select(a => a.Contains('/') ? a : a + "/32")
-                    .Where(a => Ipv4Networks.TryParse(a, out _))
-            )
+            // Preflight reports the interfaces of an earlier cluster, and another range would not help. The node's address always counts.
+            var networks = host.Facts!.Addresses.Select(a => a.Split(' '))
+                .Where(a => !InterfacesCheck.IsOfCluster(a[0]) || a[^1].Split('/')[0] == nodeAddress)
+                .Select(a => a[^1])
+                .Select(a => a.Contains('/') ? a : a + "/32")
+                .Where(a => Ipv4Networks.TryParse(a, out _));
+            foreach (var text in networks)
             {
                 var network = Ipv4Networks.Parse(text);
                 var address = text.Split('/')[0];
@@ -283,33 +289,24 @@ public static class ClusterSpecBuilder
         var kind = facts.Choose(request, package);
         if (!facts.CanServe(kind, package))
         {
-            errors.Add(
-                new(
-                    "loadBalancer",
-                    kind == LoadBalancerKind.Ipvs
-                        ? ChangesMessages.IpvsUnavailable(worker.Name)
-                        : ChangesMessages.NftablesUnavailable(worker.Name)
-                )
-                {
-                    // Users can correct their own choice at its field.
-                    IsInPreflight = request.Settings.LoadBalancer is null,
-                }
-            );
+            var why =
+                kind == LoadBalancerKind.Ipvs
+                    ? ChangesMessages.IpvsUnavailable(worker.Name)
+                    : ChangesMessages.NftablesUnavailable(worker.Name);
+            // Users can correct their own choice at its field.
+            errors.Add(new("loadBalancer", why) { IsInPreflight = request.Settings.LoadBalancer is null });
         }
 
-        return (
-            kind,
-            (request.Settings.LoadBalancer, kind) switch
-            {
-                ({ }, _) => ChangesMessages.LoadBalancerRequested,
-                (_, LoadBalancerKind.Ipvs) when worker.Facts!.Commands.Contains("ipvsadm") => ChangesMessages.IpvsadmInstalled,
-                (_, LoadBalancerKind.Ipvs) => facts.Commands.Contains("ipvsadm")
-                    ? ToolMessages.IpvsadmFromPanel
-                    : ChangesMessages.IpvsadmInPackage,
-                _ when request.Settings.KubeProxyMode == KubeProxyMode.Nftables => ChangesMessages.KubeProxyUsesNftables,
-                _ when facts.HasIpvs => ChangesMessages.IpvsadmMissing,
-                _ => ChangesMessages.KernelWithoutIpvs,
-            }
-        );
+        var reason = kind switch
+        {
+            _ when request.Settings.LoadBalancer is not null => ChangesMessages.LoadBalancerRequested,
+            LoadBalancerKind.Ipvs when worker.Facts!.Commands.Contains("ipvsadm") => ChangesMessages.IpvsadmInstalled,
+            LoadBalancerKind.Ipvs when facts.Commands.Contains("ipvsadm") => ToolMessages.IpvsadmFromPanel,
+            LoadBalancerKind.Ipvs => ChangesMessages.IpvsadmInPackage,
+            _ when request.Settings.KubeProxyMode == KubeProxyMode.Nftables => ChangesMessages.KubeProxyUsesNftables,
+            _ when facts.HasIpvs => ChangesMessages.IpvsadmMissing,
+            _ => ChangesMessages.KernelWithoutIpvs,
+        };
+        return (kind, reason);
     }
 }

@@ -34,25 +34,48 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
         var own = OwnConfiguration.Read(request.Settings.KubeadmConfiguration, spec.Version, []);
         return new PlanPreview(CreateClusterPlan.Build(input))
         {
-            Warnings =
-            [
-                .. KubernetesReleases.Notice(spec.Version) is { } notice ? [notice] : Array.Empty<Message>(),
-                .. CgroupCheck.Mixed(spec.Members, inventory) is { } mixed ? [mixed] : Array.Empty<Message>(),
-                .. spec.WithoutKubeProxy ? [] : KubeProxyCheck.Warnings(spec),
-                .. KubeadmAddOnStages.Warnings(new ClusterSettings(), spec),
-                .. MasterCount.Advice(spec.ControlPlane.Count()) is { } advice ? [advice] : Array.Empty<Message>(),
-                .. own?.Notice(spec, input.Package.Manifest) is { } determined ? [determined] : Array.Empty<Message>(),
-                .. own?.AlwaysPullsImages == true ? [ChangesMessages.ImagesAlwaysPulled] : Array.Empty<Message>(),
-                .. MasterWorkloads.HasNodeForPods(spec) ? Array.Empty<Message>() : [MasterWorkloadMessages.NoNodeForPods],
-                .. AddOnRules.Warnings(spec),
-                .. spec is { Hardening: null, IsSimulator: false } ? [HardeningMessages.NotChosen] : HardenedSettings.Gaps(spec),
-                .. ImagePins.WhyUnsafe(spec) is { } unpinned ? [unpinned] : Array.Empty<Message>(),
-                .. PodNetworkRules.Warnings(spec, input.Package.Manifest),
-                .. FloatingIpRules.Warning(spec) is { } floating ? [floating] : Array.Empty<Message>(),
-            ],
+            Warnings = [.. Warnings(spec, input.Package.Manifest, inventory, own).OfType<Message>()],
             KubeadmDiff = OwnConfiguration.Diff(spec, input.Package.Manifest),
             ManifestDiff = InstallPodNetwork.Diff(input),
             ClaimedAddresses = MemberRules.ClaimedAddresses(spec.Members, inventory),
         };
+    }
+
+    // A rule that has nothing to say adds null.
+    private static List<Message?> Warnings(ClusterSpec spec, PackageManifest package, IReadOnlyList<Host> inventory, OwnConfiguration? own)
+    {
+        List<Message?> warnings = [KubernetesReleases.Notice(spec.Version), CgroupCheck.Mixed(spec.Members, inventory)];
+        if (!spec.WithoutKubeProxy)
+        {
+            warnings.AddRange(KubeProxyCheck.Warnings(spec));
+        }
+
+        warnings.AddRange(KubeadmAddOnStages.Warnings(new ClusterSettings(), spec));
+        warnings.Add(MasterCount.Advice(spec.ControlPlane.Count()));
+        warnings.Add(own?.Notice(spec, package));
+        if (own is { AlwaysPullsImages: true })
+        {
+            warnings.Add(ChangesMessages.ImagesAlwaysPulled);
+        }
+
+        if (!MasterWorkloads.HasNodeForPods(spec))
+        {
+            warnings.Add(MasterWorkloadMessages.NoNodeForPods);
+        }
+
+        warnings.AddRange(AddOnRules.Warnings(spec));
+        if (spec is { Hardening: null, IsSimulator: false })
+        {
+            warnings.Add(HardeningMessages.NotChosen);
+        }
+        else
+        {
+            warnings.AddRange(HardenedSettings.Gaps(spec));
+        }
+
+        warnings.Add(ImagePins.WhyUnsafe(spec));
+        warnings.AddRange(PodNetworkRules.Warnings(spec, package));
+        warnings.Add(FloatingIpRules.Warning(spec));
+        return warnings;
     }
 }

@@ -173,7 +173,8 @@ internal static class MemberRules
     {
         foreach (var host in hosts)
         {
-            var (name, address) = (ClusterMember.NodeNameOf(host.Facts!), ClusterMember.AddressOf(host, request));
+            var name = ClusterMember.NodeNameOf(host.Facts!);
+            var address = ClusterMember.AddressOf(host, request);
             if (spec.Members.Any(m => m.HostId == host.Id))
             {
                 errors.Add(new(field, ChangesMessages.AlreadyMember(host)));
@@ -190,18 +191,22 @@ internal static class MemberRules
             {
                 errors.Add(new(field, ChangesMessages.AddressTaken(host, neighbour)));
             }
-            else if (
-                host.Facts!.MachineId.Length > 0
-                && inventory.FirstOrDefault(h =>
-                    h.Id != host.Id
-                    && spec.Members.Concat(spec.NotCleaned).Any(m => m.HostId == h.Id)
-                    && h.Facts?.MachineId == host.Facts.MachineId
-                )
-                    is { } clone
-            )
+            else if (FindClone(host, spec, inventory) is { } clone)
             {
                 errors.Add(new(field, ChangesMessages.MachineIdTaken(host, clone)));
             }
         }
+    }
+
+    private static Host? FindClone(Host host, ClusterSpec spec, IReadOnlyList<Host> inventory)
+    {
+        var machineId = host.Facts!.MachineId;
+        if (machineId.Length == 0)
+        {
+            return null;
+        }
+
+        var ofCluster = spec.Members.Concat(spec.NotCleaned).Select(m => m.HostId).ToHashSet();
+        return inventory.FirstOrDefault(h => h.Id != host.Id && ofCluster.Contains(h.Id) && h.Facts?.MachineId == machineId);
     }
 }

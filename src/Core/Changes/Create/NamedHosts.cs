@@ -60,7 +60,7 @@ public static class NamedHosts
         Ids(names, cluster.Spec.Members, field, RequestMessages.NotANode(cluster.Name));
 
     /// <summary>
-    /// Does the same among all hosts that belong to the cluster: its members, and those that left without being cleaned.
+    /// Finds hosts among all that belong to the cluster: its members, and those that left without being cleaned.
     /// </summary>
     /// <exception cref="InvalidInputException">A host does not belong to the cluster.</exception>
     public static List<Guid> All(IReadOnlyList<string>? names, Cluster cluster, string field) =>
@@ -85,13 +85,15 @@ public static class NamedHosts
             m => m.NodeName,
             m => m.Address,
         ];
-        return
-        [
-            .. (names ?? []).Select(name =>
-                keys.Select(key => members.FirstOrDefault(m => key(m) == name)).FirstOrDefault(m => m is not null)?.HostId
-                ?? throw new InvalidInputException(field, RequestMessages.HostInvalid(InputText.Shown(name), problem))
-            ),
-        ];
+        return [.. (names ?? []).Select(IdOf)];
+
+        Guid IdOf(string name)
+        {
+            var matches = keys.SelectMany(key => members.Where(m => key(m) == name));
+            var member = matches.FirstOrDefault()
+                ?? throw new InvalidInputException(field, RequestMessages.HostInvalid(InputText.Shown(name), problem));
+            return member.HostId;
+        }
     }
 
     private static Dictionary<Guid, string> Choices(

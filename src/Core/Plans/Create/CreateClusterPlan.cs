@@ -11,7 +11,8 @@ public static class CreateClusterPlan
     public static Plan Build(PlanInput input)
     {
         var all = input.Spec.Members;
-        var (masters, workers) = (all.Masters(), all.Workers());
+        var masters = all.Masters();
+        var workers = all.Workers();
         var plan = new PlanBuilder(input);
         plan.Run(new ClaimHost()).On(all);
         foreach (var ip in SharedIp.All)
@@ -52,7 +53,7 @@ public static class CreateClusterPlan
         plan.ThenAddTo(SharedIp.Api, masters);
         plan.ThenSpreadDns().When(!spreadsEarly);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
-        // The cluster is complete without them, and only a complete one can get a corrected add-on or a worker for it.
+        // Add-ons are optional, because only a complete cluster can get a corrected add-on, or a worker to run it.
         plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, optional: true);
         plan.ThenAddTo(SharedIp.Gateway, all);
         return plan.Build(PlanMessages.CreateCluster(input.Spec));
