@@ -22,15 +22,31 @@ internal static class AddOnRules
     }
 
     /// <summary>Why the add-ons of a new cluster may not run.</summary>
-    public static IEnumerable<Message> Warnings(ClusterSpec spec) =>
-        spec.AddOns is null ? []
-        : spec.HasOwnNetwork ? [AddOnMessages.NoNetwork]
-        : MasterWorkloads.HasNodeForPods(spec) ? []
-        : [AddOnMessages.NoWorker];
+    public static IEnumerable<Message> Warnings(ClusterSpec spec)
+    {
+        if (spec.AddOns is null)
+        {
+            return [];
+        }
+
+        if (spec.HasOwnNetwork)
+        {
+            return [AddOnMessages.NoNetwork];
+        }
+
+        return MasterWorkloads.HasNodeForPods(spec) ? [] : [AddOnMessages.NoWorker];
+    }
 
     /// <summary>A warning if nodes that are installed from the package lack images of the cluster's add-ons, or null.</summary>
-    public static Message? MissingImages(ClusterSpec spec, OfflinePackage package) =>
-        spec.AddOns?.Where(a => a.Images.Except(package.Manifest.Images).Any()).ToList() is { Count: > 0 } lacking
-            ? AddOnMessages.ImagesMissing(package, lacking, lacking.SelectMany(a => a.Images).Except(package.Manifest.Images))
-            : null;
+    public static Message? MissingImages(ClusterSpec spec, OfflinePackage package)
+    {
+        var lacking = (spec.AddOns ?? []).Where(a => a.Images.Except(package.Manifest.Images).Any()).ToList();
+        if (lacking.Count == 0)
+        {
+            return null;
+        }
+
+        var images = lacking.SelectMany(a => a.Images).Except(package.Manifest.Images);
+        return AddOnMessages.ImagesMissing(package, lacking, images);
+    }
 }

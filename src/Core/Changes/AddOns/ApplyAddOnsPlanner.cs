@@ -27,15 +27,8 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
         RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
 
         var isNewPackage = package.Id != spec.PackageId;
-        var input = new PlanInput(
-            cluster.Id,
-            spec with
-            {
-                PackageId = package.Id,
-                AddOns = [.. addOns.UnionBy(spec.AddOns ?? [], a => a.Name)],
-            },
-            package
-        );
+        var updated = spec with { PackageId = package.Id, AddOns = [.. addOns.UnionBy(spec.AddOns ?? [], a => a.Name)] };
+        var input = new PlanInput(cluster.Id, updated, package);
         if (addOns.Any(a => a.IsGateway))
         {
             await ThrowIfPortTakenAsync(input.Spec, cancellationToken);

@@ -25,7 +25,9 @@ internal static partial class ImageRules
         IEnumerable<string> ofPodNetwork
     )
     {
-        var (spec, package, present) = (input.Spec, input.Package.Manifest, input.Spec.Images ?? []);
+        var spec = input.Spec;
+        var package = input.Package.Manifest;
+        var present = input.Spec.Images ?? [];
         var chosen = uploaded
             .OrderByDescending(i => i.UploadedAt)
             .ThenBy(i => i.Architecture != package.Architecture)
@@ -52,27 +54,30 @@ internal static partial class ImageRules
         return With(spec, chosen.Concat(replacing).UnionBy(present, i => i.Name));
     }
 
-    public static ClusterSpec With(ClusterSpec spec, IEnumerable<OwnImage> images) =>
-        spec with
-        {
-            Images = images
-                .OrderBy(i => i.UploadedAt)
-                .ThenBy(i => i.Piece, StringComparer.Ordinal)
-                .ThenBy(i => i.Name, StringComparer.Ordinal)
-                .ToList()
-                is [_, ..] sorted
-                ? sorted
-                : null,
-        };
+    public static ClusterSpec With(ClusterSpec spec, IEnumerable<OwnImage> images)
+    {
+        var sorted = images
+            .OrderBy(i => i.UploadedAt)
+            .ThenBy(i => i.Piece, StringComparer.Ordinal)
+            .ThenBy(i => i.Name, StringComparer.Ordinal)
+            .ToList();
+        return spec with { Images = sorted.Count > 0 ? sorted : null };
+    }
 
-    // With any tag, because an upgrade can need it. Owners have etcd or CoreDNS from other repositories.
-    private static bool IsOfKubeadm(string name, PackageManifest package) =>
-        KubeadmImage().Match(name) is { Success: true } match
-        && (
-            match.Groups["kube"].Success
-            || name[..match.Index] is "registry.k8s.io" or "k8s.gcr.io"
-            || name[..match.Index] == PackageImages.Repository(package)
-        );
+    // Every tag counts, because an upgrade can need it. etcd, pause and CoreDNS from other repositories can be the owner's.
+    private static bool IsOfKubeadm(string name, PackageManifest package)
+    {
+        var match = KubeadmImage().Match(name);
+        if (!match.Success)
+        {
+            return false;
+        }
+
+        var repository = name[..match.Index];
+        return match.Groups["kube"].Success
+            || repository is "registry.k8s.io" or "k8s.gcr.io"
+            || repository == PackageImages.Repository(package);
+    }
 
     [GeneratedRegex("/(?:(?<kube>kube-(?:apiserver|controller-manager|scheduler|proxy))|etcd|pause|coredns(?:/coredns)?)[:@]")]
     private static partial Regex KubeadmImage();

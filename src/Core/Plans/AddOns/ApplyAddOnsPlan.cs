@@ -20,7 +20,7 @@ internal static class ApplyAddOnsPlan
         return plan.Build(AddOnMessages.Plan(addOns, input.Spec));
     }
 
-    /// <summary>One after the other, because an add-on can need the CRDs or webhooks of another.</summary>
+    /// <summary>Applies the add-ons one after the other, because an add-on can need the CRDs or webhooks of another.</summary>
     public static void ThenApply(this PlanBuilder plan, IReadOnlyList<AddOn> addOns, ClusterMember master, bool overwrite, bool optional)
     {
         foreach (var (index, addOn) in addOns.Index())
