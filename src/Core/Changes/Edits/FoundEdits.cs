@@ -22,7 +22,7 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
     /// <summary>The edits that <see cref="KeepAsync"/> has kept.</summary>
     public IReadOnlyList<Difference> Kept { get; private set; } = [];
 
-    /// <summary>Those that it could not keep.</summary>
+    /// <summary>The edits that <see cref="KeepAsync"/> could not keep.</summary>
     public IEnumerable<Difference> Refused => cluster.Edits.Where(d => _refused.ContainsKey(d.Id));
 
     public static async Task<FoundEdits> ReadAsync(
@@ -73,13 +73,16 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
     }
 
     /// <summary>Other settings with the kept edits.</summary>
-    /// <exception cref="ConflictException">They have no room for one.</exception>
+    /// <exception cref="ConflictException">The settings cannot hold one of the edits.</exception>
     public Task<ClusterSpec> AddKeptAsync(ClusterSpec spec, CancellationToken cancellationToken)
     {
         var fold = new EditFold(spec, cluster, Kept, spec.Version);
-        return Kept.FirstOrDefault(d => fold.Refused.ContainsKey(d.Id)) is { } edit
-            ? throw new ConflictException(cluster.Loss(edit, fold.Refused[edit.Id]).What)
-            : WithFilesAsync(spec, fold.Spec, cancellationToken);
+        if (Kept.FirstOrDefault(d => fold.Refused.ContainsKey(d.Id)) is { } edit)
+        {
+            throw new ConflictException(cluster.Loss(edit, fold.Refused[edit.Id]).What);
+        }
+
+        return WithFilesAsync(spec, fold.Spec, cancellationToken);
     }
 
     /// <summary>Why a node that could be compared with the stored settings cannot be compared with others, or null.</summary>
@@ -113,10 +116,8 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
         var open = lost.Select(Loss).Concat(cluster.Problems(rewrites)).Concat(others).ExceptBy(change.Accepted, r => r.Name).ToList();
         if (open.Count > 0)
         {
-            throw new ConflictException(EditMessages.WouldBeLost(Some([.. open.Select(r => EditMessages.Named(r.What, r.Name))])))
-            {
-                Risks = open,
-            };
+            var named = open.ConvertAll(r => EditMessages.Named(r.What, r.Name));
+            throw new ConflictException(EditMessages.WouldBeLost(Some(named))) { Risks = open };
         }
     }
 
@@ -135,12 +136,13 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
     private static Message Some(List<Message> all) =>
         Message.Join("; ", all.Count > MaxNamed ? [.. all.Take(MaxNamed), EditMessages.More(all.Count - MaxNamed)] : all);
 
-    // One edit that kubeadm rejects must not cost the others, and a node that has stopped responding must cost none.
+    // Refuses only the edit that kubeadm rejects. If the problem is a node that has stopped responding, no edit is refused.
     private async Task RefuseRejectedAsync(Message problem, KubernetesVersion version, CancellationToken cancellationToken)
     {
         foreach (var edit in Kept)
         {
-            if (NewProblem(await CompareAsync(new EditFold(cluster.Spec, cluster, [edit], version).Spec, cancellationToken)) is { } why)
+            var withOnlyThisEdit = new EditFold(cluster.Spec, cluster, [edit], version).Spec;
+            if (NewProblem(await CompareAsync(withOnlyThisEdit, cancellationToken)) is { } why)
             {
                 if (NewProblem(await CompareAsync(cluster.Spec, cancellationToken)) is not null)
                 {

@@ -21,9 +21,9 @@ internal static class NodeEdits
     /// <param name="services">The planner's services.</param>
     /// <param name="spec">The cluster after the change.</param>
     /// <param name="present">The members to read. The spec's others join.</param>
-    /// <param name="rebuilt">One of them that is read, and then joins again. Null if there is none.</param>
+    /// <param name="rebuilt">A present member that is read, and then joins again. Null if there is none.</param>
     /// <exception cref="ConflictException">A new master would lack an edit that all others have.</exception>
-    /// <exception cref="InvalidInputException">It lacks a path that an edit needs.</exception>
+    /// <exception cref="InvalidInputException">A new master lacks a path that an edit needs.</exception>
     public static async Task<EditHandling> KeepEditsAsync(
         this PlannerServices services,
         ClusterChange change,
@@ -33,7 +33,7 @@ internal static class NodeEdits
         CancellationToken cancellationToken
     )
     {
-        // These changes overwrite no edit, so kubeadm runs only on nodes whose files differ from the last comparison.
+        // Joins, repairs and recoveries overwrite no edit, so kubeadm runs only on nodes whose files differ from the last comparison.
         var nodes = spec with { Members = present };
         var found = await FoundEdits.ReadAsync(
             change.ClusterId,
@@ -56,7 +56,7 @@ internal static class NodeEdits
             await NewPaths.CheckAsync(new(spec, kept.Spec with { Members = masters }), services.Members, cancellationToken);
         }
 
-        // Its own edits are named without a question, because they can be the damage that the rebuild heals.
+        // The plan only names the lost edits of the rebuilt node, and needs no acceptance: they can be the damage that the rebuild heals.
         var ofRebuilt = cluster.Nodes.Where(n => n.Node == rebuilt).SelectMany(n => n.Differences).Select(d => d.Id);
         var lost = found
             .Refused.IntersectBy(ofRebuilt, d => d.Id)
@@ -69,6 +69,8 @@ internal static class NodeEdits
     public static IEnumerable<Difference> InEffect(ClusterComparison cluster)
     {
         var applied = cluster.Edits.Where(d => !d.IsOfMap && cluster.IsEverywhere(d)).Select(d => cluster.Origin(d).Id).ToHashSet();
-        return cluster.Edits.Where(d => cluster.Origin(d) is var origin && (!origin.IsOfMap || applied.Contains(origin.Id)));
+        return cluster.Edits.Where(d => IsInEffect(cluster.Origin(d)));
+
+        bool IsInEffect(Difference origin) => !origin.IsOfMap || applied.Contains(origin.Id);
     }
 }

@@ -30,18 +30,18 @@ internal static class SettingsEdits
         // Nodes also get the edits that only a ConfigMap had.
         var before = cluster.ById.SelectMany(g => g).Select(d => d.Place).ToHashSet();
         var rewritten = undone.SelectMany(d => cluster.ById[d.Id]).Concat((kept.Known ?? []).Where(d => !before.Contains(d.Place)));
-        var change = await complete(
-            new(WithUnknownContent(kept.Spec, undone), await found.AddKeptAsync(wanted, cancellationToken))
-            {
-                Rewritten = [.. rewritten.Select(d => (d.Node?.NodeName ?? "", d.Target == KubeadmPatches.Kubelet ? "kubelet" : d.Target))],
-            }
-        );
+        var wantedWithEdits = await found.AddKeptAsync(wanted, cancellationToken);
+        var requested = new SettingsChange(WithUnknownContent(kept.Spec, undone), wantedWithEdits)
+        {
+            Rewritten = [.. rewritten.Select(d => (d.Node?.NodeName ?? "", d.Target == KubeadmPatches.Kubelet ? "kubelet" : d.Target))],
+        };
+        var change = await complete(requested);
         var lost = found.Refused.Where(edit => cluster.ById[edit.Id].Any(d => IsLost(d, change))).ToList();
         found.ThrowUnlessAccepted(lost, change.Rewrites, request);
         return (change, found.Complete(kept, [.. undone, .. lost]));
     }
 
-    // The same edit in a ConfigMap and on nodes goes together, or it would come back.
+    // An edit is reverted both in its ConfigMap and on the nodes, or it would come back.
     private static List<Difference> Reverted(ClusterComparison cluster, IReadOnlyList<string> ids)
     {
         var unknown = ids.Except(cluster.Edits.Select(d => d.Id)).Take(1);

@@ -16,7 +16,7 @@ internal static class TakeOverEdits
         // Nobody has removed this flag. kubelets renew their certificates without it too, so no controller manager restarts for it.
         var unset = cluster.Edits.Where(d => d is { Key: "--cluster-signing-duration", Actual: null }).ToList();
 
-        // These maps have no files on nodes that could lag behind.
+        // Edits of these ConfigMaps are in effect at once, because nodes have no files with their values.
         var ofMaps = cluster.Edits.Where(d => d.Target == Difference.ProxyMap || (d.Target == Difference.ClusterMap && !IsOfPods(d)));
         var edits = NodeEdits.InEffect(cluster).Union(ofMaps).Except(unset).Where(d => !IsReplaced(d));
         var kept = await found.KeepAsync(edits, cluster.Spec.Version, cancellationToken);

@@ -34,7 +34,8 @@ internal static class UpgradeEdits
     {
         var cluster = found.Cluster;
         await found.KeepAsync(cluster.Edits, version, cancellationToken);
-        var (lost, problems) = (Lost(found), cluster.Problems(_ => true).Concat(OwnRepository(found, repositories)).ToList());
+        var lost = Lost(found);
+        var problems = cluster.Problems(_ => true).Concat(OwnRepository(found, repositories)).ToList();
         if (cluster.Edits.Count + problems.Count == 0)
         {
             return UpgradeChecks.Edits.Found(UpgradesMessages.None);
@@ -47,15 +48,26 @@ internal static class UpgradeEdits
         var finding = UpgradeChecks
             .Edits.Found(EditMessages.Count(found.Kept.Count, found.Refused.Count()))
             .Affects(items.Take(ShownItems));
-        return lost.Find(cluster.HoldsKeys) is { } keys ? finding.Fails(EditMessages.KeyNeeded(cluster.Describe(keys).Text))
-            : lost.Count + problems.Count == 0 ? finding.Warns(EditMessages.UpgradeKeeps)
-            : finding.Fails(EditMessages.RevertOrAccept) with { Risks = [.. lost.Select(found.Loss), .. problems] };
+        if (lost.Find(cluster.HoldsKeys) is { } keys)
+        {
+            return finding.Fails(EditMessages.KeyNeeded(cluster.Describe(keys).Text));
+        }
+
+        if (lost.Count + problems.Count == 0)
+        {
+            return finding.Warns(EditMessages.UpgradeKeeps);
+        }
+
+        return finding.Fails(EditMessages.RevertOrAccept) with
+        {
+            Risks = [.. lost.Select(found.Loss), .. problems],
+        };
     }
 
     // Comparisons and other changes take the repository from the cluster. Only an upgrade writes the package's.
     private static Risk[] OwnRepository(FoundEdits found, IReadOnlySet<string> ofPackages) =>
         found.Repository is { } own && !ofPackages.Contains(own) ? [new($"image-repository:{own}", EditMessages.OwnRepository(own))] : [];
 
-    // New images are what the user asks for.
+    // An edited image is no loss, because the user asks for the images of the new version.
     private static List<Difference> Lost(FoundEdits found) => [.. found.Refused.Where(d => !d.IsImage && d.Target != Difference.File)];
 }

@@ -23,7 +23,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             throw new ConflictException(ChangeSettingsMessages.ChangedMeanwhile);
         }
 
-        // No host is asked for an invalid request.
+        // Validates against the stored record first, so that an invalid request does not read the nodes.
         await ResolveAsync(cluster, change, new(cluster.Spec, cluster.Spec), cancellationToken);
         var record = await services.Record!.Value;
         var (stored, wanted) = await ResolveAsync(cluster, change, record, cancellationToken);

@@ -129,11 +129,16 @@ internal sealed class EncryptionGuard(MemberReader reader, SettingSecrets secret
 
     private static bool IsPanels(string? path) => path is EncryptionSettings.Encrypting or EncryptionSettings.Decrypting;
 
-    private static EncryptionKeys Keys(ClusterMember master, string? path, byte[]? content) =>
-        path is null
-            ? EncryptionKeys.None
-            : EncryptionKeys.Read(Encoding.UTF8.GetString(content ?? []))
-                ?? throw new ConflictException(FileMessages.EncryptionFileUnreadable(master.HostName, path));
+    private static EncryptionKeys Keys(ClusterMember master, string? path, byte[]? content)
+    {
+        if (path is null)
+        {
+            return EncryptionKeys.None;
+        }
+
+        return EncryptionKeys.Read(Encoding.UTF8.GetString(content ?? []))
+            ?? throw new ConflictException(FileMessages.EncryptionFileUnreadable(master.HostName, path));
+    }
 
     // The file of each master that has an API server, and why one does not respond.
     private async Task<(Dictionary<ClusterMember, string?> Paths, HostException? Error)> ReadPathsAsync(

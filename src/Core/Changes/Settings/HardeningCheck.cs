@@ -26,10 +26,9 @@ internal sealed class HardeningCheck(PlannerServices services, Cluster cluster, 
 
         var enforces = HardenedSettings.EnforcesBaseline(after) && !HardenedSettings.EnforcesBaseline(before);
         var refused = enforces ? await ReadRefusedAsync(cancellationToken) : [];
-        return ChangesMessages.Together([
-            .. after.Hardening == before.Hardening ? [] : HardenedSettings.Gaps(after),
-            refused.Count > 0 ? HardeningMessages.PodsRefused(string.Join("; ", refused)) : null,
-        ]);
+        var gaps = after.Hardening == before.Hardening ? [] : HardenedSettings.Gaps(after);
+        var podsRefused = refused.Count > 0 ? HardeningMessages.PodsRefused(string.Join("; ", refused)) : null;
+        return ChangesMessages.Together([.. gaps, podsRefused]);
     }
 
     private static IEnumerable<FieldError> CheckRoom(NodeRequests node)

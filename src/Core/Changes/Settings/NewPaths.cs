@@ -22,7 +22,7 @@ internal static class NewPaths
         InvalidInputException.ThrowIfAny([.. unseen.Concat(missing).Select(m => new FieldError(OwnConfiguration.Field, m))]);
     }
 
-    /// <summary>Those of each master's paths that it does not have, as far as it responds.</summary>
+    /// <summary>The needed paths that masters lack. Skips masters that do not respond.</summary>
     public static async Task<List<(ClusterMember Master, string Path)>> FindMissingAsync(
         Dictionary<ClusterMember, List<string>> needed,
         MemberReader reader,

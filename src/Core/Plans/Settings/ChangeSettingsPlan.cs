@@ -32,10 +32,8 @@ public static class ChangeSettingsPlan
     {
         var masters = change.After.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
         var restarted = masters.SelectMany(m => ChangedComponents.On(m, change)).ToList();
-        if (
-            (restarted.Count > 0 || edits?.Undone.Any(d => d.IsCopy) == true)
-            && etcd.FirstOrDefault(e => !e.Member.Healthy) is { } unhealthy
-        )
+        var restartsPods = restarted.Count > 0 || edits?.Undone.Any(d => d.IsCopy) == true;
+        if (restartsPods && etcd.FirstOrDefault(e => !e.Member.Healthy) is { } unhealthy)
         {
             throw new ConflictException(PlanMessages.EtcdMemberUnhealthy(unhealthy.Member));
         }
@@ -74,16 +72,23 @@ public static class ChangeSettingsPlan
         var pauses =
             (masters.Count < 3 && restarted.Contains(ChangedComponents.Etcd))
             || (masters.Count == 1 && restarted.Contains(ChangedComponents.ApiServer));
-        var warnings = KubeadmAddOnStages
-            .Warnings(change.Before, change.After)
-            .Concat(MasterWorkloadStages.Warnings(change.Before, change.After))
-            .Concat(pauses ? [ChangeSettingsMessages.ApiPauses] : [])
-            .Concat(edits?.Notice is { } notice ? [notice] : [])
-            .ToList();
-        return plan.Build(ChangeSettingsMessages.Title(change.After)) with
+        List<Message> warnings =
+        [
+            .. KubeadmAddOnStages.Warnings(change.Before, change.After),
+            .. MasterWorkloadStages.Warnings(change.Before, change.After),
+        ];
+        if (pauses)
         {
-            Warning = warnings.Count > 0 ? Message.Join("\n", warnings) : null,
-        };
+            warnings.Add(ChangeSettingsMessages.ApiPauses);
+        }
+
+        if (edits?.Notice is { } notice)
+        {
+            warnings.Add(notice);
+        }
+
+        var warning = warnings.Count > 0 ? Message.Join("\n", warnings) : null;
+        return plan.Build(ChangeSettingsMessages.Title(change.After)) with { Warning = warning };
     }
 
     /// <summary>The stages with which a repair completes a change of the hardening, the audit log or the encryption.</summary>
@@ -115,7 +120,8 @@ public static class ChangeSettingsPlan
     )
     {
         var turns = masters.Select(m => (Master: m, Components: ChangedComponents.On(m, change))).ToList();
-        var (before, after) = (EffectiveConfiguration.Of(change.Before), EffectiveConfiguration.Of(change.After));
+        var before = EffectiveConfiguration.Of(change.Before);
+        var after = EffectiveConfiguration.Of(change.After);
         var listsWithAll = round + "lists-with-all";
         plan = plan.For(new PlanInput(plan.Input.ClusterId, change.After, null));
         plan.Then().StageFiles(masters, change).Named(round + "master-files");

@@ -21,7 +21,8 @@ internal static class EditStages
         bool isUpgrade = false
     )
     {
-        var (spec, hosts) = (edits?.Spec ?? plan.Input.Spec, nodes.ToList());
+        var spec = edits?.Spec ?? plan.Input.Spec;
+        var hosts = nodes.ToList();
         var places = (edits?.Known ?? []).Where(d => d.Node is null || hosts.Contains(d.Node)).Select(d => d.Place);
         var known = new KnownEdits(spec with { Members = [], Patches = null }, [.. places], isUpgrade)
         {

@@ -16,7 +16,9 @@ internal static class KubeadmAddOnStages
     /// <summary>The objects of an add-on that a change writes.</summary>
     public static List<string> Targets(KubeadmAddOn addOn, SettingsChange change)
     {
-        var (had, master, map) = (addOn.IsIn(change.Before), change.After.ControlPlane.First(), addOn.Prefix + "configmap");
+        var had = addOn.IsIn(change.Before);
+        var master = change.After.ControlPlane.First();
+        var map = addOn.Prefix + "configmap";
         return addOn
             .Targets.Where(t => !had || KubeadmPatches.Differ(t, change, master))
             .Union(addOn.Targets.Append(map).Intersect(change.Rewritten.Select(r => r.Component)))
@@ -24,12 +26,14 @@ internal static class KubeadmAddOnStages
             .ToList();
     }
 
-    /// <summary>Installs, changes or removes each one whose settings differ.</summary>
+    /// <summary>Installs, changes or removes each add-on whose settings differ.</summary>
     public static void ConfigureKubeadmAddOns(this PlanBuilder plan, ClusterMember master, SettingsChange change)
     {
         foreach (var addOn in KubeadmAddOn.All)
         {
-            var (had, has, map) = (addOn.IsIn(change.Before), addOn.IsIn(change.After), addOn.Prefix + "configmap");
+            var had = addOn.IsIn(change.Before);
+            var has = addOn.IsIn(change.After);
+            var map = addOn.Prefix + "configmap";
             var targets = Targets(addOn, change);
             plan.Then().Remove(master, new(addOn.Name)).When(had && !has);
             plan.Then()
@@ -62,7 +66,7 @@ internal static class KubeadmAddOnStages
         }
     }
 
-    /// <summary>Keeps an upgrade from installing those that the cluster does not have.</summary>
+    /// <summary>Keeps an upgrade from installing the add-ons that the cluster does not have.</summary>
     public static void HideKubeadmAddOns(this PlanBuilder plan, ClusterMember master)
     {
         foreach (var addOn in KubeadmAddOn.All.Where(a => !a.IsIn(plan.Input.Spec) && !plan.Input.Spec.Version.IsAtLeast(1, 32)))

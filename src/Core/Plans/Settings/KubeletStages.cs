@@ -21,12 +21,15 @@ internal static class KubeletStages
     public static StageBuilder Harden(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new HardenHost()).On(nodes).When(plan.Input.Spec.Hardening is not null);
 
-    /// <summary>One worker tries the settings. The masters follow one by one, and then a tenth of the other workers at a time.</summary>
+    /// <summary>
+    /// A single worker tries the settings first. The masters follow one by one, and then a tenth of the other workers at a time.
+    /// </summary>
     /// <param name="suffix">For a plan that also hardens single nodes.</param>
     public static void ConfigureKubelets(this PlanBuilder plan, SettingsChange change, string suffix = "")
     {
         var nodes = change.After.Members.Where(n => Changes(n, change)).ToList();
-        var (workers, before) = (nodes.Workers(), new EarlierSettings(change.Before.KubeadmConfiguration));
+        var workers = nodes.Workers();
+        var before = new EarlierSettings(change.Before.KubeadmConfiguration);
         var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
         plan.Then().Harden(nodes).Suffixed(suffix);
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");

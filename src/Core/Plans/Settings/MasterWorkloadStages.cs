@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Plans;
 /// <summary>Applies <see cref="ClusterSettings.WorkloadsOnMasters"/> to masters that already have a Node.</summary>
 internal static class MasterWorkloadStages
 {
-    /// <summary>One stage for all masters that change in the same way.</summary>
+    /// <summary>Masters whose labels and taints change in the same way share a stage.</summary>
     public static void SwitchWorkloads(this PlanBuilder plan, IEnumerable<ClusterMember> masters, bool when)
     {
         var spec = plan.Input.Spec;
@@ -51,7 +51,8 @@ internal static class MasterWorkloadStages
             yield return isOn ? MasterWorkloadMessages.MastersGetTraffic(label) : MasterWorkloadMessages.MastersGetNoTraffic(label);
         }
 
-        if (after.ControlPlane.Where(m => MasterWorkloads.TakesPods(after, m) != isOn).ToList() is [_, ..] others)
+        var others = after.ControlPlane.Where(m => MasterWorkloads.TakesPods(after, m) != isOn).ToList();
+        if (others.Count > 0)
         {
             yield return isOn ? MasterWorkloadMessages.MastersStayTainted(others) : MasterWorkloadMessages.MastersStayUntainted(others);
         }

@@ -15,8 +15,8 @@ internal static class RegistryStages
         plan.Run(new ConfigureImageProxy()).On(nodes).When(plan.Input.Spec.ImageProxy is not null);
 
     /// <summary>
-    /// Workers come first. Unchanged registries are compared too, because a stopped change can have left others, but then no node is
-    /// needed.
+    /// Workers come first. Unchanged registries are compared too, because a stopped change can have left others, but that stage is
+    /// optional.
     /// </summary>
     public static void ChangeRegistries(this PlanBuilder plan, SettingsChange change)
     {
