@@ -12,12 +12,14 @@ internal sealed class ChangeFloatingIpPlanner(PlannerServices services, SharedIp
     protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeFloatingIp change, CancellationToken cancellationToken)
     {
         var wanted = ip.With(cluster.Spec, change.Address);
-        InvalidInputException.ThrowIfAny([.. FloatingIpRules.Check(ip, wanted).Concat(FloatingIpRules.CheckCluster(ip, wanted)).Take(1)]);
-        var spec = ip.With(await services.Running.ReadSpecAsync(cluster, cancellationToken), change.Address);
+        var errors = FloatingIpRules.Check(ip, wanted).Concat(FloatingIpRules.CheckCluster(ip, wanted));
+        InvalidInputException.ThrowIfAny([.. errors.Take(1)]);
+        var running = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var spec = ip.With(running, change.Address);
         var withFirewall = change.Address is { } address ? await CheckNodesAsync(spec, address, cancellationToken) : [];
         if (withFirewall.Count > 0)
         {
-            // They move up when one of the first leaves.
+            // Only the first workers share the address. The others need open firewalls too, because they replace any that leaves.
             withFirewall.AddRange(spec.Members.Where(m => ip.Suits(spec, m.Role) && !ip.IsSharedBy(spec, m)));
         }
 
@@ -26,7 +28,7 @@ internal sealed class ChangeFloatingIpPlanner(PlannerServices services, SharedIp
         return plan with { Warning = ChangesMessages.Together(plan.Warning, FloatingIpRules.Warning(spec)) };
     }
 
-    // Returns those that have a firewall.
+    // Returns the nodes that have a firewall.
     private async Task<List<ClusterMember>> CheckNodesAsync(ClusterSpec spec, string address, CancellationToken cancellationToken)
     {
         var read = await services.Members.RunAsync(
@@ -40,8 +42,12 @@ internal sealed class ChangeFloatingIpPlanner(PlannerServices services, SharedIp
 
         // After a change that has stopped, nodes can share an address that the record does not have.
         var isOurs = uses.Exists(u => u.Use.IsOurs);
-        return uses.Select(u => u.Use.Obstacle(ip, spec, u.Member.HostName, isOurs)).OfType<Message>().FirstOrDefault() is { } obstacle
-            ? throw new InvalidInputException(ip.Field, obstacle)
-            : [.. uses.Where(u => u.Use.HasFirewall).Select(u => u.Member)];
+        var obstacles = uses.Select(u => u.Use.Obstacle(ip, spec, u.Member.HostName, isOurs)).OfType<Message>();
+        if (obstacles.FirstOrDefault() is { } obstacle)
+        {
+            throw new InvalidInputException(ip.Field, obstacle);
+        }
+
+        return [.. uses.Where(u => u.Use.HasFirewall).Select(u => u.Member)];
     }
 }

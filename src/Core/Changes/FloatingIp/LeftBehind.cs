@@ -20,7 +20,14 @@ internal static class LeftBehind
         {
             // A panel that knows a host only from a backup may be rehearsing a restore, while that host serves production.
             var isOwn = await clusters.IsRecordedAsync(cluster.Id, host.HostId, cancellationToken);
-            (isOwn ? own : imported).Add(host);
+            if (isOwn)
+            {
+                own.Add(host);
+            }
+            else
+            {
+                imported.Add(host);
+            }
         }
 
         if (own.Count + imported.Count == 0)

@@ -33,10 +33,8 @@ internal static class FloatingIpPlan
             plan.ThenPublishGatewayIp();
         }
 
-        var (kind, warning) =
-            ip == SharedIp.Api
-                ? (DeploymentKind.ChangeFloatingIp, FloatingIpMessages.KubeconfigsEnd(before ?? ""))
-                : (DeploymentKind.ChangeGatewayIp, FloatingIpMessages.ClientsEnd(before ?? ""));
+        var kind = ip == SharedIp.Api ? DeploymentKind.ChangeFloatingIp : DeploymentKind.ChangeGatewayIp;
+        var warning = ip == SharedIp.Api ? FloatingIpMessages.KubeconfigsEnd(before ?? "") : FloatingIpMessages.ClientsEnd(before ?? "");
         return plan.Build(kind.Text(input.Spec.Name)) with { Warning = loses ? warning : null };
     }
 
@@ -57,15 +55,17 @@ internal static class FloatingIpPlan
         return plan.Build(FloatingIpMessages.SwitchOffPlan(PlanMessages.Names(hosts), cluster.Name));
     }
 
-    /// <summary>On those of the nodes that share it. One by one, so that the address always has a holder.</summary>
+    /// <summary>Installs an address on those of the nodes that share it, one by one, so that it always has a holder.</summary>
     public static StageBuilder Share(this PlanBuilder plan, SharedIp ip, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new InstallFloatingIp(ip)).On(nodes.Where(m => ip.IsSharedBy(plan.Input.Spec, m))).OneByOne().Optional();
 
-    /// <summary>The address works without it, and health notices if it has failed.</summary>
+    /// <summary>Optional, because the address works without being published, and health reports a failure.</summary>
     public static void ThenPublishGatewayIp(this PlanBuilder plan) =>
         plan.Then().Run(new PublishGatewayIp()).On(plan.Input.Spec.ControlPlane.Take(1)).Optional().When(Traefik.IsIn(plan.Input.Spec));
 
-    /// <summary>The others come first, because a node to which the holder sends nothing would take the address too.</summary>
+    /// <summary>
+    /// The present nodes learn of the added ones first: a node to which the holder sends nothing would take the address too.
+    /// </summary>
     public static void ThenAddTo(this PlanBuilder plan, SharedIp ip, IReadOnlyList<ClusterMember> added)
     {
         if (added.Any(m => ip.IsSharedBy(plan.Input.Spec, m)))
@@ -75,11 +75,13 @@ internal static class FloatingIpPlan
         }
     }
 
-    /// <summary>Only when the nodes that leave can no longer take the address, for the same reason.</summary>
+    /// <summary>
+    /// Must come after the leaving nodes have given up the address: once the holder sends them nothing, they would take it too.
+    /// </summary>
     public static StageBuilder ThenShareAmongRemaining(this PlanBuilder plan, SharedIp ip) =>
         plan.Then().Share(ip, ip.NodesIn(plan.Input.Spec)).Suffixed("-of-remaining");
 
-    /// <summary>The same for each address that these nodes can have shared.</summary>
+    /// <summary>Lets the remaining nodes share each address that the departed nodes can have shared.</summary>
     public static void ThenShareWithout(this PlanBuilder plan, params IReadOnlyList<ClusterMember> gone)
     {
         foreach (var ip in SharedIp.All.Where(ip => gone.Any(m => ip.Suits(plan.Input.Spec, m.Role))))
@@ -119,7 +121,7 @@ internal static class FloatingIpPlan
         plan.Run(new RemoveFloatingIp(ip)).On(suited).OneByOne().Optional().When(suited.Count > 1);
     }
 
-    /// <summary>From those of the nodes that can hold it, if another can too. A drain leaves the gateway's pod running.</summary>
+    /// <summary>Moves an address away from these nodes, if another node can hold it. A drain leaves the gateway's pod running.</summary>
     public static StageBuilder MoveFrom(this PlanBuilder plan, SharedIp ip, params IEnumerable<ClusterMember> nodes)
     {
         var spec = plan.Input.Spec;
