@@ -24,10 +24,11 @@ public static class KubeconfigServers
     /// <exception cref="InvalidInputException">The certificate does not contain the address.</exception>
     internal static IReadOnlyList<(string Name, string Url)> Contexts(Cluster cluster, string name, string? server)
     {
-        server ??= Of(cluster) is [var first, ..] ? first : "";
-        if (!Of(cluster).Contains(server))
+        var servers = Of(cluster);
+        server ??= servers.Count > 0 ? servers[0] : "";
+        if (!servers.Contains(server))
         {
-            throw new InvalidInputException("server", ChangesMessages.ServerNotInCertificate(server, Of(cluster)));
+            throw new InvalidInputException("server", ChangesMessages.ServerNotInCertificate(server, servers));
         }
 
         var masters = cluster.Spec.ControlPlane.DistinctBy(m => m.NodeName).ToList();

@@ -19,14 +19,14 @@ public sealed class PersonalKubeconfigService(
     TimeProvider time
 )
 {
-    /// <summary>Those of a cluster that have not expired, newest first.</summary>
+    /// <summary>A cluster's kubeconfigs that have not expired, newest first.</summary>
     public async Task<IReadOnlyList<PersonalKubeconfig>> ListAsync(Guid clusterId, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
         return [.. (await store.ListAsync(clusterId, cancellationToken)).Where(k => k.ExpiresAt > time.GetUtcNow())];
     }
 
-    /// <summary>Issues one to the caller. Its text cannot be read again.</summary>
+    /// <summary>Issues a kubeconfig to the caller. Its text cannot be read again.</summary>
     /// <param name="days">Its lifetime. It ends with the cluster's CA at the latest.</param>
     /// <param name="server">One of the <see cref="KubeconfigServers"/>, or null for the first.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
@@ -76,7 +76,10 @@ public sealed class PersonalKubeconfigService(
         return (issued, KubeconfigText.Of(actor.Name + "-" + issued.Id.ToString("N")[..6], servers, administrator.Authority, client));
     }
 
-    /// <summary>Revokes the caller's own, or as an Administrator anybody's. That is pending while the cluster does not respond.</summary>
+    /// <summary>
+    /// Revokes a kubeconfig: the caller's own, or as an Administrator anybody's. The revocation is pending while the cluster does not
+    /// respond.
+    /// </summary>
     /// <exception cref="NotFoundException">The cluster has no such kubeconfig.</exception>
     public async Task<PersonalKubeconfig> RevokeAsync(Cluster cluster, Guid id, CancellationToken cancellationToken)
     {
@@ -141,15 +144,20 @@ public sealed class PersonalKubeconfigService(
             cluster.Spec.ControlPlane.Where(m => m.HostName == through).Take(1),
             KubeconfigMessages.ReadAuthority,
             _ => "tar -C /etc/kubernetes/pki -chf - ca.crt ca.key",
-            (master, result) => HostAnswer.Read(master.HostName, "/etc/kubernetes/pki/ca.key", () =>
-                {
-                    var pair = FileArchive.Read(result.RawOutput).Pair(MasterCertificates.ClusterAuthority);
-                    return known.Trusts(CertificateBundle.Read(pair.Certificate)[0])
-                        ? CertificateAuthority.Open(pair)
-                        : throw new MalformedException(KubeconfigMessages.OtherAuthority);
-                }),
+            (master, result) => HostAnswer.Read(master.HostName, "/etc/kubernetes/pki/ca.key", () => Open(result)),
             cancellationToken
         );
         return read[0].Answer ?? throw new ConflictException(KubeconfigMessages.NotIssued(read[0].Error!.Reason));
+
+        CertificateAuthority Open(CommandResult result)
+        {
+            var pair = FileArchive.Read(result.RawOutput).Pair(MasterCertificates.ClusterAuthority);
+            if (!known.Trusts(CertificateBundle.Read(pair.Certificate)[0]))
+            {
+                throw new MalformedException(KubeconfigMessages.OtherAuthority);
+            }
+
+            return CertificateAuthority.Open(pair);
+        }
     }
 }

@@ -5,7 +5,7 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Plans;
 
-/// <summary>The workers that were off during an extension of the CAs, and a master that has those.</summary>
+/// <summary>The workers that were off during an extension of the CAs, and a master that has the extended CAs.</summary>
 public sealed record MissedExtension(IReadOnlyList<ClusterMember> Workers, ClusterMember Source);
 
 /// <summary>Renews certificates on one master at a time, so that the others stay available.</summary>
@@ -25,8 +25,10 @@ public static class RenewCertificatesPlan
         MissedExtension? missed = null
     )
     {
-        var (masters, renewal) = (nodes.Masters(), new CertificateRenewal(names));
-        var (ofMasters, ofKubelets) = (names.Any(n => n != RenewableCertificate.Kubelet), names.Contains(RenewableCertificate.Kubelet));
+        var masters = nodes.Masters();
+        var renewal = new CertificateRenewal(names);
+        var ofMasters = names.Any(n => n != RenewableCertificate.Kubelet);
+        var ofKubelets = names.Contains(RenewableCertificate.Kubelet);
         var plan = new PlanBuilder(input);
         plan.RenewExpired(expired ?? [], renewal);
         plan.Then().Run(new CopyAuthorities(), missed?.Source).On(missed?.Workers ?? []);
@@ -50,7 +52,8 @@ public static class RenewCertificatesPlan
     /// </summary>
     public static Plan BuildForLostQuorum(PlanInput input)
     {
-        var (nodes, masters) = (input.Spec.Members, input.Spec.Members.Masters());
+        var nodes = input.Spec.Members;
+        var masters = input.Spec.Members.Masters();
         var renewal = new CertificateRenewal(RenewableCertificate.Names);
         var plan = new PlanBuilder(input);
         plan.RenewAllMastersAtOnce();
