@@ -15,7 +15,8 @@ internal sealed class RecoverEtcdPlanner(PlannerServices services) : ChangePlann
         var reading = services.Running.FindStateAsync(cluster, cancellationToken);
         var current = await services.Health.ReadAsync(cluster, null, cancellationToken);
         var state = await reading;
-        if ((EtcdRecovery.WhyNot(cluster.Spec, current) ?? WhyNot(state)) is { } why)
+        var why = EtcdRecovery.WhyNot(cluster.Spec, current) ?? WhyNot(state);
+        if (why is not null)
         {
             throw new ConflictException(why);
         }

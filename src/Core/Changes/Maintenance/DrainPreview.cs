@@ -16,6 +16,11 @@ internal static class DrainPreview
         CancellationToken cancellationToken
     )
     {
+        if (nodes.Count == 0)
+        {
+            return (null, []);
+        }
+
         var command = DrainCheck.Plan(nodes, spec.Version.Minor, isUpgrade: false);
         Message? warning = null;
         foreach (var master in spec.ControlPlane)
@@ -34,9 +39,12 @@ internal static class DrainPreview
         async Task<Finding> ReadAsync(ClusterMember master, IHostSession session)
         {
             var result = await session.RunAsync(new HostCommand(command.Sentence, command.Script, command.Timeout), cancellationToken);
-            return result.Succeeded
-                ? HostAnswer.Read(master.HostName, UpgradesMessages.PodList, result.Output, DrainCheck.Of).Clean(result.Redactor)
-                : throw new CommandFailedException(master.HostName, command.Sentence, result.ExitCode, result.FailureLines);
+            if (!result.Succeeded)
+            {
+                throw new CommandFailedException(master.HostName, command.Sentence, result.ExitCode, result.FailureLines);
+            }
+
+            return HostAnswer.Read(master.HostName, UpgradesMessages.PodList, result.Output, DrainCheck.Of).Clean(result.Redactor);
         }
     }
 }

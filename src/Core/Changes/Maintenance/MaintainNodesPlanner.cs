@@ -122,11 +122,17 @@ internal sealed class MaintainNodesPlanner(RunningCluster running, HostsHealthSe
     private static Message? Warning(ClusterSpec spec, List<ClusterMember> nodes, MaintenanceWork work)
     {
         var interrupts = !work.OnlyDrains && nodes.Any(m => m.Role == NodeRole.ControlPlane) && spec.ControlPlane.Count() < 3;
-        Message[] warnings =
-        [
-            .. interrupts ? [ChangesMessages.ApiInterrupted] : Array.Empty<Message>(),
-            .. work is { Drain: null, Restart: not null } ? [ChangesMessages.PodsStopWithHosts] : Array.Empty<Message>(),
-        ];
-        return warnings.Length == 0 ? null : Message.Join(" ", warnings);
+        List<Message> warnings = [];
+        if (interrupts)
+        {
+            warnings.Add(ChangesMessages.ApiInterrupted);
+        }
+
+        if (work is { Drain: null, Restart: not null })
+        {
+            warnings.Add(ChangesMessages.PodsStopWithHosts);
+        }
+
+        return warnings.Count == 0 ? null : Message.Join(" ", warnings);
     }
 }

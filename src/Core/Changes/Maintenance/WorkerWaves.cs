@@ -50,7 +50,7 @@ internal static class WorkerWaves
     )
     {
         var cordoned = nodes.Where(n => !n.Schedulable && !staysCordoned && IsAmong(n, changed)).ToList();
-        // No worker's turn ends this.
+        // Nodes that stay unavailable throughout the plan.
         var lasting = nodes.Where(n => !IsAvailable(n) && !IsAmong(n, changed)).Concat(cordoned).ToList();
         var max = maxUnavailable ?? workersAtOnce + cordoned.Count;
         var free = max - lasting.Count;

@@ -19,9 +19,13 @@ internal sealed class AddNodesPlanner(PlannerServices services) : ChangePlanner<
             change.Labels,
             cancellationToken
         );
-        if (change.MasterHostIds.Count > 0 && EtcdQuorum.WhyNotAdd(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is { } why)
+        if (change.MasterHostIds.Count > 0)
         {
-            throw new ConflictException(ChangesMessages.MasterNotAddable(why));
+            var etcd = await services.Health.ReadEtcdAsync(spec, cancellationToken);
+            if (EtcdQuorum.WhyNotAdd(etcd) is { } why)
+            {
+                throw new ConflictException(ChangesMessages.MasterNotAddable(why));
+            }
         }
 
         await services.Joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);

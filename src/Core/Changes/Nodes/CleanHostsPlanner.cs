@@ -10,12 +10,13 @@ internal sealed class CleanHostsPlanner() : ChangePlanner<CleanHosts>(Deployment
     {
         cluster.ThrowIfIncomplete();
         var plan = ResetClusterPlan.BuildForLeft(cluster, change.HostIds);
-        return Task.FromResult(
-            plan.Members().Count() == change.HostIds.Distinct().Count()
-            && change.HostIds.Count > 0
-            && cluster.Spec.Members.All(m => !change.HostIds.Contains(m.HostId))
-                ? plan
-                : throw new InvalidInputException("hosts", ChangesMessages.HostsNotLeft(cluster))
-        );
+        var allHaveLeft = plan.Members().Count() == change.HostIds.Distinct().Count();
+        var anyIsMember = cluster.Spec.Members.Any(m => change.HostIds.Contains(m.HostId));
+        if (change.HostIds.Count == 0 || !allHaveLeft || anyIsMember)
+        {
+            throw new InvalidInputException("hosts", ChangesMessages.HostsNotLeft(cluster));
+        }
+
+        return Task.FromResult(plan);
     }
 }

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Lists the cluster's remains on a host without changing anything.</summary>
 public sealed class HostLeftovers(IAccess access, IHostStore hosts, IHostSessions sessions)
 {
-    /// <summary>A list ends after so many.</summary>
+    /// <summary>The maximum length of a list.</summary>
     public const int Most = HostRestore.MaxLines;
 
     /// <summary>The remains that cleaning the host would undo. Empty if it is clean.</summary>
@@ -23,8 +23,11 @@ public sealed class HostLeftovers(IAccess access, IHostStore hosts, IHostSession
             new HostCommand(ChangesMessages.ListLeftovers, HostRestore.Left(spec), TimeSpan.FromMinutes(1)),
             cancellationToken
         );
-        return result.Succeeded
-            ? HostRestore.ParseLeft(result)
-            : throw new CommandFailedException(member.HostName, ChangesMessages.ListLeftovers, result.ExitCode, result.LastLines(5));
+        if (!result.Succeeded)
+        {
+            throw new CommandFailedException(member.HostName, ChangesMessages.ListLeftovers, result.ExitCode, result.LastLines(5));
+        }
+
+        return HostRestore.ParseLeft(result);
     }
 }

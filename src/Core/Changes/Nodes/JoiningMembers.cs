@@ -58,14 +58,20 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
     public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
         (await packages.ListFittingAsync(spec, hosts, cancellationToken)).OfVersionOf(spec);
 
-    /// <summary>One of those, or without an ID the first.</summary>
+    /// <summary>The fitting package with this ID. Without an ID, the first that fits.</summary>
     /// <exception cref="InvalidInputException">The package does not fit, or cannot be used.</exception>
-    public async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, Guid? id, CancellationToken cancellationToken) =>
-        (await FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault(p => id is null || p.Id == id) switch
+    public async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, Guid? id, CancellationToken cancellationToken)
+    {
+        var fitting = await FittingPackagesAsync(spec, cancellationToken);
+        var package = fitting.FirstOrDefault(p => id is null || p.Id == id)
+            ?? throw new InvalidInputException("packageId", AddOnMessages.PackageUnfit(spec));
+        if (package.Obstacle is { } obstacle)
         {
-            { Obstacle: null } package => package,
-            var other => throw new InvalidInputException("packageId", other?.Obstacle ?? AddOnMessages.PackageUnfit(spec)),
-        };
+            throw new InvalidInputException("packageId", obstacle);
+        }
+
+        return package;
+    }
 
     /// <summary>A firewall's rules are written as a whole, and only the package knows the ports of the pod network.</summary>
     /// <exception cref="InvalidInputException">No such package is registered.</exception>
@@ -96,18 +102,19 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
         var state = await running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, added, state);
         var unmanaged = state.Nodes.Where(n => cluster.Spec.Members.All(m => m.NodeName != n.Name)).ToList();
-        InvalidInputException.ThrowIfAny([
-            .. added.SelectMany(a =>
-                unmanaged
-                    .Where(n => n.Name == a.NodeName || n.Address == a.Address)
-                    .Select(n => new FieldError(
-                        a.Role == NodeRole.ControlPlane ? "masters" : "workers",
-                        cluster.Spec.NotCleaned.FirstOrDefault(m => m.NodeName == n.Name) is { } left
-                            ? ChangesMessages.NodeReturned(a, n, left)
-                            : ChangesMessages.NodeNotManaged(a, n)
-                    ))
-            ),
-        ]);
+        var errors = new List<FieldError>();
+        foreach (var member in added)
+        {
+            var field = member.Role == NodeRole.ControlPlane ? "masters" : "workers";
+            foreach (var node in unmanaged.Where(n => n.Name == member.NodeName || n.Address == member.Address))
+            {
+                var left = cluster.Spec.NotCleaned.FirstOrDefault(m => m.NodeName == node.Name);
+                var why = left is null ? ChangesMessages.NodeNotManaged(member, node) : ChangesMessages.NodeReturned(member, node, left);
+                errors.Add(new(field, why));
+            }
+        }
+
+        InvalidInputException.ThrowIfAny(errors);
     }
 
     /// <summary>The images of the running pod network that a package lacks. Empty if the master cannot tell.</summary>

@@ -98,16 +98,12 @@ internal sealed class LeavingMembers(HostsHealthService health)
         }
     }
 
-    /// <summary>The same for members of etcd that the caller has read.</summary>
+    /// <summary>Checks that etcd keeps its quorum without these masters, for a caller that has already read etcd's members.</summary>
     public static void CheckQuorum(IReadOnlyList<EtcdMember> members, ClusterSpec spec, IReadOnlyList<ClusterMember> masters, string field)
     {
-        if (
-            (
-                EtcdQuorum.WhyNotRemove(members, masters, spec.ControlPlane)
-                ?? EtcdQuorum.WhyReadOnly(members, [.. masters.Select(m => EtcdQuorum.Leaving(members, m, spec.ControlPlane))])
-            ) is
-            { } why
-        )
+        var why = EtcdQuorum.WhyNotRemove(members, masters, spec.ControlPlane)
+            ?? EtcdQuorum.WhyReadOnly(members, [.. masters.Select(m => EtcdQuorum.Leaving(members, m, spec.ControlPlane))]);
+        if (why is not null)
         {
             throw new InvalidInputException(field, why);
         }

@@ -19,7 +19,7 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
             errors.Add(new("name", ChangesMessages.LastMasterReplaced));
         }
 
-        // The same host after a reinstallation, with its old name and address.
+        // A host can replace itself after a reinstallation, with its old name and address.
         var isReinstalled = change.NewHostId == change.HostId;
         if (isReinstalled && !change.PoweredOff)
         {
@@ -28,7 +28,8 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
 
         LeavingMembers.CheckDrain(change.Drain, errors);
         InvalidInputException.ThrowIfAny(errors);
-        var remaining = LeavingMembers.Without(spec, old, change.PoweredOff ? [change.HostId] : []);
+        Guid[] poweredOff = change.PoweredOff ? [change.HostId] : [];
+        var remaining = LeavingMembers.Without(spec, old, poweredOff);
         var without = new PlanInput(cluster.Id, remaining, null);
         try
         {
@@ -38,34 +39,25 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
                 isReinstalled ? remaining with { NotCleaned = spec.NotCleaned } : remaining,
                 [change.NewHostId],
                 [],
-                change.Address is { } address ? new Dictionary<Guid, string> { [change.NewHostId] = address } : [],
-                old[0].Labels is { } labels ? new Dictionary<Guid, string> { [change.NewHostId] = labels } : [],
+                ForHost(change.NewHostId, change.Address),
+                ForHost(change.NewHostId, old[0].Labels),
                 cancellationToken
             );
-            var edits = await services.KeepEditsAsync(
-                change,
-                input.Spec,
-                (change.PoweredOff ? remaining : spec).Members,
-                cancellationToken
-            );
+            var responding = change.PoweredOff ? remaining.Members : spec.Members;
+            var edits = await services.KeepEditsAsync(change, input.Spec, responding, cancellationToken);
             input = new(cluster.Id, edits.Spec, input.Package);
             input = WithPatchesOf(old[0], input, change.NewHostId);
             var hasTwin = input.Spec.TwinOf(old[0]) is not null;
-            var order = OrderAsync(spec, old[0], change.PoweredOff, hasTwin, cancellationToken);
+            var ordering = OrderAsync(spec, old[0], change.PoweredOff, hasTwin, cancellationToken);
             // A reinstalled host responds, although the old master no longer exists.
-            await Task.WhenAll(
-                isReinstalled
-                    ? Task.CompletedTask
-                    : services.Leaving.CheckPowerAsync(old, change.PoweredOff ? [change.HostId] : [], cancellationToken),
-                order
-            );
+            var powerCheck = isReinstalled ? Task.CompletedTask : services.Leaving.CheckPowerAsync(old, poweredOff, cancellationToken);
+            await Task.WhenAll(powerCheck, ordering);
+            var order = await ordering;
             await services.Joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
-            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, await order, edits) with
+            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, order, edits) with
             {
                 Warning = ChangesMessages.Together(
-                    await order != ReplacedMaster.LeavesAfterPreparation ? null
-                        : hasTwin ? ChangesMessages.TwinLeavesFirst(old[0])
-                        : ChangesMessages.UnhealthyMasterLeavesFirst(old[0]),
+                    order == ReplacedMaster.LeavesAfterPreparation ? WhyLeavesFirst(old[0], hasTwin) : null,
                     await services.Joining.WarningAsync(cluster, input, cancellationToken),
                     edits.Notice
                 ),
@@ -73,7 +65,7 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
         }
         catch (InvalidInputException e)
         {
-            // Other changes add several masters.
+            // The shared checks name the fields of a request that adds several masters.
             throw new InvalidInputException([
                 .. e.Errors.Select(f =>
                     f.Field switch
@@ -86,6 +78,11 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
             ]);
         }
     }
+
+    private static Dictionary<Guid, string> ForHost(Guid hostId, string? value) => value is null ? [] : new() { [hostId] = value };
+
+    private static Message WhyLeavesFirst(ClusterMember old, bool hasTwin) =>
+        hasTwin ? ChangesMessages.TwinLeavesFirst(old) : ChangesMessages.UnhealthyMasterLeavesFirst(old);
 
     // A patch with the old address, such as one for --bind-address, would keep the new master from starting.
     private static PlanInput WithPatchesOf(ClusterMember old, PlanInput input, Guid newHostId)
@@ -130,8 +127,11 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
         }
 
         // A healthy master must not leave for a join that another one prevents.
-        return whyNotAdd is not null && EtcdQuorum.Leaving(members, old, spec.ControlPlane) is { Healthy: true }
-            ? throw new InvalidInputException("name", ChangesMessages.MasterNotAddable(whyNotAdd))
-            : ReplacedMaster.LeavesAfterPreparation;
+        if (whyNotAdd is not null && EtcdQuorum.Leaving(members, old, spec.ControlPlane) is { Healthy: true })
+        {
+            throw new InvalidInputException("name", ChangesMessages.MasterNotAddable(whyNotAdd));
+        }
+
+        return ReplacedMaster.LeavesAfterPreparation;
     }
 }

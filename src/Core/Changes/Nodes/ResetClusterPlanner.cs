@@ -16,6 +16,11 @@ internal sealed class ResetClusterPlanner() : ChangePlanner<ResetCluster>(Deploy
         }
 
         var plan = ResetClusterPlan.Build(cluster, change.LeaveOut);
-        return Task.FromResult(plan.Stages.Count > 0 ? plan : throw new InvalidInputException("leaveOut", ChangesMessages.AllHostsSkipped));
+        if (plan.Stages.Count == 0)
+        {
+            throw new InvalidInputException("leaveOut", ChangesMessages.AllHostsSkipped);
+        }
+
+        return Task.FromResult(plan);
     }
 }

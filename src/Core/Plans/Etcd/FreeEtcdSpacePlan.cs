@@ -33,9 +33,14 @@ public static class FreeEtcdSpacePlan
             .OrderBy(m => m.Etcd!.Leader)
             .Select(m => m.Master)
             .ToList();
+        if (masters.Count == 0)
+        {
+            throw new ConflictException(FreeEtcdSpaceMessages.MembersUnknown);
+        }
+
         // With another member down, a restart could interrupt the quorum. During an alarm, kubelet restarts the members anyway.
         var mayRestart = members.All(m => m.Healthy) || members.Any(m => m.Alarms.Count > 0);
-        return masters.Count == 0 ? throw new ConflictException(FreeEtcdSpaceMessages.MembersUnknown) : Build(input, masters, mayRestart);
+        return Build(input, masters, mayRestart);
     }
 
     /// <summary>
@@ -46,10 +51,11 @@ public static class FreeEtcdSpacePlan
     public static Plan BuildWithoutQuorum(PlanInput input, IReadOnlyList<ClusterMember> masters) => Build(input, masters, mayRestart: true);
 
     /// <summary>A sentence about masters that the plan skips, or null if there are none.</summary>
-    public static Message? Skipped(Plan plan) =>
-        plan.Spec.ControlPlane.Except(plan.Members()).ToList() is { Count: > 0 } skipped
-            ? FreeEtcdSpaceMessages.MembersSkipped(skipped)
-            : null;
+    public static Message? Skipped(Plan plan)
+    {
+        var skipped = plan.Spec.ControlPlane.Except(plan.Members()).ToList();
+        return skipped.Count > 0 ? FreeEtcdSpaceMessages.MembersSkipped(skipped) : null;
+    }
 
     private static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> masters, bool mayRestart)
     {

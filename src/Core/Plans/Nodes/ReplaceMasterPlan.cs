@@ -39,7 +39,7 @@ public static class ReplaceMasterPlan
                 plan.For(without).Remove([old], drain);
             }
 
-            // Both masters work at once. A host that replaces itself goes through its stages one after the other.
+            // The old master leaves while the new one is prepared. A host that replaces itself goes through its stages one after the other.
             plan.Run(new ClaimHost()).On(added);
             plan.Prepare(added);
         }
