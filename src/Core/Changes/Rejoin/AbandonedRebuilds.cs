@@ -7,10 +7,12 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Once a rebuild has deleted a Node, only its stored plan has the labels and taints that somebody has set with kubectl.</summary>
 internal static class AbandonedRebuilds
 {
-    // Scheduled backups are deployments too.
+    // The limit is high because scheduled backups are deployments too.
     private const int MaxDeployments = 2000;
 
-    /// <summary>Those that a rebuild has taken from a host's Node and not given back, unless the host has joined since.</summary>
+    /// <summary>
+    /// The labels and taints that a rebuild has taken from a host's Node and not given back, unless the host has joined since.
+    /// </summary>
     public static async Task<IReadOnlyList<string>> FindLostLabelsAsync(
         this IDeploymentStore store,
         Guid clusterId,

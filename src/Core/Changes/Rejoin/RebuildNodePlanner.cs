@@ -32,7 +32,8 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var node = old with { Address = await ChooseAddressAsync(spec, old, change.Address, cancellationToken) };
         // Once the host is clean, it is too late to find that the package is for another architecture or runtime.
-        var package = (await services.Joining.FittingPackagesAsync(spec, cancellationToken)).FirstOrDefault(p => p.Obstacle is null)
+        var fitting = await services.Joining.FittingPackagesAsync(spec, cancellationToken);
+        var package = fitting.FirstOrDefault(p => p.Obstacle is null)
             ?? throw new InvalidInputException([ClusterSpecBuilder.NoPackage(spec)]);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, [old], state);
@@ -43,7 +44,8 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var (withRoom, unread) = await new RejoinCheck(services.Members, input).RunAsync([node], change, cancellationToken);
         await ThrowIfPathMissingAsync(input.Spec, node, cancellationToken);
         var lost = await services.Deployments.FindLostLabelsAsync(cluster.Id, old.HostId, cancellationToken);
-        var labels = Labels(old, [.. await services.Running.ReadLabelsAsync(cluster, old, cancellationToken), .. lost]);
+        var present = await services.Running.ReadLabelsAsync(cluster, old, cancellationToken);
+        var labels = Labels(old, [.. present, .. lost]);
         return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, withRoom.Count > 0, edits) with
         {
             Warning = ChangesMessages.Together(
@@ -56,19 +58,21 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         };
     }
 
-    // Those that somebody has set with kubectl as well, because they end with the Node.
+    // Includes the labels and taints that somebody has set with kubectl, because they are deleted with the Node.
     private static string? Labels(ClusterMember node, IEnumerable<string> present)
     {
         var chosen = NodeLabels.Read(node.Labels);
         var own = present.Select(NodeLabel.Parse).OfType<NodeLabel>().Where(l => !l.IsOfKubernetes && !l.IsOfMasters);
         var all = own.Concat(chosen).DistinctBy(l => l.Name).Select(l => l.ToString()).Order(StringComparer.Ordinal);
-        return string.Join(' ', all) is { Length: > 0 } text ? text : null;
+        var text = string.Join(' ', all);
+        return text.Length > 0 ? text : null;
     }
 
     private async Task ThrowIfPathMissingAsync(ClusterSpec spec, ClusterMember node, CancellationToken cancellationToken)
     {
         var needed = new[] { node }.Masters().ToDictionary(m => m, m => ComponentPaths.NeededWithVolumes(spec, spec.Version, m).ToList());
-        if (await NewPaths.FindMissingAsync(needed, services.Members, cancellationToken) is [_, ..] missing)
+        var missing = await NewPaths.FindMissingAsync(needed, services.Members, cancellationToken);
+        if (missing.Count > 0)
         {
             var why = PreflightMessages.MountedPathsMissing([.. missing.Select(m => m.Path)]);
             throw new ConflictException(RejoinMessages.CannotJoin(node.NodeName, why));
@@ -114,7 +118,12 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
             var others = NodeCauses.OtherAddresses(HostAnswer.Read(node.HostName, MonitoringMessages.NodeAnswer, output, HostAnswer.Lines));
             var free = others.Count == 0 ? [node.Address] : others.Except(spec.Members.Select(m => m.Address)).ToList();
             var wanted = chosen ?? (free is [var only] ? only : session.Host.Address);
-            return free.Contains(wanted) ? wanted : throw new InvalidInputException("address", RepairMessages.ChooseAddress(free));
+            if (!free.Contains(wanted))
+            {
+                throw new InvalidInputException("address", RepairMessages.ChooseAddress(free));
+            }
+
+            return wanted;
         }
     }
 }

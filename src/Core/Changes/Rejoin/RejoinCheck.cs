@@ -13,7 +13,7 @@ namespace ClusterPanel.Core.Changes;
 /// </summary>
 internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
 {
-    // The others would find the node itself, such as its ports, files and interfaces, or need a cluster that works.
+    // The other preflight checks would find the node itself, such as its ports, files and interfaces, or need a cluster that works.
     private static readonly PreflightCheck[] Checks =
     [
         new OperatingSystemCheck(),
@@ -39,18 +39,17 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
     )
     {
         var read = await reader.ReadAllAsync(nodes, (node, session) => JudgeAsync(node, session, cancellationToken), cancellationToken);
-        var obstacles = read.SelectMany(r => r.Answer?.Obstacles ?? [], (r, why) => RejoinMessages.CannotJoin(r.Member.NodeName, why));
-        if (obstacles.ToList() is [_, ..] some)
+        var obstacles = read.SelectMany(r => r.Answer?.Obstacles ?? [], (r, why) => RejoinMessages.CannotJoin(r.Member.NodeName, why))
+            .ToList();
+        if (obstacles.Count > 0)
         {
-            throw new ConflictException(Message.Join(" ", some));
+            throw new ConflictException(Message.Join(" ", obstacles));
         }
 
         AcceptedRisks.Require(read.SelectMany(r => r.Answer?.Risks ?? []), change);
         var unread = read.Where(r => r.Answer is null).Select(r => r.Member.NodeName).ToList();
-        return (
-            [.. read.Where(r => r.Answer is { HasRoom: true }).Select(r => r.Member)],
-            unread.Count > 0 ? RejoinMessages.NotChecked(unread) : null
-        );
+        var withRoom = read.Where(r => r.Answer is { HasRoom: true }).Select(r => r.Member).ToList();
+        return (withRoom, unread.Count > 0 ? RejoinMessages.NotChecked(unread) : null);
     }
 
     /// <summary>For new hosts, whose own preflight does not know the snapshot.</summary>
@@ -63,7 +62,8 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
 
     private async Task<Judged> JudgeAsync(ClusterMember node, IHostSession session, CancellationToken cancellationToken)
     {
-        var (spec, runtime) = (input.Spec, ContainerRuntimes.Of(input.Spec));
+        var spec = input.Spec;
+        var runtime = ContainerRuntimes.Of(input.Spec);
         var host = await RejoiningHost.ReadAsync(spec, node, session, cancellationToken);
         // An upload would claim a host that has lost its mark, or fill the disk below the data directory's mounts.
         var hasRoom = host is { Facts.Owner: not null, HasItsData: true } && RejoinSpace.FitsNow(input, host);
@@ -90,7 +90,7 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
         {
             var notMounted = RejoinMessages.DiskNotMounted(node.NodeName, spec.DataDirectory!);
             judged.Risks.Add(new($"data-disk:{node.NodeName}", notMounted));
-            // These obstacles are those of the disk below the mount point.
+            // Without the mount, the obstacles describe the disk below the mount point, so the first one names that cause.
             if (host.Disk?.Obstacles is [var first, ..])
             {
                 judged.Obstacles[0] = Message.Join(" ", notMounted, first);
@@ -102,9 +102,13 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
         var facts = host.Facts with { Runtimes = [], Commands = [.. host.Facts.Commands.Except(ours)] };
         var request = new ClusterRequest(spec with { LoadBalancer = node.LoadBalancer });
         var subject = new PreflightSubject(session.Host, facts.WithToolsOfPanel(), node.Role, input.Package, request, []);
-        foreach (var check in host.Started(spec) is null ? Checks.Append(new RuntimeCheck()) : Checks)
+        var checks = host.Started(spec) is null ? Checks.Append(new RuntimeCheck()) : Checks;
+        foreach (var check in checks)
         {
-            Add(check.Key, check.Judge(subject) is { Blocks: true } finding ? finding.Fix : null);
+            if (check.Judge(subject) is { Blocks: true } finding)
+            {
+                Add(check.Key, finding.Fix);
+            }
         }
 
         var runs = host.Facts.Runtimes.Contains(host.Started(spec));
@@ -114,14 +118,17 @@ internal sealed class RejoinCheck(MemberReader reader, PlanInput input)
             Add("registries", RegistryConflict.Parse((result with { Error = "" }).LastLine)?.Text);
         }
 
-        Add(
-            "disk",
-            await RejoinSpace.WhyTooLittleAsync(input, host, node == spec.ControlPlane.First() ? Snapshot : 0, session, cancellationToken)
-        );
+        var snapshot = node == spec.ControlPlane.First() ? Snapshot : 0;
+        Add("disk", await RejoinSpace.WhyTooLittleAsync(input, host, snapshot, session, cancellationToken));
         return judged;
 
-        void Add(string check, Message? why) =>
-            judged.Risks.AddRange(why is null ? [] : [new($"{check}:{node.NodeName}", RejoinMessages.MayNotJoin(node.NodeName, why))]);
+        void Add(string check, Message? why)
+        {
+            if (why is not null)
+            {
+                judged.Risks.Add(new($"{check}:{node.NodeName}", RejoinMessages.MayNotJoin(node.NodeName, why)));
+            }
+        }
     }
 
     private sealed record Judged(List<Message> Obstacles, List<Risk> Risks, bool HasRoom);

@@ -18,8 +18,11 @@ internal static class RejoinSpace
         ShellScript.Text("freed-space", ("FOLDER", folder), ("PACKAGE", HostDirectories.Folder(package)));
 
     /// <summary>True if the package fits beside the node's pods, and kubelet evicts none because of it.</summary>
-    public static bool FitsNow(PlanInput input, RejoiningHost host) =>
-        Disks(input, host, 0)[0] is var disk && disk.Free - disk.Needed >= disk.Size * LeastPercent / 100;
+    public static bool FitsNow(PlanInput input, RejoiningHost host)
+    {
+        var disk = Disks(input, host, snapshot: 0)[0];
+        return disk.Free - disk.Needed >= disk.Size * LeastPercent / 100;
+    }
 
     /// <summary>Why the space is not enough even after the cleaning, or null.</summary>
     public static async Task<Message?> WhyTooLittleAsync(
@@ -43,7 +46,7 @@ internal static class RejoinSpace
             }
             catch (HostTimeoutException)
             {
-                // Pods with too many files to count are what fills the disk.
+                // If the pods have too many files to count in time, they fill the disk, and the cleaning frees enough.
             }
         }
 

@@ -44,7 +44,7 @@ internal sealed record RejoiningHost(HostFacts Facts, ILookup<string, string> Li
             Command(DataDirectory.Examine(directory, ContainerRuntimes.Of(spec), node.Role)),
             cancellationToken
         );
-        // What keeps a new host from using the directory is the node's own here.
+        // Content and an installed runtime would be obstacles on a new host, but here they belong to the node.
         var ofDisk = result.Output.Split('\n').Where(line => line.Split(' ')[0] is not ("content" or "installed"));
         return new(facts, lines, DataDisk.Parse(node.HostName, directory, string.Join('\n', ofDisk)));
     }
@@ -55,7 +55,10 @@ internal sealed record RejoiningHost(HostFacts Facts, ILookup<string, string> Li
             .SelectMany(line => line, (line, value) => (line.Key, Value: HostAnswer.Text("state", value, LongestState)))
             .ToLookup(line => line.Key, line => line.Value);
 
-    /// <summary>True if the panel has installed it. A data directory allows no other, and its disk has the mark.</summary>
+    /// <summary>
+    /// True if the panel has installed a runtime. Also true while the data directory is not in place: the mark is on its disk, and such a
+    /// cluster allows only the panel's runtime.
+    /// </summary>
     public bool IsOurs(string program) => Lines["ours"].Contains(program) || !HasItsData;
 
     /// <summary>The cluster's runtime once it has been started. Null if the host has none.</summary>
@@ -67,7 +70,7 @@ internal sealed record RejoiningHost(HostFacts Facts, ILookup<string, string> Li
             var found => found,
         };
 
-    /// <summary>True if it needs no runtime from the package.</summary>
+    /// <summary>True if the host needs no runtime from the package.</summary>
     public bool KeepsRuntime(ClusterSpec spec) =>
         Started(spec) is { } runtime && ContainerRuntimes.Of(spec).WhyUnfit(runtime, spec.Version, spec.CgroupDriver) is null;
 }

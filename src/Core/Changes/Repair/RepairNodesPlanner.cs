@@ -38,7 +38,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         var package = needs.With(NodeFaults.Firewall) is []
             ? null
             : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
-        // Without a package, the repair still does the rest, and its last test names the images.
+        // Without a package, the repair still does the rest, and its last test names the missing images.
         var withoutImages = reached.SelectMany(r => r.Answer!.FailedParts).Where(f => f.Part is ImagesPart).Select(f => f.Node).ToList();
         if (withoutImages.Count > 0 && await services.Joining.PackageAsync(cluster.Spec, cancellationToken) is { Obstacle: null } source)
         {

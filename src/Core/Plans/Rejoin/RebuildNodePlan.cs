@@ -31,7 +31,8 @@ public static class RebuildNodePlan
         var leaving = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = others }, null));
         plan.SendPackageAhead([old], hasRoom ? [old] : []);
         // The check needs a runtime that works, and reads ConfigMaps that kept edits would still change.
-        plan.Ahead().CheckBeforeJoin(hasRoom && drain is not null && edits is not { Values.Count: > 0 } ? [old] : []);
+        var canCheckAhead = hasRoom && drain is not null && edits is not { Values.Count: > 0 };
+        plan.Ahead().CheckBeforeJoin(canCheckAhead ? [old] : []);
         plan.Run(new CheckRoomForEtcd()).On(master);
         leaving.Then().Run(new SnapshotEtcd()).On(master);
         leaving.ThenRetire([old], drain, unlistsMasters: master.Count > 0);

@@ -23,7 +23,7 @@ public static class RepairNodesPlan
             plan.Run(new RemoveFloatingIp(stray.Key)).On(stray);
         }
 
-        // Most repairs do without them, and a full disk must not prevent those.
+        // Most repairs need no tools, so a disk that is too full for the tools must not stop the plan.
         plan.Run(new InstallTools()).On(nodes).Optional();
         plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
         plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
@@ -96,7 +96,7 @@ public static class RepairNodesPlan
         plan.Run(new ConfigureImageProxy()).On(forProxy.Except(intact)).OneByOne();
     }
 
-    // Other repairs have no package.
+    // The input has a package only if a node needs it.
     private static void BringImagesBack(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes)
     {
         if (nodes.Count > 0)
@@ -107,7 +107,7 @@ public static class RepairNodesPlan
         }
     }
 
-    // One by one, so that no two masters or holders of an address restart together.
+    // Nodes are repaired one by one, so that no two masters or holders of an address restart together.
     private static void Repair<T>(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes)
         where T : NodePart
     {
