@@ -20,10 +20,12 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
     /// <summary>The settings to which a change leads that only a part of the cluster has. Null if there is none.</summary>
     public ClusterSpec? Unfinished { get; init; }
 
-    /// <summary>What the plan says about it.</summary>
+    /// <summary>The plan's sentences about what was newer than the record.</summary>
     public IReadOnlyList<Message> Notices { get; init; } = [];
 
-    /// <summary>Plans a change, and again if the nodes are newer. So no host is asked for an invalid request.</summary>
+    /// <summary>
+    /// Plans a change from the stored record first, so that an invalid request reads no host. Plans it again if the nodes are newer.
+    /// </summary>
     public static async Task<(Plan Plan, CaughtUpRecord Record)> PlanAsync(
         PlannerServices services,
         Cluster cluster,
@@ -40,12 +42,17 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
         }
 
         var record = StoresSpec(planner.Kind) ? await reading.Value : new(cluster.Spec, cluster.Spec);
-        return (record.Notices.Count == 0 ? plan : await planner.PlanAsync(cluster.With(record.Spec), change, cancellationToken), record);
+        if (record.Notices.Count > 0)
+        {
+            plan = await planner.PlanAsync(cluster.With(record.Spec), change, cancellationToken);
+        }
+
+        return (plan, record);
     }
 
     public CaughtUpRecord Taking(ClusterSpec newer, Message notice) => this with { Spec = newer, Notices = [.. Notices, notice] };
 
-    // In the record or in a backup, and for nodes that stay.
+    // True if the deployment stores a spec, in the record or in a backup, for nodes that stay in the cluster.
     private static bool StoresSpec(DeploymentKind kind) =>
         kind == DeploymentKind.BackUp
         || (kind.SupersedesStopped() && kind is not (DeploymentKind.ResetCluster or DeploymentKind.CleanHosts));

@@ -18,7 +18,7 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
     public static string Script { get; } =
         ShellScript.Text("read-panel-files", ("FOLDER", SettingFiles.Folder), ("KUBECTL", KubeadmText.Kubectl));
 
-    /// <summary>One spec with these settings of another.</summary>
+    /// <summary>A copy of a spec with the hardening, the audit log and the encryption of <paramref name="from"/>.</summary>
     public static ClusterSpec With(ClusterSpec spec, ClusterSpec from) =>
         spec with
         {
@@ -43,7 +43,13 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
         var newest = differing.MaxBy(m => Progress(PanelFlags.On(m.Server!, spec)))!;
         var flags = PanelFlags.On(newest.Server!, spec);
         var read = await services.Members.RunAsync([newest.Node], InstalledMessages.Read, _ => Script, Parse, cancellationToken);
-        if (read[0].Answer is not { } files || await SettingsOfAsync(newest.Server!, spec, files, cancellationToken) is not { } found)
+        if (read[0].Answer is not { } files)
+        {
+            return record;
+        }
+
+        var found = await SettingsOfAsync(newest.Server!, spec, files, cancellationToken);
+        if (found is null)
         {
             return record;
         }

@@ -24,14 +24,7 @@ internal static class NewerImages
         {
             // No change succeeds without the masters, so they cannot all have missed a removal.
             var isOnMasters = onMasters.Count > 0 && onMasters.TrueForAll(images => images.Contains(image));
-            if (
-                isOnMasters
-                || !await requests.HasRemovedAsync(
-                    DeploymentKind.ChangeImages,
-                    spec => InstalledOnNode.ImagesOf(spec).Contains(image),
-                    cancellationToken
-                )
-            )
+            if (isOnMasters || !await WasRemovedAsync(image))
             {
                 newer.Add(store.List().FirstOrDefault(i => (i.Name, i.Piece) == image) ?? await WithoutArchiveAsync(image));
             }
@@ -52,7 +45,14 @@ internal static class NewerImages
             InstalledMessages.TakesImages(newer.Concat(gone).Select(i => i.Name).Distinct())
         );
 
-        // The record at least keeps it from being removed.
+        Task<bool> WasRemovedAsync((string Name, string Piece) image) =>
+            requests.HasRemovedAsync(
+                DeploymentKind.ChangeImages,
+                spec => InstalledOnNode.ImagesOf(spec).Contains(image),
+                cancellationToken
+            );
+
+        // The panel cannot load such an image, but its entry in the record keeps nodes from removing it.
         async Task<OwnImage> WithoutArchiveAsync((string Name, string Piece) image)
         {
             var architecture = record.Spec.ArchitectureIn(await services.Hosts.ListAsync(cancellationToken));

@@ -13,7 +13,7 @@ internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
     private readonly Dictionary<Guid, ClusterSpec> _specs = [];
     private IReadOnlyList<Deployment>? _deployments;
 
-    /// <summary>True if the record once had it, and no stopped deployment has brought it back.</summary>
+    /// <summary>True if the record once had what <paramref name="has"/> finds, and no stopped deployment has brought it back.</summary>
     /// <param name="kind">The kind of deployment that adds and removes such things.</param>
     /// <param name="has">Returns whether a spec has it.</param>
     public async Task<bool> HasRemovedAsync(DeploymentKind kind, Func<ClusterSpec, bool> has, CancellationToken cancellationToken)
@@ -71,7 +71,8 @@ internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
     {
         if (!_specs.TryGetValue(deployment.Id, out var spec))
         {
-            spec = _specs[deployment.Id] = (await store.ReadPlanAsync(deployment.Id, cancellationToken)).Spec;
+            spec = (await store.ReadPlanAsync(deployment.Id, cancellationToken)).Spec;
+            _specs[deployment.Id] = spec;
         }
 
         return spec;

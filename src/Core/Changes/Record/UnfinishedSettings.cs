@@ -48,7 +48,7 @@ internal static class UnfinishedSettings
         };
     }
 
-    /// <summary>The change with which a repair completes it. Null if the masters cannot safely restart now.</summary>
+    /// <summary>The change with which a repair completes the unfinished settings. Null if the masters cannot safely restart now.</summary>
     /// <param name="edits">The cluster's edits by hand. The change would lose those that are not kept.</param>
     /// <param name="repaired">The nodes that work again before the change begins.</param>
     public static async Task<SettingsChange?> ForRepairAsync(
@@ -60,9 +60,8 @@ internal static class UnfinishedSettings
     )
     {
         var record = await services.Record!.Value;
-        var ready = (await services.Running.FindStateAsync(cluster, cancellationToken))
-            ?.Nodes.Where(n => n.Ready == true)
-            .Select(n => n.Name);
+        var state = await services.Running.FindStateAsync(cluster, cancellationToken);
+        var ready = state?.Nodes.Where(n => n.Ready == true).Select(n => n.Name);
         var absent = cluster.Spec.Members.ExceptBy(ready ?? [], m => m.NodeName).Except(repaired).ToList();
         var losesEdits =
             edits.Known?.Any(d =>
