@@ -15,7 +15,8 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeRuntime change, CancellationToken cancellationToken)
     {
-        var (drain, errors) = (new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes), new List<FieldError>());
+        var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
+        var errors = new List<FieldError>();
         LeavingMembers.CheckDrain(drain, errors);
         InvalidInputException.ThrowIfAny(errors);
         if (cluster.Spec.Runtime != RuntimeKind.Docker)
@@ -43,7 +44,7 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
         };
     }
 
-    // Sealos' packages have containerd from 1.20 on, and those of the builder begin with 1.24. So it is usually that of the next version.
+    // The package is usually of the next version, because Sealos' packages have containerd from 1.20 on, and the builder's from 1.24.
     private async Task<OfflinePackage> ChoosePackageAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
         (await services.Upgrades.ListFittingAsync(spec, cancellationToken))
             .Where(p => p.Obstacle is null && p.Manifest.Version >= spec.Version && p.Manifest.Version.Minor <= spec.Version.Minor + 1)
@@ -61,14 +62,25 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
             cancellationToken
         );
         var usable = RuntimeMessages.UsableContainerd(spec.Version.Release.OldestContainerd, spec.Version.Release.FirstUnusableContainerd);
-        var obstacles = read.Select(r =>
-            r.Answer is null ? RuntimeChangeMessages.NodeUnreadable(r.Member.NodeName, r.Error!.Reason)
-            : r.Answer.Containerd is { } own && !IsUsable(own, spec) ? RuntimeChangeMessages.OwnContainerd(r.Member.NodeName, own, usable)
-            : null
-        );
-        return obstacles.OfType<Message>().ToList() is [_, ..] some
-            ? throw new ConflictException(Message.Join(" ", some))
-            : [.. read.Select(r => (r.Member.NodeName, r.Answer!))];
+        var obstacles = new List<Message>();
+        foreach (var (node, found, error) in read)
+        {
+            if (found is null)
+            {
+                obstacles.Add(RuntimeChangeMessages.NodeUnreadable(node.NodeName, error!.Reason));
+            }
+            else if (found.Containerd is { } own && !IsUsable(own, spec))
+            {
+                obstacles.Add(RuntimeChangeMessages.OwnContainerd(node.NodeName, own, usable));
+            }
+        }
+
+        if (obstacles.Count > 0)
+        {
+            throw new ConflictException(Message.Join(" ", obstacles));
+        }
+
+        return [.. read.Select(r => (r.Member.NodeName, r.Answer!))];
     }
 
     private static bool IsUsable(string version, ClusterSpec spec) => Runtime.IsUsable(new(Runtime.Program, version, ""), spec.Version);

@@ -12,7 +12,8 @@ internal static class DockerRisks
     /// <summary>The registries of the settings together with Docker's, and the hosts of those that the settings cannot hold.</summary>
     public static (List<Registry> Kept, List<string> Lost) Merge(ClusterSpec spec, IEnumerable<Registry> found)
     {
-        var (kept, lost) = ((spec.Registries ?? []).ToList(), new List<string>());
+        var kept = (spec.Registries ?? []).ToList();
+        var lost = new List<string>();
         foreach (var registry in found)
         {
             var known = kept.Find(r => r.Host == registry.Host);

@@ -22,28 +22,45 @@ public sealed record ClusterPart(ClusterPartKind Kind, string Name, IReadOnlyLis
     /// <summary>The most important of the comparisons between the package and what runs.</summary>
     public PartState State => Running.Select(Compare).DefaultIfEmpty(PartState.Absent).Min();
 
-    /// <summary>Those of <see cref="Running"/> that an update replaces, or may replace.</summary>
+    /// <summary>The running versions that an update replaces, or may replace.</summary>
     public IEnumerable<RunningVersion> Replaced(bool allowsDowngrade) =>
         Running.Where(r =>
             Compare(r) switch
             {
                 PartState.Outdated => true,
                 PartState.Newer => allowsDowngrade,
-                // Nodes ask the programs themselves.
+                // Each node compares the versions of its runtime's programs during the update.
                 PartState.Unknown => Kind == ClusterPartKind.Runtime,
                 _ => false,
             }
         );
 
-    private PartState Compare(RunningVersion running) =>
-        running.IsOwners ? PartState.Owners
-        : Offered == running.Version ? PartState.Current
-        : (PartVersion.Number(running.Version), PartVersion.Number(Offered)) switch
+    private PartState Compare(RunningVersion running)
+    {
+        if (running.IsOwners)
         {
-            ({ } old, { } offered) when old > offered => PartState.Newer,
-            ({ } old, { } offered) => old < offered ? PartState.Outdated : PartState.Current,
-            _ => PartState.Unknown,
-        };
+            return PartState.Owners;
+        }
+
+        if (Offered == running.Version)
+        {
+            return PartState.Current;
+        }
+
+        var old = PartVersion.Number(running.Version);
+        var offered = PartVersion.Number(Offered);
+        if (old is null || offered is null)
+        {
+            return PartState.Unknown;
+        }
+
+        if (old > offered)
+        {
+            return PartState.Newer;
+        }
+
+        return old < offered ? PartState.Outdated : PartState.Current;
+    }
 }
 
 /// <summary>A version of a part.</summary>
@@ -74,21 +91,21 @@ public enum ClusterPartKind
 /// <summary>How a running part compares with that of a package, the most important first.</summary>
 public enum PartState
 {
-    /// <summary>The package's is newer.</summary>
+    /// <summary>The package's version is newer.</summary>
     Outdated,
 
-    /// <summary>One of the versions is not known.</summary>
+    /// <summary>The running version or the package's is not known.</summary>
     Unknown,
 
-    /// <summary>The running one is newer.</summary>
+    /// <summary>The running version is newer.</summary>
     Newer,
 
-    /// <summary>The owner has installed it.</summary>
+    /// <summary>The owner has installed the part.</summary>
     Owners,
 
-    /// <summary>Both have the same version.</summary>
+    /// <summary>The running part has the package's version.</summary>
     Current,
 
-    /// <summary>It does not run.</summary>
+    /// <summary>The part does not run.</summary>
     Absent,
 }

@@ -6,10 +6,17 @@ namespace ClusterPanel.Core.Changes;
 internal static partial class PartVersion
 {
     /// <summary>The first numbers of a text such as <c>v3.31.2-amd64</c>, or null.</summary>
-    public static Version? Number(string? text) =>
-        Numbers().Match(text ?? "") is { Success: true } match
-            ? Version.Parse(match.Groups[1].Success ? match.Value : match.Value + ".0")
-            : null;
+    public static Version? Number(string? text)
+    {
+        var match = Numbers().Match(text ?? "");
+        if (!match.Success)
+        {
+            return null;
+        }
+
+        var hasPatch = match.Groups[1].Success;
+        return Version.Parse(hasPatch ? match.Value : match.Value + ".0");
+    }
 
     /// <summary>The last part of an image's name, which stays when its project moves to another registry.</summary>
     public static string NameOf(string image) => Split(image)[0];

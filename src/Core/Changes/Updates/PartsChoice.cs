@@ -42,9 +42,10 @@ internal static class PartsChoice
         };
     }
 
-    // Also if other nodes get an update, which decides the state of the part.
-    private static Message? DescribeOwn(ClusterPart part) =>
-        part.Running.Where(r => r.IsOwners).SelectMany(r => r.Nodes).ToList() is [_, ..] nodes
-            ? PartMessages.OwnStays(part.Name, nodes)
-            : null;
+    // Ignores the part's state, which is Outdated as soon as any other node gets an update.
+    private static Message? DescribeOwn(ClusterPart part)
+    {
+        var nodes = part.Running.Where(r => r.IsOwners).SelectMany(r => r.Nodes).ToList();
+        return nodes.Count > 0 ? PartMessages.OwnStays(part.Name, nodes) : null;
+    }
 }

@@ -35,7 +35,13 @@ internal sealed class RunningParts(
         var master = state.RespondingMaster(spec);
         var ofHosts = reader.RunAsync(spec.Members, PartMessages.Read, _ => NodeScript(spec), Parse, cancellationToken);
         var (_, images, error) = (await reader.RunAsync([master], PartMessages.Read, _ => ImagesScript(spec), Parse, cancellationToken))[0];
-        return new(spec, state.Nodes, await ofHosts, images ?? throw new ConflictException(error!.Reason));
+        var hosts = await ofHosts;
+        if (images is null)
+        {
+            throw new ConflictException(error!.Reason);
+        }
+
+        return new(spec, state.Nodes, hosts, images);
     }
 
     public static string NodeScript(ClusterSpec spec) =>
@@ -48,13 +54,17 @@ internal sealed class RunningParts(
     public static string ImagesScript(ClusterSpec spec)
     {
         var names = (spec.AddOns ?? []).SelectMany(a => a.Images).Select(i => $"-e {ShellText.Quote(PartVersion.NameOf(i) + ":")}");
-        var kubectl = ("KUBECTL", KubeadmText.Kubectl);
-        return string.Join(' ', names) is { Length: > 0 } repositories
-            ? $"{RunningPodNetwork.Script}\n{ShellScript.Text("workload-images", kubectl, ("REPOSITORIES", repositories))}"
-            : RunningPodNetwork.Script;
+        var repositories = string.Join(' ', names);
+        if (repositories.Length == 0)
+        {
+            return RunningPodNetwork.Script;
+        }
+
+        var ofAddOns = ShellScript.Text("workload-images", ("KUBECTL", KubeadmText.Kubectl), ("REPOSITORIES", repositories));
+        return $"{RunningPodNetwork.Script}\n{ofAddOns}";
     }
 
-    /// <summary>Each part beside that of a package.</summary>
+    /// <summary>All parts, each with its running versions and the version in a package.</summary>
     /// <param name="package">Null if the cluster's package is no longer registered.</param>
     public IReadOnlyList<ClusterPart> Beside(PackageManifest? package)
     {
@@ -64,9 +74,7 @@ internal sealed class RunningParts(
         [
             new(ClusterPartKind.Kubernetes, "Kubernetes", [.. versions], package?.Version.ToString()),
             new(ClusterPartKind.Kubernetes, "etcd", OnNodes("etcd"), etcd),
-            .. spec.Runtime == RuntimeKind.Docker
-                ? [new ClusterPart(ClusterPartKind.Docker, "Docker", OnNodes("dockerd"), null)]
-                : RuntimeParts.Select(name => new ClusterPart(ClusterPartKind.Runtime, name, OnNodes(name), Stated(package, name))),
+            .. Runtime(package),
             .. images["image"].TakeLast(1).Select(image => PodNetwork(image, package)),
             .. (spec.AddOns ?? []).Select(addOn => AddOn(addOn, package)),
         ];
@@ -81,6 +89,16 @@ internal sealed class RunningParts(
 
     private static string? Stated(PackageManifest? package, string part) =>
         package?.Parts.FirstOrDefault(p => p.Name == part)?.Version ?? (part == "containerd" ? package?.ContainerdVersion : null);
+
+    private IEnumerable<ClusterPart> Runtime(PackageManifest? package)
+    {
+        if (spec.Runtime == RuntimeKind.Docker)
+        {
+            return [new(ClusterPartKind.Docker, "Docker", OnNodes("dockerd"), null)];
+        }
+
+        return RuntimeParts.Select(name => new ClusterPart(ClusterPartKind.Runtime, name, OnNodes(name), Stated(package, name)));
+    }
 
     private List<RunningVersion> OnNodes(string part) =>
         [
@@ -119,6 +137,10 @@ internal sealed class RunningParts(
             offered is null ? null : PartVersion.TagOf(offered)
         );
 
-        static string Repository(string image) => ImageName.Full(image.Split('@')[0]) is var full ? full[..full.LastIndexOf(':')] : "";
+        static string Repository(string image)
+        {
+            var full = ImageName.Full(image.Split('@')[0]);
+            return full[..full.LastIndexOf(':')];
+        }
     }
 }

@@ -10,7 +10,8 @@ internal sealed class UpdatePartsPlanner(PlannerServices services)
 {
     protected override async Task<Plan> PlanAsync(Cluster cluster, UpdateParts change, CancellationToken cancellationToken)
     {
-        var (drain, errors) = (new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes), new List<FieldError>());
+        var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
+        var errors = new List<FieldError>();
         WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MaxWorkersAtOnce, change.MaxUnavailable, errors);
         LeavingMembers.CheckDrain(drain, errors);
         InvalidInputException.ThrowIfAny(errors);

@@ -35,7 +35,8 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
         var package = await services.Joining.ChoosePackageAsync(spec, change.PackageId, cancellationToken);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
-        if (state.Nodes.Where(n => n.Ready != true).Select(n => n.Name).ToList() is [_, ..] down)
+        var down = state.Nodes.Where(n => n.Ready != true).Select(n => n.Name).ToList();
+        if (down.Count > 0)
         {
             throw new ConflictException(NetworkUpdateMessages.NodesNotReady(down));
         }
@@ -73,7 +74,12 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
         var path = package.Manifest.CniTexts?.Keys.MaxBy(p => Path.GetFileName(p) == Path.GetFileName(spec.CniManifest))
             ?? throw new InvalidInputException(Field, NetworkUpdateMessages.NoManifest(package.FileName));
         var (objects, crds) = Read(package, path, spec);
-        return objects.Count > 0 ? (path, objects, crds.Count) : throw new ConflictException(NetworkUpdateMessages.NoSingleDaemonSet);
+        if (objects.Count == 0)
+        {
+            throw new ConflictException(NetworkUpdateMessages.NoSingleDaemonSet);
+        }
+
+        return (path, objects, crds.Count);
     }
 
     private static (List<NetworkObject> Objects, List<string> Crds) Read(OfflinePackage package, string path, ClusterSpec spec)
@@ -94,18 +100,20 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
             [master],
             NetworkUpdateMessages.ReadObjects,
             _ => ReadScript(wanted),
-            (_, result) =>
-                result.Succeeded
-                    ? HostAnswer.Read(master.HostName, NetworkUpdateMessages.Objects, result.Output, NetworkObject.Read)
-                    : throw new CommandFailedException(
-                        master.HostName,
-                        NetworkUpdateMessages.ReadObjects,
-                        result.ExitCode,
-                        result.LastLine
-                    ),
+            Parse,
             cancellationToken
         );
         return read[0].Answer ?? throw new ConflictException(read[0].Error!.Reason);
+
+        static List<NetworkObject> Parse(ClusterMember node, CommandResult result)
+        {
+            if (!result.Succeeded)
+            {
+                throw new CommandFailedException(node.HostName, NetworkUpdateMessages.ReadObjects, result.ExitCode, result.LastLine);
+            }
+
+            return HostAnswer.Read(node.HostName, NetworkUpdateMessages.Objects, result.Output, NetworkObject.Read);
+        }
     }
 
     // Upgrades change the cluster's package, but not its network. So the running images tell which manifest it has got.
@@ -130,7 +138,8 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
 
     private static IEnumerable<Risk> Risks(NetworkUpdate update, bool knowsOld)
     {
-        var (running, offered) = (Tag(update.DaemonSet.Before), Tag(update.DaemonSet.After));
+        var running = Tag(update.DaemonSet.Before);
+        var offered = Tag(update.DaemonSet.After);
         if (PartVersion.Number(offered) is { } next && next < PartVersion.Number(running))
         {
             yield return new("pod-network:downgrade", NetworkUpdateMessages.Downgrades(running, offered));

@@ -38,19 +38,21 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var lacksKey = !await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
         var running = change.UpdatesParts ? await RunningParts.ReadAsync(spec, state, services.Members, cancellationToken) : null;
         var parts = running is null ? null : PartsChoice.Of(spec, running, packages[^1].Manifest, change.AllowDowngrade);
+        var current = edits.Spec with { AllowsCgroupV1 = spec.AllowsCgroupV1 || change.AllowCgroupV1 };
+        var mastersWithLeaderLast = spec.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
+        var workers = WorkerWaves.Order(spec.Workers, nodes);
+        var wave = WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable);
+        var backsUp = !spec.IsSimulator && !lacksKey;
         return UpgradeClusterPlan.Build(
             cluster.Id,
-            edits.Spec with
-            {
-                AllowsCgroupV1 = spec.AllowsCgroupV1 || change.AllowCgroupV1,
-            },
+            current,
             packages,
-            [.. spec.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address)))],
-            WorkerWaves.Order(spec.Workers, nodes),
-            WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable),
+            mastersWithLeaderLast,
+            workers,
+            wave,
             drain,
             edits,
-            backsUp: !spec.IsSimulator && !lacksKey,
+            backsUp,
             parts
         ) with
         {

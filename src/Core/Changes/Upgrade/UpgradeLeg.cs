@@ -19,7 +19,8 @@ public sealed record UpgradeLeg(int First, int Last, RuntimeKind Runtime, bool I
     /// <summary>The whole way. A cluster keeps Docker as long as the next version's package has it.</summary>
     internal static IReadOnlyList<UpgradeLeg> Way(ClusterSpec spec, IReadOnlyList<PackageManifest> packages, int newest)
     {
-        var (legs, runtime) = (new List<UpgradeLeg>(), spec.Runtime);
+        var legs = new List<UpgradeLeg>();
+        var runtime = spec.Runtime;
         for (var minor = spec.Version.Minor + 1; minor <= newest; minor++)
         {
             var registered = packages.Where(p => p.Version.Minor == minor).Select(p => p.Runtime).ToHashSet();

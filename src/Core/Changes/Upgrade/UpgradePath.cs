@@ -20,7 +20,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
     )
     {
         var own = await packages.ListFittingAsync(spec, hosts, cancellationToken);
-        var (someOld, mastersOld) = (MayRepeat(spec, nodes, own), IsIncomplete(spec.ControlPlane, spec, nodes));
+        var someOld = MayRepeat(spec, nodes, own);
+        var mastersOld = IsIncomplete(spec.ControlPlane, spec, nodes);
         return
         [
             .. own.Where(p => p.Manifest.Version > spec.Version || (someOld && p.Manifest.Version == spec.Version))
@@ -48,7 +49,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
         var usable = (await packages.ListFittingAsync(spec, hosts, cancellationToken)).Where(p => ObstacleOf(spec, p) is null).ToList();
         var architecture = spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
         var basis = usable.Find(p => p.Id == spec.PackageId)?.Id;
-        var (missing, gaps) = (new List<MissingPackages>(), new List<int>());
+        var missing = new List<MissingPackages>();
+        var gaps = new List<int>();
         for (var minor = spec.Version.Minor; minor <= Math.Max(newest, spec.Version.Minor); minor++)
         {
             if (minor > spec.Version.Minor && !usable.Exists(p => p.Manifest.Version.Minor == minor))
@@ -100,7 +102,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             errors.Add(new(Field, obstacle));
         }
 
-        var (version, mayRepeat) = (spec.Version, MayRepeat(spec, nodes, own));
+        var version = spec.Version;
+        var mayRepeat = MayRepeat(spec, nodes, own);
         var mustRepeat = IsIncomplete(spec.ControlPlane, spec, nodes);
         foreach (var next in chosen.Select(p => p.Manifest.Version))
         {
@@ -110,7 +113,9 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
                 break;
             }
 
-            (version, mayRepeat, mustRepeat) = (next, false, false);
+            version = next;
+            mayRepeat = false;
+            mustRepeat = false;
         }
 
         return chosen;
@@ -118,7 +123,8 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
 
     private static UpgradeTarget Find(ClusterSpec spec, IReadOnlyList<OfflinePackage> own, OfflinePackage target, bool mastersOld)
     {
-        var (version, usable) = (target.Manifest.Version, own.Where(p => p.Obstacle is null).ToList());
+        var version = target.Manifest.Version;
+        var usable = own.Where(p => p.Obstacle is null).ToList();
         var hops = new List<Guid>();
         Message? obstacle = null;
         if (mastersOld && version != spec.Version)
@@ -154,12 +160,25 @@ internal sealed class UpgradePath(IHostStore hosts, IPackageStore packages)
             ? ChangesMessages.KubeadmResetsConfiguration(version)
             : package.Obstacle;
 
-    private static Message? WhyNotNext(KubernetesVersion current, KubernetesVersion next, bool mayRepeat, bool mustRepeat) =>
-        next < current ? ChangesMessages.DowngradeNotSupported(current, next)
-        : next == current && !mayRepeat ? ChangesMessages.VersionAlreadyRuns(current)
-        : next != current && mustRepeat ? ChangesMessages.UpgradeToBeCompleted(current)
-        : next.Minor > current.Minor + 1 ? ChangesMessages.MinorSkipped(current, next)
-        : null;
+    private static Message? WhyNotNext(KubernetesVersion current, KubernetesVersion next, bool mayRepeat, bool mustRepeat)
+    {
+        if (next < current)
+        {
+            return ChangesMessages.DowngradeNotSupported(current, next);
+        }
+
+        if (next == current && !mayRepeat)
+        {
+            return ChangesMessages.VersionAlreadyRuns(current);
+        }
+
+        if (next != current && mustRepeat)
+        {
+            return ChangesMessages.UpgradeToBeCompleted(current);
+        }
+
+        return next.Minor > current.Minor + 1 ? ChangesMessages.MinorSkipped(current, next) : null;
+    }
 
     // The cluster gets its package only when an upgrade is verified. Until then, its add-ons can be old even if no node is.
     private static bool MayRepeat(ClusterSpec spec, IReadOnlyList<NodeState> nodes, IReadOnlyList<OfflinePackage> own) =>

@@ -22,7 +22,7 @@ public sealed class UpgradeService(
     TimeProvider time
 )
 {
-    // They depend on the version before the upgrade, which another one changes first.
+    // These checks depend on the version that a hop starts from, so only the next hop can be checked in advance.
     private static readonly IReadOnlyList<Check> OfNextVersion =
     [
         UpgradeChecks.Versions,
@@ -124,7 +124,9 @@ public sealed class UpgradeService(
         var clusterCheck = CheckClusterAsync(input, current.Version, cancellationToken);
         var edits = FoundEdits.ReadAsync(cluster.Id, current, reader, new SettingSecrets(clusters), cancellationToken);
         var ofHosts = await CheckHostsAsync(input, cancellationToken);
-        var ofEdits = await (await edits).CheckAsync(next.Version, await _path.ListRepositoriesAsync(cancellationToken), cancellationToken);
+        var found = await edits;
+        var repositories = await _path.ListRepositoriesAsync(cancellationToken);
+        var ofEdits = await found.CheckAsync(next.Version, repositories, cancellationToken);
         var findings = (await clusterCheck).Concat(ofHosts).Append(ofEdits).ToLookup(f => f.Check);
         return [.. UpgradeChecks.All.Where(findings.Contains).Select(c => Worst(findings[c])).OrderByDescending(f => f.Verdict)];
 
@@ -169,30 +171,28 @@ public sealed class UpgradeService(
         var errors = new List<Message>();
         foreach (var master in input.Spec.ControlPlane)
         {
-            var (_, findings, error) = (
-                await reader.ReadAllAsync(
-                    [master],
-                    (_, session) =>
-                        ReadAsync(
-                            session,
-                            commands,
-                            read => ClusterChecks.CheckAsync(input, input.Spec.Members, master, commands, update, read),
-                            cancellationToken
-                        ),
-                    cancellationToken
-                )
-            )[0];
+            var (_, findings, error) = (await reader.ReadAllAsync([master], CheckThroughAsync, cancellationToken))[0];
             if (findings is not null)
             {
-                return input.Spec.Version.Minor <= current.Minor + 1
-                    ? findings
-                    : [.. findings.Select(f => OfNextVersion.Contains(f.Check) ? f.Check.Skipped(UpgradesMessages.CheckedLater) : f)];
+                var isNextVersion = input.Spec.Version.Minor <= current.Minor + 1;
+                return isNextVersion ? findings : [.. findings.Select(SkipIfOfNextVersion)];
             }
 
             errors.Add(error!.Reason);
         }
 
         throw new ConflictException(Message.Join(" ", errors));
+
+        Task<IReadOnlyList<Finding>> CheckThroughAsync(ClusterMember master, IHostSession session) =>
+            ReadAsync(
+                session,
+                commands,
+                read => ClusterChecks.CheckAsync(input, input.Spec.Members, master, commands, update, read),
+                cancellationToken
+            );
+
+        static Finding SkipIfOfNextVersion(Finding found) =>
+            OfNextVersion.Contains(found.Check) ? found.Check.Skipped(UpgradesMessages.CheckedLater) : found;
     }
 
     private static async Task<IReadOnlyList<Finding>> ReadAsync(

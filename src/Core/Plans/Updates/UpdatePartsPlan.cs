@@ -53,7 +53,7 @@ internal static class UpdatePartsPlan
     /// <summary>The key names the runtime, because an upgrade moves the address again before it replaces kubelet.</summary>
     public static string GatewayMoveKey(ClusterMember master) => $"move-gateway-ip-runtime-{master.HostName}";
 
-    /// <summary>It overwrites nothing that the owner has changed in them.</summary>
+    /// <summary>Applies the package's add-ons without overwriting what the owner has changed in their objects.</summary>
     public static void UpdateAddOns(this PlanBuilder plan, PartsUpdate update, bool optional) =>
         plan.ThenApply(update.AddOns, plan.Input.Spec.ControlPlane.First(), overwrite: false, optional);
 }

@@ -16,7 +16,8 @@ internal static class UpdatePodNetworkPlan
     /// <param name="backup">The backup that comes first, or null.</param>
     public static Plan Build(PlanInput input, NetworkUpdate update, ClusterMember master, BackupRequest? backup)
     {
-        var (plan, all) = (new PlanBuilder(input), input.Spec.Members);
+        var plan = new PlanBuilder(input);
+        var all = input.Spec.Members;
         if (backup is not null)
         {
             plan.For(new(input.ClusterId, backup.Spec, null)).BackUp(backup, master);
@@ -30,9 +31,10 @@ internal static class UpdatePodNetworkPlan
         plan.Then().Run(new ReplaceNetworkPod(), NetworkScripts.Of(update)).On([.. all.Workers(), .. all.Masters()]).StartsWave(new(1, 1));
         plan.Then().Run(new SettleNetwork(goesBack: false), NetworkScripts.Finish(update)).On(master);
         plan.Then().Run(new SettleNetwork(goesBack: true), NetworkScripts.Back(update)).On(master).Named(RollBack);
+        var difference = update.Difference();
         return plan.Build(DeploymentKind.UpdatePodNetwork.Text(input.Spec.Name)) with
         {
-            Difference = update.Difference() is { Length: > 0 } difference ? difference : null,
+            Difference = difference.Length > 0 ? difference : null,
         };
     }
 }

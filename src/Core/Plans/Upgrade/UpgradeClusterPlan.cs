@@ -52,7 +52,8 @@ public static class UpgradeClusterPlan
         var milestones = new List<Milestone>();
         foreach (var (hop, package) in packages.Index())
         {
-            var update = (hop == packages.Count - 1 ? parts : null) ?? new([], [], false, null);
+            var isLastHop = hop == packages.Count - 1;
+            var update = isLastHop && parts is not null ? parts : new([], [], false, null);
             var spec = update.In(current) with { Version = package.Manifest.Version, PackageId = package.Id };
             // At the end, etcd's leadership is with the first master. It is therefore the last one of the next version.
             IReadOnlyList<ClusterMember> order = [.. masters.Skip(hop % masters.Count), .. masters.Take(hop % masters.Count)];
@@ -108,7 +109,7 @@ public static class UpgradeClusterPlan
         plan.SwitchWorkloads(masters, when: input.Spec is { WorkloadsOnMasters: true, Version.Minor: 21 });
         var knowsValidity = KubeadmApi.KnowsValidity(input.Spec.Version);
         plan.Then().Run(new ConfigureUpgrade()).On(masters[0]).OneByOne().Named("configure-upgrade-validity").When(knowsValidity);
-        // The same configuration is the first with fields for add-ons that a cluster does not have.
+        // The version of kubeadm's configuration that knows the validity is also the first that can disable add-ons.
         plan.Run(new StoreSettings())
             .On(masters[0])
             .Suffixed("-add-ons")
@@ -198,7 +199,8 @@ public static class UpgradeClusterPlan
         var nextLeader = master == masters[^1] ? masters[0] : masters[^1];
         plan.Then().Run(new UpgradeControlPlane(), new ControlPlaneUpgrade(master == masters[0], nextLeader.Address)).InTurnOf(master);
         // kubeadm replaces its add-ons with the first master, and from 1.28 on with the last.
-        if (master == masters[plan.Input.Spec.Version.IsAtLeast(1, 28) ? ^1 : 0])
+        var replacesAddOns = plan.Input.Spec.Version.IsAtLeast(1, 28) ? masters[^1] : masters[0];
+        if (master == replacesAddOns)
         {
             plan.PatchKubeadmAddOns(master, isUpgrade: true);
         }
