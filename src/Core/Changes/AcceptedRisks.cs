@@ -10,7 +10,9 @@ internal static class AcceptedRisks
     private const int MaxNames = 1000;
     private const int MaxCharacters = 1000;
 
-    /// <summary>The names for the plan, or null. One that nothing has is no error, because its cause can disappear at any time.</summary>
+    /// <summary>
+    /// The names for the plan, or null. A name that matches no risk is allowed, because a risk can disappear at any time.
+    /// </summary>
     /// <exception cref="InvalidInputException">A name is impossible, or that of a whole check.</exception>
     public static IReadOnlyList<string>? Of(ClusterChange change)
     {
@@ -31,7 +33,8 @@ internal static class AcceptedRisks
     /// <exception cref="ConflictException">The user has not accepted all of these risks.</exception>
     public static void Require(IEnumerable<Risk> risks, ClusterChange change)
     {
-        if (risks.ExceptBy(change.Accepted, r => r.Name).ToList() is [_, ..] open)
+        var open = risks.ExceptBy(change.Accepted, r => r.Name).ToList();
+        if (open.Count > 0)
         {
             var named = Message.Join(" ", open.Select(r => EditMessages.Named(r.What, r.Name)));
             throw new ConflictException(RuntimeChangeMessages.RisksOpen(named)) { Risks = open };

@@ -18,7 +18,7 @@ internal abstract class ChangePlanner
     /// <summary>The action for which the user must enter the password again, or null if this is not necessary.</summary>
     public virtual Message? Confirms => null;
 
-    /// <summary>The same for planners that only need the password for some changes.</summary>
+    /// <summary>Like <see cref="Confirms"/>, for planners that need the password only for some changes.</summary>
     public virtual Message? WhatToConfirm(ClusterChange change) => Confirms;
 
     /// <summary>The user's command for hosts, without secrets, for the audit log. Null if the change has none.</summary>

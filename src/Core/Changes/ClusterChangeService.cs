@@ -43,7 +43,11 @@ public sealed class ClusterChangeService
         TimeProvider time
     )
     {
-        (_access, _store, _clusters, _hosts, _queue) = (access, store, clusters, hosts, queue);
+        _access = access;
+        _store = store;
+        _clusters = clusters;
+        _hosts = hosts;
+        _queue = queue;
         _whatIf = new WhatIfReader(api, health);
         var running = new RunningCluster(api, health);
         _services = new PlannerServices(
@@ -78,12 +82,11 @@ public sealed class ClusterChangeService
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
         // These findings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
         var whatIf = Absence.In(preview.Plan) is { } absence ? _whatIf.ReadAsync(cluster, absence, cancellationToken) : null;
-        var (drain, risks) = DrainNode.EvictedIn(preview.Plan) is [_, ..] nodes
-            ? await DrainPreview.CheckAsync(_services.Members, cluster.Spec, nodes, cancellationToken)
-            : (null, []);
+        var drained = DrainNode.EvictedIn(preview.Plan);
+        var (drainWarning, risks) = await DrainPreview.CheckAsync(_services.Members, cluster.Spec, drained, cancellationToken);
         return preview with
         {
-            Warnings = [.. preview.Warnings, .. drain?.Lines() ?? []],
+            Warnings = [.. preview.Warnings, .. drainWarning?.Lines() ?? []],
             Risks = risks,
             WhatIf = whatIf is null ? null : await whatIf,
         };
@@ -159,7 +162,7 @@ public sealed class ClusterChangeService
         await QueueAsync(Actor.Panel, change, cluster, preview.Plan, id, cancellationToken);
     }
 
-    /// <summary>The package for the masters of a cluster that has none to ask for its version.</summary>
+    /// <summary>The package of the spec's version, for a cluster without a master that could report the running version.</summary>
     /// <exception cref="InvalidInputException">No such package is registered.</exception>
     internal async Task<OfflinePackage> PackageAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
         await _services.Joining.PackageAsync(spec, cancellationToken)
@@ -222,40 +225,44 @@ public sealed class ClusterChangeService
         var accepted = AcceptedRisks.Of(change);
         var (plan, record) = await CaughtUpRecord.PlanAsync(_services, cluster, change, cancellationToken);
         cluster = cluster.With(record.Spec);
-        // In other changes than those of the settings, it shows the kept edits by hand.
+        // Outside a change of settings, the difference consists of the kept edits by hand.
+        var difference = SettingsDifference.Of(record.Recorded, plan.Spec);
         plan = plan with
         {
             Accepted = accepted,
-            Difference = SettingsDifference.Of(record.Recorded, plan.Spec) is { Length: > 0 } difference ? difference : plan.Difference,
+            Difference = difference is { Length: > 0 } ? difference : plan.Difference,
             Warning = record.Notices.Count == 0 ? plan.Warning : ChangesMessages.Together([.. record.Notices, plan.Warning]),
         };
         plan = await LeftBehind.AnnounceAsync(cluster, plan, _clusters, cancellationToken);
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
-        var replacedWarning =
-            !planner.Kind.SupersedesStopped() ? null
-            : current is { IsHalfway: true } ? ChangesMessages.StoppedDeploymentReplaced(current.Kind, cluster)
-            : current is { Status: DeploymentStatus.Waiting } ? ChangesMessages.WaitingDeploymentOutdated(current.Kind, cluster)
-            : null;
+        var replacedWarning = planner.Kind.SupersedesStopped() ? WarningAboutSuperseded(current, cluster) : null;
         var added = plan
             .Spec.Members.ExceptBy(cluster.Spec.Members.Select(m => (m.HostId, m.Address)), m => (m.HostId, m.Address))
             .ToList();
         var inventory = added.Count > 0 ? await _hosts.ListAsync(cancellationToken) : [];
         var notice = added.Count > 0 ? KubernetesReleases.Notice(plan.Spec.Version) : null;
         var mixed = CgroupCheck.Mixed(plan.Spec.Members, inventory);
-        return (
-            cluster,
-            new PlanPreview(plan)
-            {
-                Warnings =
-                [
-                    .. new[] { replacedWarning, notice, mixed, advice, plan.Warning }.SelectMany(w => w?.Lines() ?? []),
-                    .. PanelOnNode.Warnings(plan, _services.Panel.Server),
-                    .. EarlierEndpoint.Warnings(cluster.Spec, plan.Spec),
-                ],
-                ClaimedAddresses = MemberRules.ClaimedAddresses(added, inventory),
-            }
-        );
+        Message?[] warnings = [replacedWarning, notice, mixed, advice, plan.Warning];
+        var preview = new PlanPreview(plan)
+        {
+            Warnings =
+            [
+                .. warnings.SelectMany(w => w?.Lines() ?? []),
+                .. PanelOnNode.Warnings(plan, _services.Panel.Server),
+                .. EarlierEndpoint.Warnings(cluster.Spec, plan.Spec),
+            ],
+            ClaimedAddresses = MemberRules.ClaimedAddresses(added, inventory),
+        };
+        return (cluster, preview);
     }
+
+    private static Message? WarningAboutSuperseded(Deployment? current, Cluster cluster) =>
+        current switch
+        {
+            { IsHalfway: true } => ChangesMessages.StoppedDeploymentReplaced(current.Kind, cluster),
+            { Status: DeploymentStatus.Waiting } => ChangesMessages.WaitingDeploymentOutdated(current.Kind, cluster),
+            _ => null,
+        };
 }

@@ -25,7 +25,7 @@ internal static class ClusterPackages
         ];
     }
 
-    /// <summary>Those of the cluster's version, its own first.</summary>
+    /// <summary>The packages of the cluster's version, the cluster's own package first.</summary>
     public static IEnumerable<OfflinePackage> OfVersionOf(this IEnumerable<OfflinePackage> fitting, ClusterSpec spec) =>
         fitting.Where(p => p.Manifest.Version == spec.Version).OrderBy(p => p.Id != spec.PackageId);
 }

@@ -156,11 +156,7 @@ public sealed class DeploymentService(
             .ToDictionary(a => a.Stage);
         if (!plan.MayBeSkipped(member, s => last.GetValueOrDefault(s.Key)?.Status == StepStatus.Succeeded))
         {
-            throw new ConflictException(
-                member.Role == NodeRole.Worker ? ChangesMessages.NodeNotSkippable(member.HostName)
-                : plan.IsLeaving(member) ? ChangesMessages.EtcdMemberNotRemoved(member)
-                : ChangesMessages.MasterNotSkippable(member)
-            );
+            throw new ConflictException(WhyNotSkippable(plan, member));
         }
 
         await RequestAsync(
@@ -259,6 +255,16 @@ public sealed class DeploymentService(
         await RequestAsync(id, RequestKind.StartNow, "deployment.start-now", cancellationToken);
     }
 
+    private static Message WhyNotSkippable(Plan plan, ClusterMember member)
+    {
+        if (member.Role == NodeRole.Worker)
+        {
+            return ChangesMessages.NodeNotSkippable(member.HostName);
+        }
+
+        return plan.IsLeaving(member) ? ChangesMessages.EtcdMemberNotRemoved(member) : ChangesMessages.MasterNotSkippable(member);
+    }
+
     private async Task<Actor> RequireAsForStartAsync(Guid id, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
@@ -267,7 +273,8 @@ public sealed class DeploymentService(
             return actor;
         }
 
-        if (deployment.Kind.NeededRole() is var role and > Role.Operator)
+        var role = deployment.Kind.NeededRole();
+        if (role > Role.Operator)
         {
             await access.RequireAsync(role, cancellationToken);
         }
@@ -281,12 +288,17 @@ public sealed class DeploymentService(
     }
 
     // The deployment, if it has not ended and its start has such a condition.
-    private async Task<Deployment?> FindToStartAsync(Guid id, Func<DeploymentStart, bool> has, CancellationToken cancellationToken) =>
-        await store.FindAsync(id, cancellationToken) is { HasEnded: false } deployment
-        && (await store.ReadPlanAsync(id, cancellationToken)).Start is { } start
-        && has(start)
-            ? deployment
-            : null;
+    private async Task<Deployment?> FindToStartAsync(Guid id, Func<DeploymentStart, bool> has, CancellationToken cancellationToken)
+    {
+        var deployment = await store.FindAsync(id, cancellationToken);
+        if (deployment is null || deployment.HasEnded)
+        {
+            return null;
+        }
+
+        var plan = await store.ReadPlanAsync(id, cancellationToken);
+        return plan.Start is { } start && has(start) ? deployment : null;
+    }
 
     private async Task RequestAsync(Guid id, RequestKind kind, string action, CancellationToken cancellationToken)
     {

@@ -28,8 +28,8 @@ internal sealed record PlannerServices(
 )
 {
     /// <summary>
-    /// Asks the nodes once what they have got after the record. A planner that uses it must start from its spec. Null while no change is
-    /// planned.
+    /// Asks the nodes once what they have got after the record. A planner that reads this record must start from its spec. Null while no
+    /// change is planned.
     /// </summary>
     public Lazy<Task<CaughtUpRecord>>? Record { get; init; }
 

@@ -45,7 +45,9 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
         };
     }
 
-    /// <summary>The same for an adopted cluster too, of which only the version is read: it can lack an endpoint and a Pod CIDR.</summary>
+    /// <summary>
+    /// The current spec of any cluster. Of an adopted one, only the version is read: it can lack an endpoint and a Pod CIDR.
+    /// </summary>
     public async Task<ClusterSpec> ReadAnySpecAsync(Cluster cluster, CancellationToken cancellationToken) =>
         cluster.Spec.Adopted is null
             ? await ReadSpecAsync(cluster, cancellationToken)
@@ -82,15 +84,9 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
     public static void ThrowIfUpgrading(Cluster cluster, ClusterSpec spec, IEnumerable<ClusterMember> changed, ClusterState state)
     {
         var masters = spec.ControlPlane.Except(changed).Select(m => m.NodeName).ToHashSet();
-        if (
-            state.Nodes.FirstOrDefault(n =>
-                masters.Contains(n.Name)
-                && n.Ready == true
-                && KubernetesVersion.TryParse(n.Version, out var version)
-                && version != spec.Version
-            ) is
-            { } other
-        )
+        var readyMasters = state.Nodes.Where(n => masters.Contains(n.Name) && n.Ready == true);
+        var other = readyMasters.FirstOrDefault(n => KubernetesVersion.TryParse(n.Version, out var version) && version != spec.Version);
+        if (other is not null)
         {
             throw new ConflictException(ChangesMessages.UpgradeIncomplete(cluster, spec.Version, other));
         }
@@ -100,7 +96,7 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
     public async Task<IReadOnlyList<string>> ReadLabelsAsync(Cluster cluster, ClusterMember node, CancellationToken cancellationToken) =>
         (await ReadLabelsAsync(cluster, cancellationToken)).GetValueOrDefault(node.NodeName, []);
 
-    /// <summary>Those of all nodes, by their names.</summary>
+    /// <summary>The present labels and taints of all nodes, by the nodes' names.</summary>
     public Task<IReadOnlyDictionary<string, IReadOnlyList<string>>> ReadLabelsAsync(Cluster cluster, CancellationToken cancellationToken) =>
         ReadAsync(cluster, () => api.ReadLabelsAsync(cluster, cancellationToken), cancellationToken);
 
@@ -116,10 +112,8 @@ internal sealed class RunningCluster(IClusterApi api, HostsHealthService health)
         }
         catch (HostException e)
         {
-            throw new ConflictException(
-                ChangesMessages.ClusterUnreadable(cluster, await WhyQuorumLostAsync(cluster.Spec, cancellationToken), e.Reason),
-                e
-            );
+            var lostQuorum = await WhyQuorumLostAsync(cluster.Spec, cancellationToken);
+            throw new ConflictException(ChangesMessages.ClusterUnreadable(cluster, lostQuorum, e.Reason), e);
         }
     }
 

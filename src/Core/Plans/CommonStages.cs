@@ -23,7 +23,7 @@ internal static class CommonStages
         return send;
     }
 
-    /// <summary>The same after <see cref="ResetNode"/>. <see cref="FinishRejoin"/> must follow their verification.</summary>
+    /// <summary>Prepares hosts after <see cref="ResetNode"/>. <see cref="FinishRejoin"/> must follow their verification.</summary>
     public static void PrepareAgain(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
     {
         plan.ConfigureAndSend(hosts);
@@ -60,11 +60,13 @@ internal static class CommonStages
         plan.WriteFiles(hosts);
     }
 
-    /// <summary>A node works without them, and a panel that has only restored the cluster does not have their archives.</summary>
+    /// <summary>
+    /// Optional, because a node works without the owner's images, and a panel that has only restored the cluster lacks their archives.
+    /// </summary>
     public static StageBuilder LoadImages(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new LoadImages()).On(nodes).AtOnce(5).Optional().When(plan.Input.Spec.Images is not null);
 
-    /// <summary>To few hosts at once, because they share the panel's network.</summary>
+    /// <summary>Sends to few hosts at once, because they share the panel's network.</summary>
     public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts, bool withPrograms = true) =>
         plan.Run(new SendPackage(withPrograms)).On(hosts).AtOnce(5);
 
@@ -87,7 +89,7 @@ internal static class CommonStages
     public static void CheckBeforeJoin(this PlanBuilder plan, params IReadOnlyList<ClusterMember> nodes) =>
         plan.Run(new CheckSettings(), SettingsCheck.Join).On(plan.Input.Spec.KubeadmConfiguration is null ? nodes.Masters() : nodes);
 
-    /// <summary>One by one, because a master exports them. Without them, a node can still pull them from their registry.</summary>
+    /// <summary>Hosts copy one by one, because a master exports the images. If the copy fails, a node can still pull them.</summary>
     public static PlanBuilder CopyImagesTo(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
     {
         plan.Run(new CopyImages()).On(hosts).OneByOne().Optional().When(plan.Input.Spec.TakenOver is not null);
@@ -98,7 +100,7 @@ internal static class CommonStages
     public static StageBuilder UpdateKubectl(this PlanBuilder plan) =>
         plan.Input.Spec.OtherMaker is null ? plan.Run(new ConfigureKubectl()) : plan.Run(new PassOnAdminKubeconfig()).OneByOne();
 
-    /// <summary>One by one, because etcd accepts only one new member at a time.</summary>
+    /// <summary>Masters join one by one, because etcd accepts only one new member at a time.</summary>
     public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, string? after = null)
     {
         var spec = plan.Input.Spec;
@@ -141,10 +143,11 @@ internal static class CommonStages
     public static StageBuilder Unlist(this PlanBuilder plan, ClusterMember master, string? key = null, bool when = true)
     {
         var others = plan.Input.Spec with { Members = [.. plan.Input.Spec.Members.Except([master])] };
-        (key, when) = (key ?? $"lists-without-{master.HostName}", when && others.ControlPlane.Any());
+        key ??= $"lists-without-{master.HostName}";
+        var isNeeded = when && others.ControlPlane.Any();
         var stage = plan.For(new PlanInput(plan.Input.ClusterId, others, null)).UpdateLoadBalancers(PlanMessages.UnlistMaster(master));
-        plan.MoveFrom(SharedIp.Api, master).Named($"floating-ip-{key}").When(when);
-        return stage.Named(key).UndoneBy(ListsWithAll).When(when);
+        plan.MoveFrom(SharedIp.Api, master).Named($"floating-ip-{key}").When(isNeeded);
+        return stage.Named(key).UndoneBy(ListsWithAll).When(isNeeded);
     }
 
     public static StageBuilder ListAllMasters(this PlanBuilder plan) =>

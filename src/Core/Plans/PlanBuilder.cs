@@ -21,10 +21,10 @@ internal sealed class PlanBuilder(PlanInput input)
     /// <summary>Key of the last stage so far that has work.</summary>
     public string LastKey => _entries.Last(e => e.Stage is { HasWork: true }).Stage!.Key;
 
-    /// <summary>The same plan, for stages that are computed from another state of the cluster.</summary>
+    /// <summary>A builder that adds to this plan, but computes its stages from another state of the cluster.</summary>
     public PlanBuilder For(PlanInput other) => new(other) { _entries = _entries, _restarts = _restarts };
 
-    /// <summary>The same plan, for stages that it can have again later, when something has been stopped or deleted.</summary>
+    /// <summary>A builder that adds to this plan with other keys, so that the stages can run again after a stop or a deletion.</summary>
     public PlanBuilder Ahead() =>
         new(input)
         {
@@ -60,10 +60,12 @@ internal sealed class PlanBuilder(PlanInput input)
     /// <summary>The stages that have work. A wait or pause before one without work applies to the next.</summary>
     public IEnumerable<Stage> Stages()
     {
-        var (waits, mayPause) = (true, false);
+        var waits = true;
+        var mayPause = false;
         foreach (var entry in _entries)
         {
-            (waits, mayPause) = (waits || entry.Stage is null, mayPause || entry.MayPause);
+            waits |= entry.Stage is null;
+            mayPause |= entry.MayPause;
             if (entry.Stage?.Build() is { } stage)
             {
                 yield return stage with
@@ -71,7 +73,8 @@ internal sealed class PlanBuilder(PlanInput input)
                     WithPrevious = !waits,
                     MayPause = mayPause,
                 };
-                (waits, mayPause) = (false, false);
+                waits = false;
+                mayPause = false;
             }
         }
     }

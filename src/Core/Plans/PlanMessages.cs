@@ -67,12 +67,12 @@ internal static class PlanMessages
     public static Message MaintainNodes(IReadOnlyList<ClusterMember> nodes, MaintenanceWork work, ClusterSpec spec)
     {
         var which = nodes.Count <= MaxNamed ? Names(nodes) : Texts.Variant("Nodes", [nodes.Count]);
-        return Texts.Variant(
-            work.Command is not null ? "Command"
-                : work.Restart is not null ? "Restart"
-                : "Drain",
-            [which, spec.Name]
-        );
+        if (work.Command is not null)
+        {
+            return Texts.Variant("Command", [which, spec.Name]);
+        }
+
+        return Texts.Variant(work.Restart is not null ? "Restart" : "Drain", [which, spec.Name]);
     }
 
     public static Message CheckBeforeMaintenance => Texts.Get();
@@ -82,15 +82,19 @@ internal static class PlanMessages
     public static Message CleanHosts(Cluster cluster) => Texts.Get([cluster.Name]);
 
     /// <summary>"master h1 and workers h4, h5"</summary>
-    public static Message Names(IReadOnlyList<ClusterMember> members) =>
-        ListMessages.And(
-            members
-                .GroupBy(m => m.Role)
-                .OrderBy(g => g.Key)
-                .Select(g =>
-                    g.Key == NodeRole.ControlPlane
-                        ? Texts.Variant(g.Count() > 1 ? "Masters" : "Master", [g.Select(m => m.HostName)])
-                        : Texts.Variant(g.Count() > 1 ? "Workers" : "Worker", [g.Select(m => m.HostName)])
-                )
-        );
+    public static Message Names(IReadOnlyList<ClusterMember> members)
+    {
+        return ListMessages.And(members.GroupBy(m => m.Role).OrderBy(g => g.Key).Select(OfRole));
+
+        static Message OfRole(IGrouping<NodeRole, ClusterMember> same)
+        {
+            var names = same.Select(m => m.HostName);
+            if (same.Key == NodeRole.ControlPlane)
+            {
+                return Texts.Variant(same.Count() > 1 ? "Masters" : "Master", [names]);
+            }
+
+            return Texts.Variant(same.Count() > 1 ? "Workers" : "Worker", [names]);
+        }
+    }
 }
