@@ -35,21 +35,39 @@ internal static class FloatingIpRules
         }
 
         string[] ranges = [settings.PodSubnet, settings.ServiceSubnet, $"{settings.VirtualIp}/32"];
-        return ranges.FirstOrDefault(r => Ipv4Networks.TryParse(r, out var range) && range.Contains(address)) is { } taken
-                ? FloatingIpMessages.InClusterRange(address, taken)
-            : settings.FloatingIp == settings.GatewayIp ? FloatingIpMessages.SameAddress
-            : null;
+        var taken = ranges.FirstOrDefault(r => Ipv4Networks.TryParse(r, out var range) && range.Contains(address));
+        if (taken is not null)
+        {
+            return FloatingIpMessages.InClusterRange(address, taken);
+        }
+
+        return settings.FloatingIp == settings.GatewayIp ? FloatingIpMessages.SameAddress : null;
     }
 
-    private static Message? WhyUnfit(SharedIp ip, ClusterSpec spec) =>
-        ip.AddressIn(spec) switch
+    private static Message? WhyUnfit(SharedIp ip, ClusterSpec spec)
+    {
+        if (ip.AddressIn(spec) is not { } address)
         {
-            null => null,
-            // A node that is off would not respond to its address.
-            var address when spec.Members.Concat(spec.NotCleaned).FirstOrDefault(m => m.Address == address) is { } node =>
-                FloatingIpMessages.InUse(address, node.HostName),
-            _ when ip == SharedIp.Api => null,
-            _ when !Traefik.IsIn(spec) => FloatingIpMessages.NoGateway,
-            _ => ip.NodesIn(spec) is [] ? FloatingIpMessages.NoNodeForGateway : null,
-        };
+            return null;
+        }
+
+        // A node that is off would not respond to its address.
+        var node = spec.Members.Concat(spec.NotCleaned).FirstOrDefault(m => m.Address == address);
+        if (node is not null)
+        {
+            return FloatingIpMessages.InUse(address, node.HostName);
+        }
+
+        if (ip == SharedIp.Api)
+        {
+            return null;
+        }
+
+        if (!Traefik.IsIn(spec))
+        {
+            return FloatingIpMessages.NoGateway;
+        }
+
+        return ip.NodesIn(spec) is [] ? FloatingIpMessages.NoNodeForGateway : null;
+    }
 }

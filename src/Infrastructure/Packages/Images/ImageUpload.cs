@@ -41,8 +41,15 @@ internal static partial class ImageUpload
         try
         {
             File.Delete(copy.Name);
-            for (long checkedAt = 0; content.Read(buffer) is > 0 and var count; copy.Write(buffer, 0, count))
+            long nextCheckAt = 0;
+            while (true)
             {
+                var count = content.Read(buffer);
+                if (count == 0)
+                {
+                    return copy;
+                }
+
                 cancellationToken.ThrowIfCancellationRequested();
                 if (GzipContent.IsBomb(copy.Position, file.Length))
                 {
@@ -51,14 +58,14 @@ internal static partial class ImageUpload
                     );
                 }
 
-                if (copy.Position >= checkedAt)
+                if (copy.Position >= nextCheckAt)
                 {
                     room.Check(CheckInterval, promised: 0);
-                    checkedAt += CheckInterval;
+                    nextCheckAt += CheckInterval;
                 }
-            }
 
-            return copy;
+                copy.Write(buffer, 0, count);
+            }
         }
         catch
         {
