@@ -12,7 +12,7 @@ internal static class CheckChangeVerify
     public static Task EnsureAsync(this StepContext context, CheckCommand check, ChangeCommand change, ClusterMember? on = null) =>
         RunAsync(context, check, () => context.ChangeAsync(change, on), on);
 
-    /// <summary>The same with a change in the background, which only the target can run.</summary>
+    /// <summary>Runs the check, and if necessary a change in the background, which only the target can run.</summary>
     public static Task EnsureAsync(this StepContext context, CheckCommand check, BackgroundCommand change) =>
         RunAsync(context, check, () => context.RunInBackgroundAsync(change), null);
 

@@ -10,7 +10,7 @@ internal static class Traefik
     /// <summary>The name of its process.</summary>
     public const string Program = "traefik";
 
-    /// <summary>Its <c>/ping</c> fails as soon as it is told to end, while it still serves.</summary>
+    /// <summary>The port of <c>/ping</c>, which fails as soon as Traefik is told to end, while it still serves.</summary>
     public const int PingPort = 10254;
 
     public static IReadOnlyList<int> Ports { get; } = [80, 443, PingPort];
@@ -22,7 +22,7 @@ internal static class Traefik
 
     public static bool RunsOn(ClusterSpec spec, NodeRole role) => IsIn(spec) && Suits(spec, role);
 
-    /// <summary>The same for a host that is to join.</summary>
+    /// <summary>True if the gateway will run on a host that is to join.</summary>
     public static bool RunsOn(ClusterRequest request, OfflinePackage package, NodeRole role) =>
         request.Existing is { } spec
             ? RunsOn(spec, role)

@@ -86,7 +86,7 @@ internal sealed partial class CopyImages : IStep
         return HostAnswer.Read(master.HostName, TakeOverMessages.Images, output, RunningPodNetwork.Parse).Images;
     }
 
-    /// <summary>Those of the images that the target does not have.</summary>
+    /// <summary>The needed images that the target does not have.</summary>
     public static async Task<IReadOnlyList<string>> FindMissingAsync(StepContext context, IReadOnlyList<string> needed) =>
         [.. needed.ExceptBy((await ListAsync(context, context.Target)).Select(ImageName.Full), AsListed)];
 
@@ -117,7 +117,7 @@ internal sealed partial class CopyImages : IStep
         return true;
     }
 
-    /// <summary>Those of a master's images that a host needs and lacks. kubeadm also wants the cluster's own pause image.</summary>
+    /// <summary>The images of a master that a host needs and lacks. kubeadm also wants the cluster's own pause image.</summary>
     internal static List<string> Lacking(IEnumerable<string> needed, IEnumerable<string> onMaster, IEnumerable<string> onHost)
     {
         var wanted = needed.Select(AsListed).ToHashSet();

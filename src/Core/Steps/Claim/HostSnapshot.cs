@@ -193,7 +193,7 @@ internal static class HostSnapshot
             ("EMPTY_FOLDERS", string.Join(' ', EmptyFolders))
         );
 
-    /// <summary>The same for a host that another tool has made a node.</summary>
+    /// <summary>Makes the record of a host that another tool has made a node.</summary>
     public static string MakeOfNode { get; } = ShellScript.Text("record-node", ("SYSCTLS", string.Join(' ', Sysctls)));
 
     /// <summary>

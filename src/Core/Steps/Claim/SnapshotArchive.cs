@@ -48,7 +48,7 @@ internal sealed class SnapshotArchive
                     entry.ModificationTime,
                     data
                 ),
-                // Another name of an existing file.
+                // A hard link is another name of an existing file.
                 TarEntryType.HardLink => archive._items.GetValueOrDefault(entry.LinkName),
                 _ => null,
             };

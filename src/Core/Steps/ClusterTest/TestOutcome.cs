@@ -6,10 +6,10 @@ public enum TestOutcome
     /// <summary>The test has not ended.</summary>
     Pending,
 
-    /// <summary>It works.</summary>
+    /// <summary>The tested function works.</summary>
     Passed,
 
-    /// <summary>It does not work.</summary>
+    /// <summary>The tested function does not work.</summary>
     Failed,
 
     /// <summary>The test cannot tell.</summary>

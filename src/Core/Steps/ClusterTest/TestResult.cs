@@ -3,7 +3,7 @@ using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>One cell in the table of a test of the cluster.</summary>
+/// <summary>A cell in the table of a test of the cluster.</summary>
 /// <param name="Test">The name of its column for programs.</param>
 /// <param name="Title">The same for users.</param>
 /// <param name="Why">Why it has failed or was not tested. Otherwise null.</param>

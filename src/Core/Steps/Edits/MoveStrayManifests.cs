@@ -42,7 +42,7 @@ internal sealed class MoveStrayManifests(bool hasCopies = true) : IStep<IReadOnl
         var mayRestart = context.HasCommand(EtcdCommands.ReadMembers);
         if (mayRestart)
         {
-            // It does not wait if a copy keeps this master's member from working.
+            // Waits only for the other members, because a copy of a manifest can keep this master's member from working.
             await EtcdCommands.OthersHealthyAsync(context);
         }
 

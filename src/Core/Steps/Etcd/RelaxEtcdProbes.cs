@@ -58,7 +58,7 @@ internal sealed class RelaxEtcdProbes : IStep
         await HealthyAsync(context);
         if (wasServing)
         {
-            // It connects to the new etcd only after a pause, during which the next master must keep serving.
+            // The API server connects to the new etcd only after a pause, during which the next master must keep serving.
             await context.UntilAsync(ApiReady.ForOwn, ApiReady.Check);
         }
     }

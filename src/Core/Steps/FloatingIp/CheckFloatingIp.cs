@@ -26,7 +26,7 @@ internal sealed class CheckFloatingIp(SharedIp ip) : IStep
         ThrowIfAny(context, use.Obstacle(ip, context.Spec, context.Target.HostName, mayRespond: false));
     }
 
-    /// <summary>The same in a cluster that may already have the address. Only a node that shares it may answer for it.</summary>
+    /// <summary>Checks the address in a cluster that may already have the address. Only a node that shares it may answer for it.</summary>
     public async Task RunInClusterAsync(StepContext context)
     {
         var use = await ReadAsync(context, context.Target);

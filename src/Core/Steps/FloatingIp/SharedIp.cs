@@ -4,13 +4,13 @@ using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>One of the two addresses that nodes share through <see cref="Keepalived"/>: that of the API, and that of the gateway.</summary>
+/// <summary>An address that nodes share through <see cref="Keepalived"/>: that of the API, or that of the gateway.</summary>
 /// <param name="Name">The name of its unit, files and steps.</param>
 /// <param name="Field">The name of its setting in requests.</param>
 /// <param name="FirstRouterId">The start of its router IDs. A master can have both addresses, and tutorials use lower numbers.</param>
 internal sealed record SharedIp(string Name, string Field, int FirstRouterId)
 {
-    /// <summary>Each knows all others, so without a limit every new worker would change all workers.</summary>
+    /// <summary>Each sharing node knows all others, so without a limit every new worker would change all workers.</summary>
     public const int MaxWorkers = 5;
 
     public static SharedIp Api { get; } = new("floating-ip", "floatingIp", 192);
@@ -38,7 +38,7 @@ internal sealed record SharedIp(string Name, string Field, int FirstRouterId)
 
     public bool IsSharedBy(ClusterSpec spec, ClusterMember node) => NodesIn(spec).Any(m => m.HostId == node.HostId);
 
-    /// <summary>The same for a host that is to join.</summary>
+    /// <summary>True if a host that is to join will share the address.</summary>
     public bool IsSharedBy(ClusterRequest request, Guid hostId) =>
         Suits(request.Settings, request.RoleOf(hostId))
         && (

@@ -36,7 +36,7 @@ internal static partial class PodSecurity
         return HostAnswer.Read(master.HostName, HardeningMessages.Pods, () => HostAnswer.List("pods", lines, MaxLines));
     }
 
-    /// <summary>The same for <see cref="PrivilegedScript"/>. Scripts can contain these names.</summary>
+    /// <summary>The namespaces in the output of <see cref="PrivilegedScript"/>. Scripts can contain these names.</summary>
     public static IReadOnlyList<string> Namespaces(ClusterMember master, CommandResult result) =>
         [.. Lines(master, result).Where(name => NamespacePattern().IsMatch(name))];
 

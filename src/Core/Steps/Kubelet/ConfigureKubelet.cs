@@ -34,7 +34,7 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
         var spec = input.Spec;
         var (before, after) = (Flags(arguments.Configuration, spec, target), Flags(spec.KubeadmConfiguration, spec, target));
         var names = before.SequenceEqual(after) ? [] : before.Concat(after).Select(f => f.Name).Distinct();
-        // They are between quotation marks in a file for systemd.
+        // The flags are between quotation marks in a file for systemd.
         var flags = string.Concat(after.Select(f => $" --{f.Name}={f.Value}")).Replace(@"\", @"\\").Replace("\"", "\\\"");
         var configure = ShellScript.Text(
             "configure-kubelet",

@@ -7,7 +7,7 @@ using ClusterPanel.Core.Upgrades;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// One drain of a cordoned node. Like kubectl's, it concerns only the pods that are there at first: one that tolerates the cordon can
+/// A drain of a cordoned node. Like kubectl's, it concerns only the pods that are there at first: one that tolerates the cordon can
 /// return at once. kubectl itself would hold the master's lock until its end, and cannot spare the last pod of the DNS.
 /// </summary>
 internal sealed class NodeDrain(StepContext context, ClusterMember master)
@@ -15,7 +15,7 @@ internal sealed class NodeDrain(StepContext context, ClusterMember master)
     /// <summary>The exit code if no other node can run a pod of the DNS.</summary>
     public const int DnsHasNoPlace = 3;
 
-    // Each is a process on the master, and a line among those that a failure keeps.
+    // Each eviction is a process on the master, and a line among those that a failure keeps.
     private const int PodsAtOnce = 10;
     private const int ShownPods = 5;
 

@@ -9,6 +9,6 @@ internal enum PodState
     Ended,
     Terminating,
 
-    /// <summary>It is deleted, and its grace period is over.</summary>
+    /// <summary>The pod is deleted, and its grace period is over.</summary>
     Overdue,
 }

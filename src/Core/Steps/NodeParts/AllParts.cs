@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>The parts that the panel tests.</summary>
 internal static class AllParts
 {
-    /// <summary>Each can need those before it. Add new ones here.</summary>
+    /// <summary>Each part can need those before it. Add new parts here.</summary>
     public static IReadOnlyList<NodePart> InOrder { get; } =
     [
         new DiskPart(),

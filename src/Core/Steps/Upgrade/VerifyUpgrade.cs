@@ -18,7 +18,7 @@ internal sealed class VerifyUpgrade : IStep
     private static readonly CheckCommand AddOnsAreNew = new("add-ons", expected: "");
     private static readonly CheckCommand ExecWorks = new("exec");
 
-    // That of the pods' probes.
+    // The interval of the pods' probes.
     private static readonly TimeSpan RefreshInterval = TimeSpan.FromSeconds(10);
 
     public string Key => "verify-upgrade";

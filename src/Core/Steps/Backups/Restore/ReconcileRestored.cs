@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Puts right what the restored data says about nodes, and restarts kube-proxy, DNS and the pod network, which still know the later state.
-/// Its arguments are the nodes of the backup that have left, or that will join again.
+/// The step's arguments are the nodes of the backup that have left, or that will join again.
 /// </summary>
 internal sealed class ReconcileRestored : IStep<IReadOnlyList<ClusterMember>>
 {

@@ -4,7 +4,7 @@ namespace ClusterPanel.Core.Steps;
 [Flags]
 public enum NodeFaults
 {
-    /// <summary>None of these.</summary>
+    /// <summary>The node has no such fault.</summary>
     None = 0,
 
     /// <summary>The host no longer has the node's address. Only a rebuild helps.</summary>

@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Lets a host refuse <see cref="UpdateRuntime"/> before any node is drained.</summary>
 internal sealed class CheckRuntimeUpdate : IStep<RuntimeUpdateOptions>
 {
-    // It unpacks the programs.
+    // The check counts as a change, because it unpacks the programs.
     private static readonly ChangeCommand Check = new("check");
 
     public string Key => "check-runtime-update";

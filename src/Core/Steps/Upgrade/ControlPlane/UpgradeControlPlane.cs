@@ -17,7 +17,7 @@ namespace ClusterPanel.Core.Steps;
 /// </remarks>
 internal sealed class UpgradeControlPlane : IStep<ControlPlaneUpgrade>
 {
-    // None of kubeadm's exit codes.
+    // The value differs from all of kubeadm's exit codes.
     private const int WentBack = 10;
 
     private static readonly ReadCommand CheckRemovedMasters = new("removed-masters");
