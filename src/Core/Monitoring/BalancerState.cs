@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Monitoring;
 /// <param name="Masters">The masters in its configuration, and those that are leaving.</param>
 public sealed record BalancerState(ClusterMember Worker, string Mode, IReadOnlyList<BalancedMaster> Masters)
 {
-    // It probes the masters about once a second. A round with two probes of a master that does not respond takes up to five.
+    // The load balancer probes the masters about once a second. A round with two probes of a master that does not respond takes up to five.
     private static readonly TimeSpan MaxAge = TimeSpan.FromSeconds(15);
 
     /// <summary>How long ago it last probed the masters. Null if unknown.</summary>

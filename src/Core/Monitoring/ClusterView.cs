@@ -36,7 +36,7 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The current deployment, or null.</summary>
     public CurrentDeployment? Deployment { get; init; }
 
-    /// <summary>Its last test if that has failed, or null.</summary>
+    /// <summary>The cluster's last test if that has failed, or null.</summary>
     public FailedTest? FailedTest { get; init; }
 
     /// <summary>The health that follows from the readings.</summary>

@@ -139,7 +139,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             : [];
     }
 
-    /// <summary>Those masters whose etcd responds to another master, although the panel may not reach them.</summary>
+    /// <summary>The masters whose etcd responds to another master, although the panel may not reach them.</summary>
     /// <exception cref="ConflictException">The other master does not respond.</exception>
     public async Task<IReadOnlyList<ClusterMember>> FindRespondingAsync(
         IReadOnlyList<ClusterMember> masters,

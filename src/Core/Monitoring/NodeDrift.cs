@@ -10,6 +10,6 @@ public sealed record NodeDrift(ClusterMember Node, IReadOnlyList<Message> What)
     /// <summary>True if a repair can correct the differences.</summary>
     public bool CanBeRepaired { get; init; } = true;
 
-    /// <summary>Those differences that need a stage of their own.</summary>
+    /// <summary>The differences that need a stage of their own.</summary>
     public NodeFaults Faults { get; init; }
 }

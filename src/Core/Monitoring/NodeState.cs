@@ -19,7 +19,7 @@ public sealed record NodeState(
     bool Schedulable
 )
 {
-    /// <summary>Its roles in kubectl's list of nodes, such as <c>control-plane,master</c>, or <c>&lt;none&gt;</c>.</summary>
+    /// <summary>The node's roles in kubectl's list of nodes, such as <c>control-plane,master</c>, or <c>&lt;none&gt;</c>.</summary>
     public string Roles { get; init; } = "<none>";
 
     /// <summary>The message of its Ready condition while that is not true, without secrets. Otherwise empty.</summary>
@@ -28,7 +28,7 @@ public sealed record NodeState(
     /// <summary>True if its kubelet reports containerd as its runtime.</summary>
     public bool UsesContainerd { get; init; }
 
-    /// <summary>Its other conditions.</summary>
+    /// <summary>The node's conditions other than Ready.</summary>
     public NodeTroubles Troubles { get; init; }
 
     /// <summary>True if its kubelet is known to be older than a version.</summary>

@@ -15,7 +15,7 @@ internal static class DiagnosisScripts
     public const int MaxEvents = 100;
     public const int MaxPods = 1000;
 
-    /// <summary>Those of Kubernetes itself, of Flannel and of Calico.</summary>
+    /// <summary>The namespaces of Kubernetes itself, of Flannel and of Calico.</summary>
     public static readonly string[] SystemNamespaces = ["kube-system", "kube-flannel", "calico-system", "tigera-operator"];
 
     private static readonly string[] WorkerUnits = [Path.GetFileNameWithoutExtension(ApiLoadBalancer.Unit)];

@@ -10,7 +10,9 @@ namespace ClusterPanel.Core.Monitoring;
 /// Reads on demand what explains a cluster's trouble. Each method has one source, a node's host or the cluster's API, and throws a
 /// <see cref="HostException"/> if that does not respond.
 /// </summary>
-/// <remarks>It uses kubectl on a master. On the connection of <see cref="IClusterApi"/>, a slow log would delay the health.</remarks>
+/// <remarks>
+/// The service uses kubectl on a master. On the connection of <see cref="IClusterApi"/>, a slow log would delay the health.
+/// </remarks>
 public sealed class DiagnosisService(
     IAccess access,
     IHostSessions sessions,

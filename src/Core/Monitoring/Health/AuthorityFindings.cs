@@ -25,7 +25,7 @@ internal static class AuthorityFindings
         return spec.ControlPlane.MinBy(m => outdated.Count(c => c.HostId == m.HostId))!;
     }
 
-    /// <summary>One finding for each such node.</summary>
+    /// <summary>A finding for each node that has missed an extension of the CAs.</summary>
     public static IEnumerable<HealthFinding> Of(ClusterSpec spec, IEnumerable<NodeCertificate> certificates) =>
         Outdated(spec, certificates)
             .DistinctBy(c => c.HostId)

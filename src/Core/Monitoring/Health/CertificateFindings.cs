@@ -32,7 +32,7 @@ internal static class CertificateFindings
     public static NodeCertificate? FirstAuthorityToEnd(IEnumerable<NodeCertificate> certificates) =>
         certificates.Where(c => c.IsAuthority).GroupBy(c => (c.HostId, c.File), (_, file) => file.MaxBy(c => c.Ends)!).MinBy(c => c.Ends);
 
-    /// <summary>The same, unless it outlasts a CA of kubeadm, as an extended one does.</summary>
+    /// <summary>The CA that expires first. Null if it outlasts a CA of kubeadm, as an extended one does.</summary>
     public static NodeCertificate? FirstShortAuthority(IEnumerable<NodeCertificate> certificates, DateTimeOffset now) =>
         FirstAuthorityToEnd(certificates) is { } ca && ca.Ends < Validity.End(now, Validity.MinimumCaYears + 1) ? ca : null;
 

@@ -20,7 +20,9 @@ internal sealed class ExitFindings(Readings readings)
     /// <summary>The first program of a member that does not run. The others usually follow from it.</summary>
     public ProgramExit? Of(ClusterMember member) => readings.View.Health?.Exits.FirstOrDefault(e => e.Node.HostId == member.HostId);
 
-    /// <summary>The same for a member that seems to work, unless a deployment explains it or it may be starting.</summary>
+    /// <summary>
+    /// The static pod that has exited on a member that seems to work, unless a deployment explains it or it may be starting.
+    /// </summary>
     public ProgramExit? FindExitOnWorking(ClusterMember member) =>
         Of(member) is { IsStaticPod: true } exit
         && !readings.IsFromDeployment(Readings.KeyOf(member), readings.HostsSeenAt - PlannedWork.Recovery)

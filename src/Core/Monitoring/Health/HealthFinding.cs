@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace ClusterPanel.Core.Monitoring;
 
-/// <summary>One cause of trouble in a cluster.</summary>
+/// <summary>A cause of trouble in a cluster.</summary>
 /// <param name="Key">Stays the same while the cause lasts, even if the text changes. Unique within a report.</param>
 /// <param name="Level">The health that it leads to. With <see cref="HealthLevel.Healthy"/>, it is only worth knowing.</param>
 /// <param name="Text">One line: what is wrong, and why.</param>

@@ -50,7 +50,7 @@ internal static class MissingNameFindings
         [
             .. urgent,
             others.Exists(f => f.Level == HealthLevel.Down) ? cause with { Level = HealthLevel.Down } : cause,
-            // Neither a recovery of etcd nor a restore is needed for an outage that follows from it.
+            // Neither a recovery of etcd nor a restore is needed for an outage that the missing name causes.
             .. others.Select(f => f.Level == HealthLevel.Down ? f with { Remedy = Remedy.Diagnose } : f),
         ];
         return [.. all.OrderBy(f => f.Level.Rank())];

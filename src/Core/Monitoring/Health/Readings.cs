@@ -67,7 +67,7 @@ internal sealed class Readings
         return IsAlarm(key) || seenAt - since >= time;
     }
 
-    /// <summary>The same, unless a deployment explains the trouble.</summary>
+    /// <summary>True if a trouble has lasted for a time, and no deployment explains it.</summary>
     public bool Counts(string key, DateTimeOffset seenAt, TimeSpan time) => !IsFromDeployment(key, seenAt) && HasLasted(key, seenAt, time);
 
     /// <summary>True if the finding has lowered the health of the previous report.</summary>

@@ -35,7 +35,7 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>The addresses whose unit a deployment has deleted.</summary>
     public Dictionary<SharedIp, string> Released { get; init; } = [];
 
-    /// <summary>Some flags of its API server, or null if it has none.</summary>
+    /// <summary>Selected flags of the node's API server, or null if it has none.</summary>
     public PodPaths? Server { get; init; }
 
     /// <summary>When health's reading began. A slow host keeps its previous reading.</summary>

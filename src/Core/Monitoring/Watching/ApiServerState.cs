@@ -6,12 +6,12 @@ public enum ApiServerState
     /// <summary>No host that the panel reaches could send the request.</summary>
     Unknown,
 
-    /// <summary>It is ready.</summary>
+    /// <summary>The API server is ready.</summary>
     Ready,
 
-    /// <summary>It says that it is not ready.</summary>
+    /// <summary>The API server says that it is not ready.</summary>
     NotReady,
 
-    /// <summary>It refuses connections, or does not respond in time.</summary>
+    /// <summary>The API server refuses connections, or does not respond in time.</summary>
     Silent,
 }

@@ -18,7 +18,7 @@ public sealed record EtcdStalls(DateTimeOffset? Since, IReadOnlyList<DateTimeOff
     private static readonly TimeSpan CalmAfterFew = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan CalmAfterMany = TimeSpan.FromMinutes(2);
 
-    /// <summary>Those of a steady etcd.</summary>
+    /// <summary>The value for an etcd that has not stalled.</summary>
     public static EtcdStalls None { get; } = new(null, []);
 
     /// <summary>True while another stall is likely. Only frequent probes see each of them.</summary>

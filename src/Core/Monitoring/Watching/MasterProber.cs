@@ -63,7 +63,7 @@ public sealed class MasterProber(NodeConnections connections, Func<ClusterView> 
     {
         var began = time.GetUtcNow();
 
-        // It is never canceled for being slow. A host whose logins are slow would otherwise stay silent forever.
+        // The master's own probe is never canceled for being slow. A host whose logins are slow would otherwise stay silent forever.
         var own = AskAsync(master, master, ProbeScript.Own(spec, master), cancellationToken);
         while (!await own.EndsWithinAsync(AskWitnessesAfter, time))
         {

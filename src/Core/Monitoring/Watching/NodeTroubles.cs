@@ -4,18 +4,18 @@ namespace ClusterPanel.Core.Monitoring;
 [Flags]
 public enum NodeTroubles
 {
-    /// <summary>None is true.</summary>
+    /// <summary>The node reports no trouble.</summary>
     None = 0,
 
-    /// <summary>It is short of memory.</summary>
+    /// <summary>The node is short of memory.</summary>
     MemoryPressure = 1,
 
-    /// <summary>It is short of disk space.</summary>
+    /// <summary>The node is short of disk space.</summary>
     DiskPressure = 2,
 
-    /// <summary>It is short of process IDs.</summary>
+    /// <summary>The node is short of process IDs.</summary>
     PidPressure = 4,
 
-    /// <summary>Its pod network is not configured.</summary>
+    /// <summary>The node's pod network is not configured.</summary>
     NetworkUnavailable = 8,
 }

@@ -22,7 +22,7 @@ internal static class ProbeScript
         {
             "000" => ApiServerState.Silent,
             ['5', _, _] => ApiServerState.NotReady,
-            // One that refuses the request works, as far as the node can tell.
+            // An API server that refuses the request works, as far as the node can tell.
             "200" or ['4', _, _] => ApiServerState.Ready,
             _ => ApiServerState.Unknown,
         };

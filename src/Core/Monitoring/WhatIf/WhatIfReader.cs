@@ -47,7 +47,7 @@ internal sealed class WhatIfReader(IClusterApi api, HostsHealthService health)
         }
         catch (ConflictException)
         {
-            // Its text refuses a change, but nothing is refused here.
+            // The exception's text refuses a change, but nothing is refused here.
             return Unknown(WhatIfMessages.QuorumUnknown);
         }
     }
