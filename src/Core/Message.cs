@@ -30,7 +30,7 @@ public sealed record Message : IFormattable
     [return: NotNullIfNotNull(nameof(text))]
     public static implicit operator Message?(string? text) => text is null ? null : new(null, [], text);
 
-    /// <summary>One message after the other.</summary>
+    /// <summary>Joins two messages without a separator.</summary>
     public static Message operator +(Message? first, Message? second) => Join("", first ?? "", second ?? "");
 
     /// <summary>The messages in a row, with a separator between them.</summary>

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core;
 /// <summary>Writes JSON as YAML, in the style in which people write it.</summary>
 public static partial class YamlOutput
 {
-    /// <summary>One document.</summary>
+    /// <summary>Writes a single YAML document.</summary>
     public static string Write(JsonNode? root)
     {
         using var text = new StringWriter();

@@ -4,10 +4,10 @@ namespace ClusterPanel.Core.Backups;
 /// <summary>Why a backup was made.</summary>
 public enum BackupOrigin
 {
-    /// <summary>A user asked for it.</summary>
+    /// <summary>A user asked for the backup.</summary>
     Requested,
 
-    /// <summary>Its schedule was due.</summary>
+    /// <summary>The backup's schedule was due.</summary>
     Scheduled,
 
     /// <summary>An upgrade began with it.</summary>

@@ -52,10 +52,10 @@ public sealed record BackupSchedule(Guid ClusterId)
         }
     }
 
-    /// <summary>Those of the cluster's backups that are no longer kept, newest first. Its last good one is never among them.</summary>
+    /// <summary>The backups that are no longer kept, newest first. The cluster's last good backup is never among them.</summary>
     public IEnumerable<Backup> Expired(IEnumerable<Backup> backups, DateTimeOffset now)
     {
-        // Another panel may still need an imported file. Those from a clock that was ahead must not displace the newer ones.
+        // Another panel may still need an imported file. Backups from a clock that was ahead must not displace the newer ones.
         var own = backups.Where(b => b.Origin != BackupOrigin.Imported && b.TakenAt <= now).OrderByDescending(b => b.TakenAt).ToList();
         var verified = own.FindAll(b => b.VerifiedAt is not null);
         var lastGood = verified.FirstOrDefault() ?? own.Find(b => b.Size is not null);

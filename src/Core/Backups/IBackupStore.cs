@@ -11,7 +11,7 @@ public interface IBackupStore
     /// <summary>True if there is such a key. Does not decrypt it.</summary>
     Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken);
 
-    /// <summary>Its fingerprint and date, or null.</summary>
+    /// <summary>The fingerprint and date of the recovery key, or null.</summary>
     Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken);
 
     /// <summary>Replaces that key. Existing backups keep theirs.</summary>
@@ -44,7 +44,7 @@ public interface IBackupStore
     /// <summary>The targets that users have added, by name.</summary>
     Task<IReadOnlyList<BackupTarget>> ListTargetsAsync(CancellationToken cancellationToken);
 
-    /// <summary>One of them with its secrets, or null.</summary>
+    /// <summary>The target with this ID and its secrets, or null.</summary>
     Task<(BackupTarget Target, TargetSecrets Secrets)?> OpenTargetAsync(Guid id, CancellationToken cancellationToken);
 
     /// <summary>Adds or replaces a target.</summary>

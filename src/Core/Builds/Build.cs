@@ -20,7 +20,7 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
     /// <summary>How many of them are downloaded and verified.</summary>
     public int FetchedParts { get; init; }
 
-    /// <summary>Its downloads so far. What the cache had is not among them.</summary>
+    /// <summary>The build's downloads so far. What the cache had is not among them.</summary>
     public IReadOnlyList<Transfer> Transfers { get; init; } = [];
 
     /// <summary>Why it has failed, and what to do.</summary>

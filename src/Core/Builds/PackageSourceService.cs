@@ -52,7 +52,7 @@ public sealed class PackageSourceService(IAccess access, IPackageSourceStore sto
     {
         probe.Validate(sources);
 
-        // Each of these would let somebody read a stored password on its way.
+        // Another proxy, other CAs or a new mirror without TLS would let somebody read a stored password on its way.
         var isSameWay =
             sources.Proxy == stored.Proxy
             && sources.Authorities == stored.Authorities

@@ -15,7 +15,7 @@ public sealed record ApplyRequest(string File)
     /// <summary>True to remove the nodes that the file does not have.</summary>
     public bool Prune { get; init; }
 
-    /// <summary>Those of them that are powered off.</summary>
+    /// <summary>The removed nodes that are powered off.</summary>
     public IReadOnlyList<string> PoweredOff { get; init; } = [];
 
     /// <summary>Names of the accepted risks.</summary>

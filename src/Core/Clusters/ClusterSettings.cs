@@ -5,8 +5,8 @@ namespace ClusterPanel.Core.Clusters;
 
 /// <summary>What users set for a cluster, with the defaults. The wizard, the API and the plans all use this one definition.</summary>
 /// <remarks>
-/// They are stored under these names, as part of a <see cref="ClusterSpec"/>. A cluster that was stored before a setting existed gets its
-/// default, which must therefore describe such a cluster.
+/// The settings are stored under these names, as part of a <see cref="ClusterSpec"/>. A cluster that was stored before a setting existed
+/// gets its default, which must therefore describe such a cluster.
 /// </remarks>
 public record ClusterSettings
 {

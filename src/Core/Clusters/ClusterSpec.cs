@@ -132,7 +132,7 @@ public sealed record ClusterSpec : ClusterSettings
             .Append(EncryptionKey)
             .OfType<ClusterSecret>();
 
-    /// <summary>Those that still have their content, because they may not be stored.</summary>
+    /// <summary>The secrets that still have their content, because they may not have been stored yet.</summary>
     public IEnumerable<ClusterSecret> NewSecrets() => Secrets().Where(s => s.Content is not null);
 
     /// <summary>The masters, in the order in which they join.</summary>

@@ -18,6 +18,6 @@ public sealed class PlanInput(Guid clusterId, ClusterSpec spec, OfflinePackage? 
     /// <exception cref="InvalidOperationException">The plan installs nothing.</exception>
     public OfflinePackage Package => package ?? throw new InvalidOperationException(ClustersMessages.PackageMissing.English);
 
-    /// <summary>The same input for another state of the cluster.</summary>
+    /// <summary>A copy of this input for another state of the cluster.</summary>
     public PlanInput With(ClusterSpec other) => new(clusterId, other, package);
 }

@@ -52,7 +52,7 @@ internal static class EarlierCommands
                 Change("go-back", "exit 1"),
                 Change("forget-copies"),
             ],
-            // Their command "drain" finds the pods itself.
+            // In earlier plans, the command "drain" finds the pods itself.
             "drain-node" => [Read("drained-pods")],
             "verify-upgrade" => [Read("add-ons"), Change("refresh")],
             _ => [],

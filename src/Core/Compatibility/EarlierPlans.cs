@@ -65,7 +65,7 @@ public static class EarlierPlans
             ],
         };
 
-    // These steps have got commands since format 1.
+    // Adds the commands that claim-host and clean-host have got since format 1.
     private static Stage Complete(Plan plan, Stage stage)
     {
         PlannedCommand[] guard = plan.Format < 3 && stage.Step == "clean-host" ? [GuardedCleanHost.Check] : [];

@@ -14,11 +14,11 @@ internal sealed class ClusterComparison(ClusterSpec spec, IReadOnlyList<NodeComp
     /// <summary>The places of each ID. ConfigMaps come first, so that what runs has the last word.</summary>
     public ILookup<string, Difference> ById { get; } = nodes.SelectMany(n => n.Differences).OrderBy(d => !d.IsOfMap).ToLookup(d => d.Id);
 
-    /// <summary>One place of each edit, except those that were kept where they are.</summary>
+    /// <summary>The first place of each edit, except for edits that were kept where they are.</summary>
     public IReadOnlyList<Difference> Edits =>
         field ??= [.. ById.Select(g => g.First()).Where(d => spec.KeptEdits?.Contains(Origin(d).Id) != true)];
 
-    /// <summary>The same edit in a ConfigMap, from where kubeadm brings it to the node again. Otherwise the edit itself.</summary>
+    /// <summary>The edit's counterpart in a ConfigMap, from where kubeadm brings it to the node again. Otherwise the edit itself.</summary>
     public Difference Origin(Difference edit) => ById[edit.InMap?.Id ?? ""].FirstOrDefault() ?? edit;
 
     /// <summary>True if later nodes should get it too: most nodes respond, and all of those have it.</summary>

@@ -37,7 +37,7 @@ internal sealed record Difference(
     /// <summary>Knows the secrets of the host's login.</summary>
     public Redactor Redactor { get; init; } = Redactor.OfShapes;
 
-    /// <summary>The same on all nodes that have this value.</summary>
+    /// <summary>The ID is equal on all nodes that have this value.</summary>
     public string Id =>
         $"edit:{Target}:{ShownValues.Plain(Key, Redactor)}:"
         + SettingFiles.NameOf(Field + "=" + (HasSecret ? Redactor.Mask : ActualMeaning));
@@ -79,7 +79,7 @@ internal sealed record Difference(
     public bool IsImage =>
         Target == ClusterMap ? Path is ["imageRepository"] or [.., "imageTag"] : Path is [.., var owner, "image"] && owner == OwnContainer;
 
-    /// <summary>The same edit in the ConfigMap from which kubeadm writes the target. Null if that cannot have it.</summary>
+    /// <summary>This edit's counterpart in the ConfigMap from which kubeadm writes the target. Null if it can have none.</summary>
     public Difference? InMap =>
         (Target, Path) switch
         {

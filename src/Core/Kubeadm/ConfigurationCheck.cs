@@ -29,7 +29,7 @@ internal sealed partial class ConfigurationCheck(string kind, KubernetesVersion 
         var copy = ConfigurationNode.Map();
         foreach (var (key, node) in map.Fields!.Where(f => !f.Value.IsNull))
         {
-            // Such a key would be the path of another map's field.
+            // A key with a dot or a bracket would be read as the path of another map's field.
             var field = key.AsSpan().ContainsAny('.', '[')
                 ? Wrong(KubeadmMessages.FieldUnknown($"{Name(path)}\"{key}\"", null))
                 : CopyField(node, path + key);

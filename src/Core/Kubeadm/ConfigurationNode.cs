@@ -42,7 +42,7 @@ internal sealed class ConfigurationNode
     /// <summary>A number, or <c>true</c> or <c>false</c>.</summary>
     public static ConfigurationNode Literal(string value) => Of(value, value);
 
-    /// <summary>The same, if it was spelled in another way.</summary>
+    /// <summary>A number or boolean that was spelled in another way.</summary>
     public static ConfigurationNode Literal(string value, string written) =>
         new()
         {

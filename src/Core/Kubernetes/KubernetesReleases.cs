@@ -118,8 +118,8 @@ public static class KubernetesReleases
         {
             Minor = 26,
             SupportEnds = new(2024, 2, 28),
-            // It speaks only version 1 of the CRI, and so does containerd 2. kubelet knows that version since 1.23, but kubeadm calls
-            // crictl, which often does not in packages before 1.26 (https://github.com/kubernetes-sigs/cri-tools/issues/1036).
+            // kubelet 1.26 speaks only version 1 of the CRI, and so does containerd 2. kubelet knows that version since 1.23, but kubeadm
+            // calls crictl, which often does not in packages before 1.26 (https://github.com/kubernetes-sigs/cri-tools/issues/1036).
             OldestContainerd = new(1, 6),
             FirstUnusableContainerd = null,
             Images = [new(0, "3.9", "3.5.6-0", "v1.9.3")],

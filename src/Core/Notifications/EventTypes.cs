@@ -27,7 +27,7 @@ public static class EventTypes
     /// <summary>A user tests a channel.</summary>
     public const string Test = "test";
 
-    /// <summary>Those that a channel can choose.</summary>
+    /// <summary>The events that a channel can choose.</summary>
     public static IReadOnlyList<string> All { get; } =
     [HealthChanged, HealthRecovered, DeploymentFailed, DeploymentSucceeded, AwaitingApproval, CertificatesExpiring, PanelBackupFailed];
 

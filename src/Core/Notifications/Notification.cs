@@ -12,10 +12,10 @@ public sealed record Notification(string Type, DateTimeOffset At, Message Title,
     /// <summary>The cluster, or null if this is about the panel.</summary>
     public Guid? ClusterId { get; init; }
 
-    /// <summary>Its name.</summary>
+    /// <summary>The cluster's name.</summary>
     public string? Cluster { get; init; }
 
-    /// <summary>Its health, or null if this is about a deployment.</summary>
+    /// <summary>The cluster's health, or null if this is about a deployment.</summary>
     public HealthLevel? Health { get; init; }
 
     /// <summary>The deployment, or null.</summary>

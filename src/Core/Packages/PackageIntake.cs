@@ -47,7 +47,7 @@ public sealed class PackageIntake(IPackageStore store, IPackageReader reader, II
         catch (Exception e) when (e is InvalidInputException or ConflictException)
         {
             // The package may be registered nevertheless: by a commit whose response was lost, or by another request for the same upload.
-            // Its file must stay then.
+            // A registered package needs its file, so the file must not be deleted below.
             if (await RegisteredAsync(incoming.PathOf(package), cancellationToken) is { } registered)
             {
                 incoming.Complete(package);

@@ -75,7 +75,7 @@ public sealed record AdminKubeconfig
     /// <summary>True for the certificate of one of these CAs.</summary>
     public bool Trusts(X509Certificate2 authority) => Keys(Authority).Contains(CertificateBundle.KeyHash(authority));
 
-    /// <summary>The same credentials, with those certificates of their CAs that end later.</summary>
+    /// <summary>A copy of these credentials, with those certificates of their CAs that end later.</summary>
     /// <param name="authorities">Certificates in PEM.</param>
     public AdminKubeconfig WithExtended(string authorities) => new(AuthorityExtension.Update(Authority, authorities), Client);
 

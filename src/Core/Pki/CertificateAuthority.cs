@@ -122,7 +122,7 @@ public sealed class CertificateAuthority : IDisposable
     public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, int years, RsaKeys keys) =>
         Issue(profile, now, Validity.End(now, years), keys);
 
-    /// <summary>The same, with the moment at which the certificate is to expire.</summary>
+    /// <summary>Issues a certificate that is to expire at a given moment.</summary>
     public CertificateAndKey Issue(CertificateProfile profile, DateTimeOffset now, DateTimeOffset until, RsaKeys keys)
     {
         using var key = keys.Take();

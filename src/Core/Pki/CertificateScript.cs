@@ -36,7 +36,7 @@ internal static class CertificateScript
             HostAnswer.List(PkiMessages.CertificateList, Find(member, text, result.Redactor, spec), MaxCertificates)
         );
 
-    /// <summary>The same, each with the difference between the host's clock and this time.</summary>
+    /// <summary>The certificates of a node, each with the difference between the host's clock and this time.</summary>
     public static IReadOnlyList<NodeCertificate> Parse(
         ClusterMember member,
         CommandResult result,

@@ -1,7 +1,7 @@
 namespace ClusterPanel.Core.Pki;
 
 // Databases contain the names, so they never change.
-/// <summary>One of the ClusterRoles that every Kubernetes has for people.</summary>
+/// <summary>A ClusterRole that every Kubernetes has for people.</summary>
 public enum KubernetesRole
 {
     /// <summary><c>cluster-admin</c>: everything.</summary>

@@ -29,7 +29,7 @@ public sealed record PersonalKubeconfig
     /// <summary>Name of the account.</summary>
     public required string UserName { get; init; }
 
-    /// <summary>Its rights in the cluster.</summary>
+    /// <summary>The kubeconfig's rights in the cluster.</summary>
     public required KubernetesRole Role { get; init; }
 
     /// <summary>When it was issued.</summary>
@@ -47,7 +47,7 @@ public sealed record PersonalKubeconfig
     /// <summary>The user as Kubernetes and its audit log know it. The prefix keeps an account from naming a user of the system.</summary>
     public string Subject => $"clusterpanel:{UserName}:{Id.ToString("N")[..12]}";
 
-    /// <summary>Its ClusterRoleBinding, as JSON.</summary>
+    /// <summary>The kubeconfig's ClusterRoleBinding, as JSON.</summary>
     public string Binding()
     {
         const string Group = "rbac.authorization.k8s.io";

@@ -11,7 +11,7 @@ namespace ClusterPanel.Core.Pki;
 /// </summary>
 internal static class RequiredNames
 {
-    /// <summary>Those of the certificate in a file of a node. Empty for one that serves no such clients.</summary>
+    /// <summary>The required names of the certificate in a file of a node. Empty for one that serves no such clients.</summary>
     public static IEnumerable<string> Of(ClusterSpec spec, ClusterMember node, string file) =>
         (node.Role == NodeRole.ControlPlane ? RenewableCertificate.NameOf(file, inMemory: false) : null) switch
         {

@@ -18,7 +18,7 @@ public sealed record PreflightIssue(Check Check, Verdict Verdict, Message Fix, I
     public static IReadOnlyList<PreflightIssue> Of(IEnumerable<PreflightRow> rows) =>
         [
             .. rows.SelectMany(row => row.Findings.Select((found, order) => (Row: row, Found: found, Order: order)))
-                // Those that were not checked have no fix.
+                // Checks that were skipped have no fix.
                 .Where(r => r.Found.Fix is not null)
                 .OrderByDescending(r => r.Found.Verdict)
                 .ThenBy(r => r.Order)

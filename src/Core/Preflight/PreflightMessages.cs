@@ -203,7 +203,7 @@ internal static class PreflightMessages
 
     public static Message InterfacesLeft(IReadOnlyList<string> interfaces)
     {
-        // This one belongs to a kernel module and cannot be deleted.
+        // tunl0 belongs to a kernel module and cannot be deleted.
         var commands = interfaces.Select(i => i == "tunl0" ? $"ip address flush dev {i}" : $"ip link delete {i}");
         return Texts.Get([string.Join("; ", commands)]);
     }

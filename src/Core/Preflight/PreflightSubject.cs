@@ -41,7 +41,7 @@ public sealed record PreflightSubject(
     /// <summary>How the host's network suits the cluster.</summary>
     public NetworkReading Network { get; init; } = new();
 
-    /// <summary>The same for all hosts, by their names in the inventory. Empty until all hosts have responded.</summary>
+    /// <summary>The network readings of all hosts, by their names in the inventory. Empty until all hosts have responded.</summary>
     public IReadOnlyDictionary<string, NetworkReading> Networks { get; init; } = new Dictionary<string, NetworkReading>();
 
     /// <summary>The processes on the ports that the host's role needs.</summary>

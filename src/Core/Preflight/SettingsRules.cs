@@ -15,7 +15,7 @@ internal static class SettingsRules
         errors.AddRange(PatchRules.Check(spec, stored));
         errors.AddRange([.. MasterFileRules.Check(spec), .. AuditSettings.Check(spec.AuditLog, stored?.AuditLog)]);
         errors.AddRange([.. RegistryRules.Check(spec), .. ImageProxyRules.Check(spec.ImageProxy)]);
-        // These read files and patches, which must be within their limits.
+        // The remaining checks read files and patches, which must be within their limits.
         return errors.Count > 0 ? errors : [.. EncryptionSettings.Check(spec), .. AuditSettings.CheckNewValues(stored?.AuditLog, spec)];
     }
 

@@ -36,7 +36,7 @@ internal interface IContainerRuntime
     /// <summary>What <c>heal-runtime.sh</c> needs to try the runtime, and to remove images.</summary>
     string HealingFunctions { get; }
 
-    /// <summary>Its mirrors, CAs and logins.</summary>
+    /// <summary>The runtime's mirrors, CAs and logins.</summary>
     IRegistryConfiguration Registries { get; }
 
     /// <summary>The settings that the plan mentions, for users.</summary>
@@ -89,7 +89,9 @@ internal interface IContainerRuntime
     /// <summary>A script that imports the package's images. It needs the functions <c>each_archive</c> and <c>decompress</c>.</summary>
     string Import(PackageManifest package, NodeRole role);
 
-    /// <summary>The same for other images. Unless it unpacks them, the runtime may do so when a pod first needs them.</summary>
+    /// <summary>
+    /// A script that imports other images than the package's. Unless it unpacks them, the runtime may do so when a pod first needs them.
+    /// </summary>
     string Import(IEnumerable<string> images, string architecture, bool unpacks);
 
     /// <summary>The name of an image as <see cref="ListImages"/> prints it.</summary>

@@ -23,7 +23,10 @@ internal static class ConfigurationChecks
 
     private static readonly string[] Components = ["apiServer", "controllerManager", "scheduler"];
 
-    /// <summary>Both findings, from the YAML documents that a master prints. If they are no YAML, exceptions have several types.</summary>
+    /// <summary>
+    /// The findings about the configuration's version and its settings, from the YAML documents that a master prints. If they are no YAML,
+    /// exceptions have several types.
+    /// </summary>
     /// <exception cref="FormatException">The text is too long, or a name is impossible.</exception>
     public static IReadOnlyList<Finding> Of(KubernetesVersion version, string output)
     {

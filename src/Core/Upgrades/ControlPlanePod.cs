@@ -13,6 +13,6 @@ internal sealed record ControlPlanePod(string Component, string Manifest, string
     public bool Runs(KubernetesVersion version) =>
         Ready && Image == Manifest && (Component == "etcd" || Image.EndsWith($":{version}", StringComparison.Ordinal));
 
-    /// <summary>Its state in words, for messages.</summary>
+    /// <summary>The pod's state in words, for messages.</summary>
     public Message Describe() => UpgradesMessages.PodState(Component, Manifest, Image, Ready);
 }

@@ -18,7 +18,7 @@ internal static class PodChecks
     // Created once, and not for each word of a long answer.
     private static readonly Message Word = UpgradesMessages.ObjectWord;
 
-    // Those of kubeadm's Corefile.
+    // The plugins of kubeadm's Corefile.
     private static readonly string[] UsualPlugins =
     [
         "errors",

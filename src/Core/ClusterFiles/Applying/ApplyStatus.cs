@@ -4,7 +4,7 @@ namespace ClusterPanel.Core.ClusterFiles;
 /// <summary>The state of an <see cref="Apply"/>.</summary>
 public enum ApplyStatus
 {
-    /// <summary>It continues by itself.</summary>
+    /// <summary>The apply continues by itself.</summary>
     Running,
 
     /// <summary>The next change exceeds the approval, or cannot start.</summary>

@@ -5,7 +5,7 @@ namespace ClusterPanel.Core.ClusterFiles;
 /// <summary>Stores applies until their cluster is removed from the panel.</summary>
 public interface IApplyStore
 {
-    /// <summary>Those that are <see cref="Apply.IsOpen">open</see>.</summary>
+    /// <summary>The applies that are <see cref="Apply.IsOpen">open</see>.</summary>
     Task<IReadOnlyList<Apply>> ListOpenAsync(CancellationToken cancellationToken);
 
     /// <summary>The one with this ID, or null.</summary>

@@ -26,7 +26,9 @@ internal sealed record PlannedChange(FileChange Of, PlanPreview? Preview, Prefli
         : NewWarnings(request) is [_, ..] warnings ? Message.Join("\n", warnings.Select(w => ApplyMessages.WarningOpen(w.What)))
         : null;
 
-    /// <summary>Those that its user has not seen. A measured one, as of a disk, can come and go between two checks.</summary>
+    /// <summary>
+    /// The warnings that the user has not seen. A measured warning, such as one about a disk, can come and go between two checks.
+    /// </summary>
     public List<Risk> NewWarnings(ApplyRequest request) =>
         [.. Warnings.ExceptBy(request.AcceptedWarnings, w => w.Code).Select(w => new Risk(w.Code, Shown(w.Sentence)))];
 

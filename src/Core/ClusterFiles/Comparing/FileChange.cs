@@ -4,7 +4,7 @@ using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.ClusterFiles;
 
-/// <summary>One of the changes that lead from a cluster to its file.</summary>
+/// <summary>A change that leads from a cluster to its file.</summary>
 /// <param name="Key">Identifies it among those of a file, also after earlier ones have run.</param>
 /// <param name="Title">What it does.</param>
 /// <param name="Difference">Lines that begin with <c>+</c>, <c>-</c> or a blank. An approval covers exactly these.</param>

@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.ClusterFiles;
 /// <param name="Host">The panel's host, or null if it has yet to be added.</param>
 public sealed record FileHost(NewHost Wanted, string? Credential, Host? Host)
 {
-    /// <summary>Its name in the panel.</summary>
+    /// <summary>The host's name in the panel.</summary>
     public string Name => Host?.Name ?? Wanted.Name;
 
     internal string Path { get; init; } = "";

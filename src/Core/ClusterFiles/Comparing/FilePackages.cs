@@ -55,7 +55,7 @@ internal sealed class FilePackages
     public OfflinePackage? ForCreation() =>
         Version is null ? throw _file.Invalid("spec.version", ClusterFileMessages.FieldMissing) : Target(null);
 
-    /// <summary>One package for each minor version on the way, as far as they exist.</summary>
+    /// <summary>A package for each minor version on the way, as far as they exist.</summary>
     public IReadOnlyList<OfflinePackage> ForUpgrade(ClusterSpec spec)
     {
         if (Lowest < spec.Version)

@@ -30,7 +30,7 @@ internal sealed class NodeChanges
             : request.Prune ? ApplyMessages.WorkersNotListed(kept)
             : ApplyMessages.NotPruned(kept);
 
-        // Those that have left are still known, so that the same request can be repeated.
+        // Hosts that have left are still known, so that the same request can be repeated.
         _off = [.. cluster.Spec.Members.IntersectBy(NamedHosts.All(request.PoweredOff, cluster, "poweredOff"), m => m.HostId)];
         List<FieldError> errors =
         [
@@ -98,7 +98,7 @@ internal sealed class NodeChanges
             };
     }
 
-    /// <summary>One change for all nodes whose labels change in the same way.</summary>
+    /// <summary>Nodes whose labels change in the same way share a change.</summary>
     public IEnumerable<FileChange> Label(bool workloadsOnMasters) =>
         from node in _staying
         where node.Entry.Labels is not null

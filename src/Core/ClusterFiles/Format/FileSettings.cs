@@ -52,7 +52,7 @@ internal static class FileSettings
             KubeadmConfiguration = Filled(settings.KubeadmConfiguration),
         };
 
-    /// <summary>These settings with the file's fields.</summary>
+    /// <summary>A copy of <paramref name="basis"/> with the file's fields.</summary>
     /// <param name="basis">What stays if the file leaves it out.</param>
     /// <param name="secrets">The contents of the secrets that it names. Null if the user enters them later, as in the wizard.</param>
     public static ClusterSettings Read(ClusterFile file, ClusterSettings basis, IReadOnlyDictionary<string, byte[]>? secrets)

@@ -1,6 +1,6 @@
 namespace ClusterPanel.Core.Clusters;
 
-/// <summary>One part of a <see cref="WhatIfReport"/>.</summary>
+/// <summary>A part of a <see cref="WhatIfReport"/>.</summary>
 /// <param name="Outcome">Whether it survives.</param>
 /// <param name="Text">The same as a sentence, with the reason.</param>
 public sealed record WhatIfFinding(WhatIfOutcome Outcome, Message Text)

@@ -3,12 +3,12 @@ namespace ClusterPanel.Core.Clusters;
 /// <summary>Whether something survives the absence of nodes.</summary>
 public enum WhatIfOutcome
 {
-    /// <summary>The panel could not read it.</summary>
+    /// <summary>The panel could not read the examined part of the cluster.</summary>
     Unknown,
 
-    /// <summary>It does not depend on these nodes.</summary>
+    /// <summary>The examined part of the cluster does not depend on the absent nodes.</summary>
     Survives,
 
-    /// <summary>It depends on these nodes, or does not work even with them.</summary>
+    /// <summary>The examined part of the cluster depends on the absent nodes, or does not work even with them.</summary>
     AtRisk,
 }

@@ -3,7 +3,7 @@ using static ClusterPanel.Core.Kubeadm.ConfigurationNode;
 
 namespace ClusterPanel.Core.Edits;
 
-/// <summary>One value of a document of kubeadm's configuration.</summary>
+/// <summary>A value of a document of kubeadm's configuration.</summary>
 /// <param name="Kind">The kind of the document.</param>
 /// <param name="Path">The way to the value, as in a <see cref="Difference"/>.</param>
 /// <param name="Yaml">A map with the value in its field <c>value</c>. Null removes it.</param>

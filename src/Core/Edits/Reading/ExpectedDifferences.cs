@@ -82,7 +82,7 @@ internal static partial class ExpectedDifferences
         d.Field switch
         {
             "resolvConf" when d is { Node: not null, Expected: not null, Actual.Value: "" or "/etc/resolv.conf" } => false,
-            // They depend on the host, and on the kubeadm that has written the file.
+            // The usual values of these fields depend on the host, and on the kubeadm that has written the file.
             "resolvConf" => new[] { d.ExpectedMeaning, d.ActualMeaning }.All(path =>
                 path is "" or "/etc/resolv.conf" or "/run/systemd/resolve/resolv.conf"
             ),

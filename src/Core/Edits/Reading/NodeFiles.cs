@@ -52,7 +52,7 @@ internal sealed partial record NodeFiles(
         where expected != words[0]
         select new Difference(Difference.File, [words[^1]], ConfigurationNode.Text(expected), ConfigurationNode.Text(words[0]), Node);
 
-    /// <summary>These with the repository from the output of <see cref="EditCommands.Objects"/>.</summary>
+    /// <summary>A copy of these files with the repository from the output of <see cref="EditCommands.Objects"/>.</summary>
     public NodeFiles WithRepositoryOf(string? objects) =>
         RepositoryField().Match(objects ?? "") is { Success: true } match ? this with { Repository = match.Groups[1].Value } : this;
 

@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Edits;
 /// <summary>Programs write a value in their own way: 5m as 5m0s, 0.5 CPUs as 500m, and a missing field with its default.</summary>
 internal static partial class NormalizedValue
 {
-    // They never change within an API version. To ask the API server for them, monitoring would have to send it changes as dry runs.
+    // Defaults never change within an API version. To ask the API server for them, monitoring would have to send it changes as dry runs.
     private static readonly HashSet<string> Defaults =
     [
         .. """

@@ -18,6 +18,6 @@ public sealed record PlannedCommand(string Key, CommandKind Kind, Message Senten
     /// <summary>The time limit.</summary>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
 
-    /// <summary>The same command, but a master runs it on behalf of the stage's host.</summary>
+    /// <summary>A copy of this command that a master runs on behalf of the stage's host.</summary>
     public PlannedCommand OnAnyMaster() => this with { OnControlPlane = true };
 }

@@ -2,7 +2,7 @@ namespace ClusterPanel.Core.Engine;
 
 /// <summary>
 /// A command that a step declares once, puts into the plan, and runs through <see cref="StepContext"/>. Its type decides how it can run.
-/// It has no script, because the one in the stored plan runs.
+/// The command has no script, because the one in the stored plan runs.
 /// </summary>
 public abstract class StepCommand(string key, CommandKind kind)
 {

@@ -1,6 +1,6 @@
 namespace ClusterPanel.Core.Engine;
 
-/// <summary>One attempt of a step on a host. Attempts stay stored.</summary>
+/// <summary>An attempt of a step on a host. Attempts stay stored.</summary>
 public sealed class Attempt
 {
     /// <summary>ID of the attempt.</summary>

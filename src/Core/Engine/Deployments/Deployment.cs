@@ -2,7 +2,7 @@ using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Engine;
 
-/// <summary>One run of a plan against a cluster. Its state is in the database, so no browser or process needs to stay open.</summary>
+/// <summary>A run of a plan against a cluster. Its state is in the database, so no browser or process needs to stay open.</summary>
 public sealed class Deployment
 {
     /// <summary>ID of the deployment.</summary>

@@ -18,9 +18,9 @@ public enum DeploymentStatus
     /// <summary>A user stopped it. The deployment can be resumed.</summary>
     Canceled,
 
-    /// <summary>It cannot continue without a user. The reason is stored with it.</summary>
+    /// <summary>The deployment cannot continue without a user. The reason is stored with it.</summary>
     Interrupted,
 
-    /// <summary>It waits for an approval or its maintenance window, and then starts or continues by itself.</summary>
+    /// <summary>The deployment waits for an approval or its maintenance window, and then starts or continues by itself.</summary>
     Waiting,
 }

@@ -6,10 +6,10 @@ namespace ClusterPanel.Core.Engine;
 /// <summary>Stores the records of personal kubeconfigs. The store of accounts revokes those of an account that loses its rights.</summary>
 public interface IKubeconfigStore
 {
-    /// <summary>Those of a cluster, newest first.</summary>
+    /// <summary>The kubeconfigs of a cluster, newest first.</summary>
     Task<IReadOnlyList<PersonalKubeconfig>> ListAsync(Guid clusterId, CancellationToken cancellationToken);
 
-    /// <summary>Those of all clusters that are revoked or have expired.</summary>
+    /// <summary>The kubeconfigs of all clusters that are revoked or have expired.</summary>
     Task<IReadOnlyList<PersonalKubeconfig>> ListEndedAsync(CancellationToken cancellationToken);
 
     /// <summary>Adds one.</summary>

@@ -55,7 +55,7 @@ public sealed class WaitingDeployments(IDeploymentStore store, TimeProvider time
             }
             catch (Exception e) when (e is JsonException or KeyNotFoundException)
             {
-                // Another version's plan. The deployment says so when it runs.
+                // The plan is from another version of the panel. The deployment says so when it runs.
             }
 
             _starts[id] = start;

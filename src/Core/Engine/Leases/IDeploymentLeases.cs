@@ -16,7 +16,7 @@ public interface IDeploymentLeases
     /// <returns>The lease, or null if there is nothing to claim.</returns>
     Task<Lease?> ClaimAsync(string owner, CancellationToken cancellationToken);
 
-    /// <summary>The same as <see cref="ClaimAsync"/>, but only for one cluster.</summary>
+    /// <summary>Claims a deployment like <see cref="ClaimAsync"/>, but only for one cluster.</summary>
     Task<Lease?> ClaimOfClusterAsync(string owner, Guid clusterId, CancellationToken cancellationToken);
 
     /// <summary>Renews a lease. False if another process holds it.</summary>

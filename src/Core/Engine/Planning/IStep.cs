@@ -3,7 +3,7 @@ using ClusterPanel.Core.Clusters;
 namespace ClusterPanel.Core.Engine;
 
 /// <summary>
-/// One idempotent unit of work on one host: check, change what is missing, verify. A step keeps no state between hosts or attempts, because
+/// An idempotent unit of work on one host: check, change what is missing, verify. A step keeps no state between hosts or attempts, because
 /// only the host knows its current state.
 /// </summary>
 public interface IStep

@@ -4,7 +4,7 @@ using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Engine;
 
-/// <summary>One step on a set of hosts.</summary>
+/// <summary>A step on a set of hosts.</summary>
 /// <param name="Key">
 /// Name of the stage, unique in the plan: letters, digits and hyphens. Names of systemd units on hosts contain it.
 /// </param>

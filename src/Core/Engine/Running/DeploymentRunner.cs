@@ -53,7 +53,7 @@ public sealed class DeploymentRunner(
         }
         catch (OperationCanceledException) when (keeper.Lost)
         {
-            // Another process continues. This one must write nothing more.
+            // Another process continues. This process must write nothing more.
         }
         catch (LeaseLostException) { }
         catch (Exception e)

@@ -27,7 +27,7 @@ internal sealed class GroupRun(DeploymentRun run, IReadOnlyList<Stage> group, St
             {
                 var (changed, completed) = (run.Requests.Changed, _waiting.Changed);
 
-                // One list for all: if the last host ended between two looks, this would wait only for a request, and so forever.
+                // The exit and the wait use one snapshot. If the last host ended between two, the loop would wait forever for a request.
                 var unfinished = active.Where(a => !a.Value.IsCompleted).Select(a => a.Key).ToHashSet();
                 foreach (var host in active.Keys.Intersect(_waiting.Ready).Except(unfinished).ToList())
                 {

@@ -147,7 +147,7 @@ internal static partial class PrivateKeyText
     )]
     private static partial Regex Encryption();
 
-    // Such as the comment of ssh.com's format.
+    // Matches headers such as the comment of ssh.com's format.
     [GeneratedRegex("^[ \t]*[A-Za-z][A-Za-z0-9-]{0,40}:.*$", RegexOptions.CultureInvariant | RegexOptions.Multiline)]
     private static partial Regex OtherHeaders();
 

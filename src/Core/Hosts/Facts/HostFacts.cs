@@ -21,7 +21,9 @@ public sealed record HostFacts
     /// <summary>Number of processors that the host may use.</summary>
     public int Cpus { get; init; }
 
-    /// <summary>Those of <see cref="HostFactsScript.CpuFlags"/> that an x86 processor lacks. Empty in facts from earlier panels.</summary>
+    /// <summary>
+    /// The flags of <see cref="HostFactsScript.CpuFlags"/> that an x86 processor lacks. Empty in facts from earlier panels.
+    /// </summary>
     public IReadOnlyList<string> MissingCpuFlags { get; init; } = [];
 
     /// <summary>Memory in MiB (MemTotal).</summary>
@@ -65,7 +67,7 @@ public sealed record HostFacts
     /// <summary>Swap areas in use, as paths.</summary>
     public IReadOnlyList<string> Swap { get; init; } = [];
 
-    /// <summary>Those of <see cref="HostFactsScript.SearchedCommands"/> that the host has.</summary>
+    /// <summary>The commands of <see cref="HostFactsScript.SearchedCommands"/> that the host has.</summary>
     public IReadOnlyList<string> Commands { get; init; } = [];
 
     /// <summary>Container runtimes that the host has. Empty in facts from earlier versions of the panel.</summary>
@@ -88,7 +90,7 @@ public sealed record HostFacts
     /// <summary>Links without an existing target among those.</summary>
     public IReadOnlyList<string> DanglingLinks { get; init; } = [];
 
-    /// <summary>Those of <see cref="HostFactsScript.KernelModules"/> that the running kernel neither has nor can load.</summary>
+    /// <summary>The modules of <see cref="HostFactsScript.KernelModules"/> that the running kernel neither has nor can load.</summary>
     public IReadOnlyList<string> MissingModules { get; init; } = [];
 
     /// <summary>True if the kernel has IPVS with round robin, built in or as loadable modules.</summary>

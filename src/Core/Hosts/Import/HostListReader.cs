@@ -50,7 +50,7 @@ internal sealed partial class HostListReader
     /// <summary>The hosts of all valid rows, in their order.</summary>
     public IReadOnlyList<NewHost> Hosts => _hosts.ConvertAll(h => h.Host);
 
-    /// <summary>The same hosts with their roles, and the CIDRs.</summary>
+    /// <summary>The hosts of all valid rows with their roles, and the CIDRs.</summary>
     public ListedCluster Cluster => new(_hosts, _podSubnet, _serviceSubnet);
 
     /// <summary>True if the list has a header row, or was made of another installer's file.</summary>

@@ -3,13 +3,13 @@ namespace ClusterPanel.Core.Hosts;
 /// <summary>The most important fact about the state of a host.</summary>
 public enum HostCondition
 {
-    /// <summary>It was never reached, so there is no key to approve.</summary>
+    /// <summary>The host was never reached, so there is no key to approve.</summary>
     KeyNotRead,
 
-    /// <summary>Its key was read and awaits approval.</summary>
+    /// <summary>The host's key was read and awaits approval.</summary>
     WaitsForApproval,
 
-    /// <summary>It presents another key than the approved one.</summary>
+    /// <summary>The host presents another key than the approved one.</summary>
     KeyChanged,
 
     /// <summary>The last connection failed.</summary>
@@ -18,6 +18,6 @@ public enum HostCondition
     /// <summary>Approved, but its facts were not read yet.</summary>
     NoFacts,
 
-    /// <summary>Its key is approved and its facts are known.</summary>
+    /// <summary>The host's key is approved and its facts are known.</summary>
     Usable,
 }

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace ClusterPanel.Core.Hosts;
 
-/// <summary>One word for hosts: a name, an address or a range, with or without a port.</summary>
+/// <summary>A word that names hosts: a name, an address or a range, with or without a port.</summary>
 /// <param name="Hosts">The names or addresses.</param>
 /// <param name="Port">The port of all of them, or null.</param>
 public sealed record HostRange(IReadOnlyList<string> Hosts, int? Port)

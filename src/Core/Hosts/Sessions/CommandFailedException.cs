@@ -29,7 +29,7 @@ public sealed class CommandFailedException(
     /// <summary>Key of the planned command that returned the exit code. Null for other failures, such as a timeout.</summary>
     public string? CommandKey { get; init; }
 
-    /// <summary>Its exit code.</summary>
+    /// <summary>The command's exit code.</summary>
     public int ExitCode { get; } = exitCode;
 
     /// <summary>The last lines of both streams, and the first errors before them.</summary>

@@ -97,7 +97,7 @@ internal static partial class ComponentPaths
         return paths.Take(MaxFollowed).Select(pod.OnHost).OfType<string>();
     }
 
-    /// <summary>The same, and the volumes that must exist.</summary>
+    /// <summary>The paths that a master needs for its components' flags, and the volumes that must exist.</summary>
     public static IEnumerable<string> NeededWithVolumes(
         ClusterSettings settings,
         KubernetesVersion version,

@@ -19,7 +19,7 @@ internal sealed class EncryptionKeys
             select (Resource: (resource.Value ?? "").TrimEnd('.'), Key: key)
         ).ToLookup(k => k.Resource, k => k.Key);
 
-    /// <summary>Those of a server without the flag.</summary>
+    /// <summary>The keys of an API server that has no encryption configuration.</summary>
     public static EncryptionKeys None { get; } = new([]);
 
     /// <summary>Reads an <c>EncryptionConfiguration</c>. Null if the text is none.</summary>

@@ -46,7 +46,7 @@ internal static class EncryptionSettings
     /// <summary>The master's path of the file that an API server uses, or null.</summary>
     public static string? PathIn(PodPaths server) => server.Flag(Flag) is { Length: > 0 } path ? server.OnHost(path) ?? path : null;
 
-    /// <summary>The same for the API server that a spec gives a master.</summary>
+    /// <summary>The path of the encryption configuration that a spec gives a master's API server, or null.</summary>
     public static string? PathOn(ClusterMember master, ClusterSpec spec) =>
         PathIn(
             ComponentPaths.Of(spec with { KubeadmConfiguration = EffectiveConfiguration.Of(spec) }, ChangedComponents.ApiServer, master)

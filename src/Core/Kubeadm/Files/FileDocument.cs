@@ -3,7 +3,7 @@ namespace ClusterPanel.Core.Kubeadm;
 /// <summary>Reads a file as YAML or JSON.</summary>
 internal static class FileDocument
 {
-    /// <summary>Its first document, or null if it is invalid. There is no reason, because that could quote a key.</summary>
+    /// <summary>The file's first document, or null if the file is invalid. The parser's error is dropped: it could quote a key.</summary>
     public static ConfigurationNode? Read(string text)
     {
         try

@@ -7,7 +7,7 @@ internal sealed record PodPaths(IReadOnlyList<(string Name, string Value)> Flags
 
     public static bool IsIn(string path, string folder) => (path + "/").StartsWith(folder.TrimEnd('/') + "/", StringComparison.Ordinal);
 
-    /// <summary>These with what a manifest, or a patch of any type, adds.</summary>
+    /// <summary>A copy with the flags and mounts that a manifest, or a patch of any type, adds.</summary>
     public PodPaths With(ConfigurationNode? document)
     {
         var nodes = Descendants(document).ToList();

@@ -37,7 +37,9 @@ internal static class HardenedSettings
     public static IReadOnlyList<string> KubeletFields { get; } =
     ["tlsCipherSuites", "shutdownGracePeriod", "shutdownGracePeriodCriticalPods", "seccompDefault", "kubeReserved"];
 
-    /// <summary>Those of Kubernetes, the pod networks and the panel's add-ons, whose pods need more than baseline allows.</summary>
+    /// <summary>
+    /// The namespaces of Kubernetes, the pod networks and the panel's add-ons, whose pods need more than baseline allows.
+    /// </summary>
     public static IReadOnlyList<string> ExemptNamespaces { get; } =
     ["kube-system", "kube-flannel", "calico-system", "tigera-operator", "traefik", "local-path-storage"];
 

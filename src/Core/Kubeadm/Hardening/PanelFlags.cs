@@ -11,7 +11,7 @@ internal sealed record PanelFlags(HardeningLevel Level, string? KeysFile, string
 {
     public const string AuditFlag = "audit-policy-file";
 
-    /// <summary>Those that a spec gives.</summary>
+    /// <summary>The flags that a spec gives.</summary>
     public static PanelFlags Of(ClusterSpec spec) =>
         new(
             LevelOf(spec),
@@ -19,7 +19,7 @@ internal sealed record PanelFlags(HardeningLevel Level, string? KeysFile, string
             spec.AuditLog is { } audit ? AuditSettings.PolicyPath(audit) : null
         );
 
-    /// <summary>Those that an API server has. Where its owner has decided, they are those of the spec.</summary>
+    /// <summary>The flags that an API server has. Where its owner has decided, they are those of the spec.</summary>
     public static PanelFlags On(PodPaths server, ClusterSpec spec)
     {
         var expected = Of(spec);

@@ -2,7 +2,7 @@ using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Kubeadm;
 
-/// <summary>One of the two add-ons that kubeadm installs.</summary>
+/// <summary>An add-on that kubeadm installs: kube-proxy or CoreDNS.</summary>
 /// <param name="Name">The name of its phase, workload, container and ConfigMap.</param>
 /// <param name="Workload">The kind of its workload, in lowercase.</param>
 /// <param name="Label">The label <c>k8s-app</c> of its pods.</param>

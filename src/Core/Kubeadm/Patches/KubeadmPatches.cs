@@ -46,7 +46,7 @@ public static class KubeadmPatches
     internal static string Argument(ClusterSpec spec, string folder = Folder) =>
         HasFolder(spec) ? $" --{(spec.Version.IsAtLeast(1, 22) ? "" : "experimental-")}patches {folder}" : "";
 
-    /// <summary>The same for an init or join whose configuration has no <see cref="Field"/>.</summary>
+    /// <summary>The argument that names the folder for an init or join whose configuration has no <see cref="Field"/>.</summary>
     internal static string ArgumentOfNewMaster(ClusterSpec spec) =>
         spec.Version.IsAtLeast(1, 22) ? ""
         : KustomizesEtcd(spec) ? $" --experimental-kustomize {Folder}"

@@ -27,7 +27,7 @@ internal static class PatchRules
             ))
             .Concat(CheckEach(spec, p => CheckText(p, spec.Version, stored).Concat(CheckNodes(p, spec, stored))));
 
-    /// <summary>The same for a new cluster whose nodes have no names yet.</summary>
+    /// <summary>Checks the patches of a new cluster whose nodes have no names yet.</summary>
     public static IEnumerable<FieldError> CheckTexts(ClusterSettings settings, KubernetesVersion version) =>
         CheckEach(settings, p => CheckText(p, version, null));
 

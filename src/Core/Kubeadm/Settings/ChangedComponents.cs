@@ -17,7 +17,7 @@ internal static class ChangedComponents
         ("kube-scheduler", "scheduler"),
     ];
 
-    /// <summary>Their names, in the order of their restarts.</summary>
+    /// <summary>The names of the components that change on a master, in the order of their restarts.</summary>
     public static IReadOnlyList<string> On(ClusterMember master, SettingsChange change)
     {
         var (before, after) = (Describe(change.Before, master), Describe(change.After, master));

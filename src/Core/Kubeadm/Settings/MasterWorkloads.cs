@@ -13,7 +13,7 @@ internal static class MasterWorkloads
     private const string OldTaint = "node-role.kubernetes.io/master=:NoSchedule";
     private const string NewTaint = "node-role.kubernetes.io/control-plane=:NoSchedule";
 
-    // Both in every version, because a master can have the other one during an upgrade, or from another tool.
+    // Both taints count in every version, because a master can have the other one during an upgrade, or from another tool.
     private static readonly IReadOnlyList<NodeLabel> RoleTaints = NodeLabels.Read($"{OldTaint} {NewTaint}");
 
     /// <summary>True if kubeadm gives masters the label <see cref="Exclusion"/>.</summary>
@@ -52,7 +52,7 @@ internal static class MasterWorkloads
     public static bool TakesPods(ClusterSpec spec, ClusterMember master) =>
         !LabelsOf(spec, master).UnionBy(ReadInitialTaints(spec), l => l.Name).Any(Repels);
 
-    /// <summary>The same for the labels and taints that its Node has.</summary>
+    /// <summary>True if none of a Node's present taints keeps ordinary pods away.</summary>
     public static bool TakesPods(IEnumerable<string> present) => !present.Select(NodeLabel.Parse).OfType<NodeLabel>().Any(Repels);
 
     /// <summary>True if the cluster has a worker, or a master that takes ordinary pods.</summary>

@@ -6,7 +6,7 @@ using YamlDotNet.RepresentationModel;
 
 namespace ClusterPanel.Core.Kubeadm;
 
-/// <summary>One of the ConfigMaps in which kubeadm keeps a cluster's settings for joins and upgrades.</summary>
+/// <summary>A ConfigMap in which kubeadm keeps a cluster's settings for joins and upgrades.</summary>
 /// <param name="Kind">The kind of its document.</param>
 /// <param name="Key">The key of that document in its data.</param>
 internal sealed record SettingsMap(string Kind, string Key)
@@ -15,7 +15,7 @@ internal sealed record SettingsMap(string Kind, string Key)
     public static SettingsMap Kubelet { get; } = new(ConfigurationFields.Kubelet, "kubelet");
     public static SettingsMap KubeProxy { get; } = new(ConfigurationFields.KubeProxy, "config.conf");
 
-    /// <summary>Its name in kube-system.</summary>
+    /// <summary>The ConfigMap's name in kube-system.</summary>
     public string NameIn(KubernetesVersion version) =>
         this == Cluster ? "kubeadm-config"
         : this == KubeProxy ? "kube-proxy"
@@ -27,7 +27,7 @@ internal sealed record SettingsMap(string Kind, string Key)
         ConfigurationMerge.Canonical(OwnConfiguration.Document(change.Before.KubeadmConfiguration, Kind, change.Before.Version))
         != ConfigurationMerge.Canonical(OwnConfiguration.Document(change.After.KubeadmConfiguration, Kind, change.After.Version));
 
-    /// <summary>Its document after a change. If the live one is no YAML, exceptions have several types.</summary>
+    /// <summary>The ConfigMap's document after a change. If the live one is no YAML, exceptions have several types.</summary>
     /// <param name="live">The document in the cluster. It is returned as it is if it has all settings.</param>
     /// <param name="before">The <see cref="EffectiveConfiguration"/> before the change.</param>
     /// <param name="after">The same after it.</param>
@@ -41,7 +41,7 @@ internal sealed record SettingsMap(string Kind, string Key)
             ConfigurationMerge.Apply(document, old, wanted);
         });
 
-    /// <summary>Its document after any change, or the live one as it is if that changes no value.</summary>
+    /// <summary>The ConfigMap's document after any change, or the live one as it is if that changes no value.</summary>
     public string Change(string live, Action<ConfigurationNode> change)
     {
         var document = ConfigurationText.Read(live).Single(d => d.Find("kind")?.Value == Kind);

@@ -26,7 +26,7 @@ public sealed class ChannelService(
         return await store.ListDeliveriesAsync(id, take, cancellationToken);
     }
 
-    /// <summary>One channel.</summary>
+    /// <summary>The channel with this ID.</summary>
     /// <exception cref="NotFoundException">It does not exist.</exception>
     public async Task<NotificationChannel> GetAsync(Guid id, CancellationToken cancellationToken) =>
         (await ListAsync(cancellationToken)).FirstOrDefault(c => c.Id == id)

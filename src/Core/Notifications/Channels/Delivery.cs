@@ -1,11 +1,11 @@
 namespace ClusterPanel.Core.Notifications;
 
-/// <summary>One notification for one channel.</summary>
+/// <summary>A notification on its way to one channel.</summary>
 /// <param name="Notification">What is sent.</param>
 /// <param name="CreatedAt">When it was queued.</param>
 public sealed record Delivery(Guid ChannelId, Notification Notification, DateTimeOffset CreatedAt)
 {
-    /// <summary>The same in every attempt, so that a receiver can recognize a repetition.</summary>
+    /// <summary>The ID stays the same in every attempt, so that a receiver can recognize a repetition.</summary>
     public Guid Id { get; init; } = Guid.NewGuid();
 
     /// <summary>Given by the store. A channel gets its deliveries in this order.</summary>
@@ -40,7 +40,7 @@ public sealed record Delivery(Guid ChannelId, Notification Notification, DateTim
 /// <summary>The state of a delivery. Databases contain these names.</summary>
 public enum DeliveryStatus
 {
-    /// <summary>It will be sent, or sent again.</summary>
+    /// <summary>The notification will be sent, or sent again.</summary>
     Pending,
 
     /// <summary>The receiver has accepted it.</summary>

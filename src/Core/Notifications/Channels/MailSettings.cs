@@ -28,6 +28,6 @@ public enum MailSecurity
     /// <summary>TLS from the first byte.</summary>
     Tls,
 
-    /// <summary>None, for a relay that needs no password.</summary>
+    /// <summary>No encryption, for a relay that needs no password.</summary>
     None,
 }

@@ -8,10 +8,10 @@ public sealed record NotificationChannel(string Name, ChannelKind Kind)
     /// <summary>ID of the channel.</summary>
     public Guid Id { get; init; } = Guid.NewGuid();
 
-    /// <summary>Its <see cref="EventTypes"/>. Null stands for all, also those of later versions.</summary>
+    /// <summary>The channel's <see cref="EventTypes"/>. Null stands for all, also those of later versions.</summary>
     public IReadOnlyList<string>? Events { get; init; }
 
-    /// <summary>Its clusters. Null stands for all.</summary>
+    /// <summary>The clusters that the channel reports on. Null stands for all.</summary>
     public IReadOnlyList<Guid>? Clusters { get; init; }
 
     /// <summary>Name and port of the receiving server: all that is shown of a URL.</summary>

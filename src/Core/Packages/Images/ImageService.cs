@@ -33,7 +33,7 @@ public sealed class ImageService(IAccess access, IImageStore store, IIncomingPac
         }
         catch (InvalidInputException)
         {
-            // The same bytes would fail again.
+            // The upload is deleted, because its bytes would fail again.
             incoming.Delete(id);
             throw;
         }

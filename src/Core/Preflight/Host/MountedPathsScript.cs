@@ -16,7 +16,7 @@ internal static class MountedPathsScript
             TimeSpan.FromSeconds(30)
         );
 
-    /// <summary>Those of the paths that the host does not have.</summary>
+    /// <summary>The paths that the host does not have.</summary>
     public static IReadOnlyList<string> Parse(IReadOnlyList<string> paths, CommandResult result)
     {
         var missing = result.Output.Split('\n');

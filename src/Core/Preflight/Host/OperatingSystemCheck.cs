@@ -8,7 +8,7 @@ internal sealed record OperatingSystemCheck() : PreflightCheck("system")
     // The version of RHEL 7. The panel uses no newer features.
     private const int OldestSystemd = 219;
 
-    // That of RHEL 8, the oldest distribution in Calico's system requirements.
+    // The kernel of RHEL 8, the oldest distribution in Calico's system requirements.
     private static readonly Version OldestForCalico = new(4, 18);
 
     public override Finding Judge(PreflightSubject subject)

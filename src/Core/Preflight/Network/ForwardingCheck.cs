@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Preflight;
 /// </summary>
 internal sealed record ForwardingCheck() : PreflightCheck("ssh-forwarding")
 {
-    // Their Debian packages have the same names. bash queries cluster DNS, and openssl reads certificates of the control plane.
+    // Debian's packages are named like these programs. bash queries cluster DNS, and openssl reads certificates of the control plane.
     private static readonly string[] NeededByMasters = ["bash", "openssl"];
     private static readonly string[] NeededByWorkers = ["bash"];
 

@@ -15,7 +15,7 @@ public sealed record NetworkReading
     /// <summary>True if that file exists.</summary>
     public bool HasResolver { get; init; }
 
-    /// <summary>Its nameservers.</summary>
+    /// <summary>The nameservers in <see cref="ResolverFile"/>.</summary>
     public IReadOnlyList<string> Nameservers { get; init; } = [];
 
     /// <summary>The nameservers that a DNS cache on the host forwards to.</summary>

@@ -8,7 +8,7 @@ namespace ClusterPanel.Core.Preflight;
 /// <summary>The other nodes that a host connects to: new ones whose facts are known, and members of the cluster.</summary>
 internal static class NodePeers
 {
-    /// <summary>Their addresses with the ports that nodes of the host's role need: <c>10.0.0.11:6443</c>.</summary>
+    /// <summary>The other nodes' addresses with the ports that nodes of the host's role need: <c>10.0.0.11:6443</c>.</summary>
     public static IEnumerable<string> Ports(ClusterRequest request, Host host, IEnumerable<Host> all) =>
         Nodes(request, host, all)
             .SelectMany(n =>

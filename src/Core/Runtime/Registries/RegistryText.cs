@@ -6,7 +6,7 @@ namespace ClusterPanel.Core.Runtime;
 /// <summary>Parts of the scripts of both runtimes, from settings that <see cref="RegistryRules"/> has accepted.</summary>
 internal static class RegistryText
 {
-    /// <summary>Each mirror once, because TOML allows no table twice.</summary>
+    /// <summary>The mirrors without duplicates, because TOML allows no table twice.</summary>
     public static IEnumerable<Uri> MirrorUrls(this Registry registry) =>
         registry
             .Mirrors.Select(m => new Uri(m.TrimEnd('/')))

@@ -17,7 +17,7 @@ internal sealed partial record NetworkObject(string ApiVersion, string Kind, str
     /// <summary>What tells it from the others, for users.</summary>
     public string Title => Namespace is null ? $"{Kind} {Name}" : $"{Kind} {Namespace}/{Name}";
 
-    /// <summary>The same for kubectl.</summary>
+    /// <summary>The arguments that name the object for kubectl.</summary>
     public string Arguments =>
         (Namespace is null ? "" : $"-n {Namespace} ")
         + $"{Kind.ToLowerInvariant()}{(ApiVersion.Split('/') is [var group, _] ? $".{group}" : "")}/{Name}";
