@@ -19,7 +19,7 @@ internal sealed class AuditExport
     public static AuditExport Csv { get; } =
         new("text/csv", "csv", "\r\n", "number,at,user,token,from,action,target,before,after,result", CsvLine);
 
-    /// <summary>One entry in each line, with the same fields as in the API.</summary>
+    /// <summary>A format with one entry in each line, with the same fields as in the API.</summary>
     public static AuditExport JsonLines { get; } =
         new("application/jsonl", "jsonl", "\n", null, e =>
             JsonSerializer.Serialize(Contracts.ContractMapping.ToContract(e), JsonSerializerOptions.Web)

@@ -96,7 +96,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
             : apply.Changes[apply.Done].Deployment;
         if (last is { Finished: true, Status: not DeploymentStatus.Succeeded })
         {
-            // It was approved before, but not necessarily by this user, or today.
+            // The plan was approved before, but not necessarily by this user, or today.
             if (!session.Approves(await session.Api.GetAsync<PlanAnswer>($"/deployments/{last.Id}/plan"), []))
             {
                 return;
@@ -115,7 +115,10 @@ internal sealed class ClusterCommands(ClientCommands commands)
     /// <summary>Downloads into a new private file, or with "-" to standard output. It overwrites nothing, and leaves no part.</summary>
     public static Task SaveAsync(PanelClient api, string route, string path) => SaveAsync(path, to => api.DownloadAsync(route, to));
 
-    /// <summary>The same for any content. The file is created first, so that nothing is requested for one that cannot be.</summary>
+    /// <summary>
+    /// Saves any content into a new private file, or to standard output. The file is created first, so that nothing is requested for one
+    /// that cannot be.
+    /// </summary>
     public static async Task SaveAsync(string path, Func<Stream, Task> write)
     {
         await using var output = path == "-" ? Console.OpenStandardOutput() : PrivateFile.Create(path);

@@ -27,7 +27,7 @@ internal static class SupportBundle
             }
             catch (CommandException e)
             {
-                // That a source does not answer is a part of the report.
+                // The report also records that a source does not respond.
                 file = name + ".error.txt";
                 content.SetLength(0);
                 await content.WriteAsync(Encoding.UTF8.GetBytes(e.Message + "\n"), api.Stop);

@@ -71,7 +71,7 @@ internal static class Manual
             }
         }
 
-        // These scroll on narrow screens, also by keyboard.
+        // Tables and code blocks scroll on narrow screens, also by keyboard.
         foreach (var block in document.Descendants().Where(b => b is Table or CodeBlock))
         {
             block.GetAttributes().AddProperty("tabindex", "0");

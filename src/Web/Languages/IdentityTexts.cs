@@ -2,7 +2,7 @@ using Microsoft.AspNetCore.Identity;
 
 namespace ClusterPanel.Web.Languages;
 
-/// <summary>Those errors of ASP.NET Core Identity that the panel's forms can cause, in the reader's language.</summary>
+/// <summary>The errors of ASP.NET Core Identity that the panel's forms can cause, in the reader's language.</summary>
 internal sealed class IdentityTexts : IdentityErrorDescriber
 {
     public override IdentityError PasswordTooShort(int length) =>

@@ -6,7 +6,7 @@ internal interface IChangeBody
     string? PlanHash { get; }
 }
 
-/// <summary>The same for a change that clients confirm with the cluster's name.</summary>
+/// <summary>The body of a request for a change that clients confirm with the cluster's name.</summary>
 internal interface INamedChangeBody : IChangeBody
 {
     string? Name { get; }

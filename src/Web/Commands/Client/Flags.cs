@@ -36,10 +36,10 @@ internal sealed class Flags
 
     public Option<string> Package { get; } = New<string>("--pkg-url", "FILE|URL", "The package [default: a registered or newly built one]");
 
-    /// <summary>Those of every command that changes a cluster.</summary>
+    /// <summary>The flags of every command that changes a cluster.</summary>
     public Option[] OfChanges => [Yes, DryRun, Detach, Accept, Verbosity];
 
-    /// <summary>Those that every command of Sealos has.</summary>
+    /// <summary>The flags that every command of Sealos has.</summary>
     public static Option[] SealosOptions()
     {
         var config = new Option<string>("--config") { Hidden = true };

@@ -4,7 +4,7 @@ using ClusterPanel.Web.Api.Contracts;
 
 namespace ClusterPanel.Web.Commands;
 
-/// <summary>One run of a command, and what all changes have in common: they show a plan, take the user's consent, and follow it.</summary>
+/// <summary>A run of a command, and what all changes have in common: they show a plan, take the user's consent, and follow it.</summary>
 internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
 {
     public const string ChecksAgain = "Checking that the plan still fits the cluster…";

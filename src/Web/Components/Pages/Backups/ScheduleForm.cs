@@ -31,7 +31,7 @@ public sealed partial class ScheduleForm
         }
     }
 
-    /// <summary>One of the constants. An expert begins with the expression of the earlier choice.</summary>
+    /// <summary>The choice, as one of the constants. An expert begins with the expression of the earlier choice.</summary>
     public string? Repeat
     {
         get => _repeat;

@@ -20,7 +20,7 @@ internal static class WholeNumber
         return number;
     }
 
-    /// <summary>The same for an optional field, or null if it is empty.</summary>
+    /// <summary>The number in an optional field, or null if it is empty.</summary>
     public static int? ReadOptional(string field, string? text, List<FieldError> errors) =>
         string.IsNullOrWhiteSpace(text) ? null : Read(field, text, errors);
 }

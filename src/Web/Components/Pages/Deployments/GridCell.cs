@@ -5,7 +5,7 @@ using MudBlazor;
 
 namespace ClusterPanel.Web.Components.Pages.Deployments;
 
-/// <summary>One stage on one host.</summary>
+/// <summary>A stage on one host.</summary>
 /// <param name="Latest">Its newest attempt, or null before the first.</param>
 public sealed record GridCell(Stage Stage, ClusterMember Host, Attempt? Latest)
 {

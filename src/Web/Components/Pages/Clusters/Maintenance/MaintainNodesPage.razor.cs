@@ -42,7 +42,7 @@ public sealed partial class MaintainNodesPage
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    /// <summary>The same as a <see cref="NodeSelection"/>.</summary>
+    /// <summary>The nodes that are selected initially, as a <see cref="NodeSelection"/>.</summary>
     [SupplyParameterFromQuery]
     public string? Selected { get; set; }
 

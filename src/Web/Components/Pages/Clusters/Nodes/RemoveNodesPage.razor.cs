@@ -21,7 +21,7 @@ public sealed partial class RemoveNodesPage
     [SupplyParameterFromQuery(Name = "host")]
     public Guid[]? Hosts { get; set; }
 
-    /// <summary>The same as a <see cref="NodeSelection"/>.</summary>
+    /// <summary>The nodes that are selected initially, as a <see cref="NodeSelection"/>.</summary>
     [SupplyParameterFromQuery]
     public string? Selected { get; set; }
 

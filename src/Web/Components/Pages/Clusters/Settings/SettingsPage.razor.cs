@@ -35,7 +35,7 @@ public sealed partial class SettingsPage
     [SupplyParameterFromQuery]
     public string? Keep { get; set; }
 
-    /// <summary>The same for the plan that undoes one.</summary>
+    /// <summary>ID of an edit by hand. The page then begins with the plan that undoes it.</summary>
     [SupplyParameterFromQuery]
     public string? Revert { get; set; }
 

@@ -89,6 +89,6 @@ public sealed class StepTimes(IReadOnlyDictionary<string, double> seconds)
 
     private static double NextTurn(PriorityQueue<double, double> ends, int width) => ends.Count < width ? 0 : ends.Dequeue();
 
-    // One host that was down for ten minutes must not count.
+    // Unlike the mean, the median ignores a single host that was down for ten minutes.
     private static double Median(List<double> sorted) => sorted[sorted.Count / 2];
 }
