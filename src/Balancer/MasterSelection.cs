@@ -103,7 +103,7 @@ internal sealed class MasterSelection(IMasters masters, IKernel kernel, StateFol
     // (kubernetes/kubernetes#100678).
     private bool Lives(string master) => masters.Code(master) is 200 or 401 or 403 or 429;
 
-    // Those of the masters that get no new connections for the moment. That costs clients nothing and is mostly over within a second, so
+    // The masters that get no new connections for the moment. A pause costs clients nothing and is mostly over within a second, so
     // neither the journal nor the state shows it. If all are suspect, the fault may be this host's.
     private List<string> ToPause(List<string> serving, List<string> suspects)
     {

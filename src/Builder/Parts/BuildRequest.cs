@@ -21,7 +21,7 @@ public sealed record BuildRequest(string Version, string Architecture)
     /// <summary>The name of an own manifest in the package. A cluster looks for its pod network under the name that it had.</summary>
     public string OwnNetworkName { get; init; } = "cni";
 
-    /// <summary>One of <see cref="KnownAddOns"/>, or the path of a manifest, whose file names the add-on.</summary>
+    /// <summary>Each add-on is a name from <see cref="KnownAddOns"/>, or the path of a manifest, whose file names the add-on.</summary>
     public IReadOnlyList<string> AddOns { get; init; } = [];
 
     /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>, and tags such as <c>etcd=3.6.6-0</c>.</summary>

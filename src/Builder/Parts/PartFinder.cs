@@ -109,7 +109,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
     {
         var isMinor = text.Count(c => c == '.') == 1;
 
-        // Their kubeadm has another default registry, and so wants another name for the image of CoreDNS.
+        // Before 1.24.9, kubeadm has another default registry, and so wants another name for the image of CoreDNS.
         if (KubernetesVersion.TryParse(text, out var patch) && patch is { Major: 1, Minor: 24, Patch: < 9 })
         {
             throw new InvalidInputException("version", BuilderMessages.PatchTooOld(patch.ToString()));

@@ -31,7 +31,7 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
                 // Nothing would reveal that the file has changed between two parts.
                 content.SetLength(0);
 
-                // It is only worth a report to replace that of a problem.
+                // Only a retry reports its progress, to replace the report of the problem before it.
                 return ReceiveAsync(name, address, content, LongestText, tries++ > 0 ? report : null, cancellationToken);
             },
             cancellationToken

@@ -38,7 +38,7 @@ public sealed class Logins
         }
         catch (Exception e) when (e is JsonException or ArgumentException)
         {
-            // Its message could quote a password.
+            // The exception's message could quote a password.
         }
 
         return logins._byServer.Count > 0 ? logins : throw new InvalidInputException("auth-file", BuilderMessages.LoginsInvalid);

@@ -77,7 +77,7 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
         var key = KeyOf(name);
         await ExplainAsync(_client.DeleteObjectAsync(settings.Bucket, key, cancellationToken));
 
-        // This needs a right that the key may lack.
+        // Aborting incomplete uploads needs a right that the key may lack.
         await Remains.RemoveAsync(async token =>
         {
             var uploads = (await _client.ListMultipartUploadsAsync(settings.Bucket, key, token)).MultipartUploads ?? [];
@@ -97,7 +97,7 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
     [SuppressMessage("Security", "CA5351", Justification = "Buckets with Object Lock demand it. The signature protects the content.")]
     private static string Digest(ReadOnlySpan<byte> part) => Convert.ToBase64String(MD5.HashData(part));
 
-    // These are the codes of Aliyun OSS and Tencent COS.
+    // Aliyun OSS and Tencent COS refuse path-style requests with these error codes.
     private static async Task<T> ExplainAsync<T>(Task<T> request)
     {
         try

@@ -30,7 +30,7 @@ internal sealed partial class BuildRun(
         var progress = new BuildProgress(build, time);
         try
         {
-            // It exists if the panel was stopped right before the end.
+            // The package's folder already exists if the panel was stopped right before the end.
             if (!Directory.Exists(folder.PackageFolderOf(build.Id)))
             {
                 Directory.Move(await WatchAsync(build.Id, progress, stoppingToken), folder.PackageFolderOf(build.Id));
@@ -120,7 +120,7 @@ internal sealed partial class BuildRun(
         }
         catch (ConflictException)
         {
-            // The same parts make the same bytes, so this is what was ordered.
+            // Builds are reproducible, so the registered package with this checksum is what was ordered.
             var existing = (await packages.ListAsync(cancellationToken)).First(p => p.Sha256 == package.Sha256);
             if (existing.Path != package.Path)
             {

@@ -6,7 +6,7 @@ namespace ClusterPanel.Infrastructure.Clusters;
 /// <summary>Asks a cluster's API whether the control plane does its work. It creates nothing.</summary>
 internal static class ClusterWorkReader
 {
-    // It meets the strictest Pod Security Standard, so that the request reaches the webhooks.
+    // The pod meets the strictest Pod Security Standard, so that the request reaches the webhooks.
     private const string Pod = """
         {"apiVersion":"v1","kind":"Pod","metadata":{"name":"clusterpanel-dry-run"},"spec":{"containers":[{"name":"pause","image":"pause",
         "securityContext":{"runAsNonRoot":true,"allowPrivilegeEscalation":false,"capabilities":{"drop":["ALL"]},

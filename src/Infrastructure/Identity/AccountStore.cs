@@ -150,7 +150,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
     private static async Task<AppUser> FindAsync(UserManager<AppUser> users, string id) =>
         await users.FindByIdAsync(id) ?? throw new ConflictException(IdentityMessages.AccountRemoved);
 
-    // It must have a password: accounts of a provider can sign in, and are administrators, only while it allows that.
+    // The remaining administrator must have a password: a provider's accounts sign in, and keep their role, only while it allows that.
     private static async Task RequireAdministratorAsync(AppDbContext db, CancellationToken cancellationToken)
     {
         var left = await db

@@ -80,7 +80,7 @@ internal static class MailSender
     {
         public List<string> Refused { get; } = [];
 
-        // The same checks as with HTTPS. MailKit's own need revocation lists, which a panel without internet cannot fetch.
+        // Certificates are checked as for HTTPS. MailKit's own need revocation lists, which a panel without internet cannot fetch.
         protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
             string host,
             RemoteCertificateValidationCallback remoteCertificateValidationCallback

@@ -10,7 +10,7 @@ namespace ClusterPanel.Infrastructure.Notifications;
 /// <summary>Connects to receivers by the rules for downloads, and turns whatever goes wrong into a sentence.</summary>
 internal sealed class NotificationSender(IOptions<PanelOptions> options, TimeProvider time) : INotificationSender
 {
-    // One claim covers two attempts.
+    // Two attempts must fit into the claim of a delivery.
     private static readonly TimeSpan Timeout = DeliveryStore.ClaimDuration / 3;
 
     public async Task<SendResult> SendAsync(

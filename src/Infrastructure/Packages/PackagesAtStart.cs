@@ -29,7 +29,7 @@ public sealed class PackagesAtStart(IServiceScopeFactory scopes, IOptions<PanelO
             }
             catch (ConflictException)
             {
-                // It was registered at another path.
+                // The package was registered at another path.
             }
             catch (InvalidInputException e)
             {

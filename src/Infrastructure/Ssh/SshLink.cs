@@ -4,7 +4,7 @@ namespace ClusterPanel.Infrastructure.Ssh;
 
 /// <summary>
 /// The shared connections to one host: one, or several if the host allows fewer sessions on each than commands run at once (MaxSessions).
-/// They are opened when necessary, and again after they were lost.
+/// The connections are opened when necessary, and again after they were lost.
 /// </summary>
 internal sealed class SshLink(SshLogin login, SshDialer dialer) : IDisposable
 {

@@ -33,7 +33,9 @@ public sealed record SshSettings
     /// <summary>Interval of the messages on a connection while commands run. They reveal a host that has restarted.</summary>
     public TimeSpan KeepAlive { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>The same between commands, where only firewalls need them. Hundreds of connections wait for their next reading.</summary>
+    /// <summary>
+    /// Interval of those messages between commands, where only firewalls need them. Hundreds of connections wait for their next reading.
+    /// </summary>
     public TimeSpan IdleKeepAlive { get; init; } = TimeSpan.FromSeconds(45);
 
     /// <summary>The panel checks a connection that was silent for this time.</summary>

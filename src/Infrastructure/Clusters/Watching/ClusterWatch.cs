@@ -72,7 +72,7 @@ public sealed class ClusterWatch(
             BeginDeploymentAndJudgement(watched, now, cancellationToken);
         }
 
-        // Those that were not read for the longest time come first, so that each has its turn.
+        // Clusters that were not read for the longest time come first, so that each has its turn.
         foreach (var watched in _watched.Values.Where(w => w.IsReady).OrderBy(w => w.Probes.Began))
         {
             var attention = AttentionFor(watched, now);

@@ -329,7 +329,7 @@ internal sealed class WatchedCluster(
         }
         catch (Exception e) when (e is JsonException or KeyNotFoundException)
         {
-            // Another version's plan.
+            // The plan is from another version of the panel.
             return null;
         }
     }

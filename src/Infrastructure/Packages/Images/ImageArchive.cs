@@ -154,7 +154,7 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
         data.CopyTo(Stream.Null, GzipContent.BufferSize);
         if (isLayer && !isUnpacked)
         {
-            // It would unpack to at least its own length.
+            // A layer that stays packed would unpack to at least its own length.
             _packed += entry.Length;
             _unpacked += entry.Length;
             _skipped.Add((name, entry.Length, position() - before + Block < entry.Length * LeastRemainder));

@@ -35,7 +35,7 @@ internal sealed partial class ImageFolder(IOptions<PanelOptions> options, TimePr
     public string? PathOf(OwnImage image) =>
         image.Piece.All(char.IsAsciiHexDigit) && new FileInfo(ArchivePath(image.Piece)) is { Exists: true } file ? file.FullName : null;
 
-    // It keeps a processor busy for minutes.
+    // The work gets its own thread, because it keeps a processor busy for minutes.
     public Task<IReadOnlyList<OwnImage>> AddAsync(string path, string? sha256, CancellationToken cancellationToken) =>
         Task.Factory.StartNew<IReadOnlyList<OwnImage>>(
             () => Add(path, sha256, cancellationToken),

@@ -93,7 +93,7 @@ internal sealed partial class ImageSplitter
         List<(List<string> Names, HashSet<TarEntry> Large)> groups = [];
         foreach (var name in images.Select(ImageName.Full))
         {
-            // The same configuration means the same image under another name.
+            // Names that share a configuration belong to one image.
             var files = Of([name]).SelectMany(l => l.Files).Where(f => f.IsConfiguration || Find(f.Name)?.Length >= LargeLayer);
             var large = files.Select(f => Find(f.Name)).OfType<TarEntry>().ToHashSet();
             var related = groups.FindAll(g => g.Large.Overlaps(large));

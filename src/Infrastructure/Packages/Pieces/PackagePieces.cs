@@ -38,7 +38,7 @@ internal sealed class PackagePieces(IOptions<PanelOptions> options, TimeProvider
 
             await beforeSplit();
 
-            // It keeps a processor busy for seconds.
+            // The split gets its own thread, because it keeps a processor busy for seconds.
             return await Task.Factory.StartNew(
                 () => Split(package, compression, folder, cancellationToken),
                 cancellationToken,

@@ -29,7 +29,7 @@ internal sealed class KeyRing(IDbContextFactory<AppDbContext> factory, KnownMast
                 using var transaction = db.Database.BeginTransaction();
                 var current = keys.WhichOpens(MasterKeyCanary.Box(MasterKeyCanary.Lock(db).Value), MasterKeyCanary.Purpose);
 
-                // This may run again after a commit whose response was lost. A duplicate key would make the key ring unreadable.
+                // The transaction may run again after a commit whose response was lost. A duplicate key would make the key ring unreadable.
                 if (!db.DataProtectionKeys.Any(k => k.FriendlyName == friendlyName))
                 {
                     db.DataProtectionKeys.Add(new DataProtectionKey { FriendlyName = friendlyName, Xml = Wrapped(element, current) });

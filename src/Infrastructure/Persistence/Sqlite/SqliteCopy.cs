@@ -84,7 +84,7 @@ internal static class SqliteCopy
         return connection;
     }
 
-    // One statement at a time: after one that returns rows, the library ignores the errors of the next.
+    // Takes a single statement: after one that returns rows, the library ignores the errors of the next.
     private static async Task ExecuteAsync(SqliteConnection connection, string sql, CancellationToken cancellationToken)
     {
         await using var command = connection.CreateCommand();

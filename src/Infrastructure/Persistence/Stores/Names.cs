@@ -7,7 +7,7 @@ internal static class Names
 {
     private const int MaxShown = 3;
 
-    /// <summary>Their order. PostgreSQL's order depends on the locale of its server.</summary>
+    /// <summary>The order of names. PostgreSQL's order depends on the locale of its server.</summary>
     public static StringComparer Order => StringComparer.OrdinalIgnoreCase;
 
     /// <summary>"h1, h2, h3 and 2 more".</summary>

@@ -80,7 +80,7 @@ internal static class NewClusters
             return StoreMessages.HostWasTaken;
         }
 
-        // That cluster may have been reset and have the name of the new one.
+        // The host's cluster may have been reset and have the name of the new one.
         var host = cluster.Spec.Members.First(m => m.HostId == taken.HostId).HostName;
         return taken.Cluster.Spec.IsNotCleaned(taken.HostId)
             ? StoreMessages.HostNotCleaned(host, taken.Cluster.Name)

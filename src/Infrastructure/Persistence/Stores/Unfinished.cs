@@ -13,15 +13,15 @@ internal static class Unfinished
     public static IQueryable<Deployment> WhereFinished(this IQueryable<Deployment> deployments) =>
         deployments.Where(d => d.Status != DeploymentStatus.Queued && d.Status != DeploymentStatus.Running);
 
-    /// <summary>Those that continue by themselves, as <see cref="Deployment.HasEnded"/> says.</summary>
+    /// <summary>The deployments that continue by themselves, as <see cref="Deployment.HasEnded"/> says.</summary>
     public static IQueryable<Deployment> WhereContinuing(this IQueryable<Deployment> deployments) =>
         deployments.Where(d =>
             d.Status == DeploymentStatus.Queued || d.Status == DeploymentStatus.Running || d.Status == DeploymentStatus.Waiting
         );
 
     /// <summary>
-    /// Those after which a plan that was computed before is outdated, because it contains the cluster's previous spec. They have begun: one
-    /// that waits can have paused between two versions, and one that was stopped can have changed nothing.
+    /// The deployments after which a plan that was computed before is outdated, because it contains the cluster's previous spec. They have
+    /// begun: one that waits can have paused between two versions, and one that was stopped can have changed nothing.
     /// </summary>
     public static IQueryable<Deployment> WhereSpecChanges(this IQueryable<Deployment> deployments, AppDbContext db)
     {

@@ -53,7 +53,7 @@ internal static class RootShell
     // Up to this number of bytes, "read" is faster than starting "cat".
     private const int ShortScript = 1024;
 
-    // The same for a long script without input. "cat" reads it in large blocks, because byte by byte, long scripts cost the host more CPU
+    // The reader for a long script without input. "cat" reads it in large blocks, because byte by byte, long scripts cost the host more CPU
     // time than most of them need.
     private const string ReaderWithoutInput =
         "sh -c '"

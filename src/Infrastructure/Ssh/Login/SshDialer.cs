@@ -97,7 +97,7 @@ internal sealed class SshDialer(SshSettings settings, TimeProvider time, ILogger
         HostKeys.Prefer(connection, pinned);
         _sha1.Limit(connection, pinned);
 
-        // They need one pass over the data, and less memory than the library's first choice, AES-CTR with an HMAC.
+        // The GCM ciphers need one pass over the data, and less memory than the library's first choice, AES-CTR with an HMAC.
         connection.Encryptions.SetPosition("aes256-gcm@openssh.com", 0);
         connection.Encryptions.SetPosition("aes128-gcm@openssh.com", 1);
 

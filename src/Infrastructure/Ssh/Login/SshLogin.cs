@@ -29,7 +29,7 @@ internal sealed class SshLogin(Host host, Credential credential, CredentialSecre
     /// <summary>Removes the secrets from the host's output.</summary>
     public Redactor Redactor { get; } = new(secrets.All());
 
-    /// <summary>The same login at a local port.</summary>
+    /// <summary>A copy of this login at a local port.</summary>
     public SshLogin At(int localPort)
     {
         var copy = (SshLogin)MemberwiseClone();
