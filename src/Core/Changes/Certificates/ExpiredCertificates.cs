@@ -27,7 +27,12 @@ internal static class ExpiredCertificates
     )
     {
         var all = await ReadWithoutCheckAsync(services, nodes, spec, cancellationToken);
-        return CertificateFindings.WhyNotRenew(all, services.Time.GetUtcNow()) is { } why ? throw new ConflictException(why) : all;
+        if (CertificateFindings.WhyNotRenew(all, services.Time.GetUtcNow()) is { } why)
+        {
+            throw new ConflictException(why);
+        }
+
+        return all;
     }
 
     /// <summary>True if these expired certificates leave too few masters for etcd's quorum.</summary>

@@ -15,10 +15,10 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
     protected override async Task<Plan> PlanAsync(Cluster cluster, RenewCertificates change, CancellationToken cancellationToken)
     {
         var errors = new List<FieldError>();
-        if (change.Certificates.Any(n => !RenewableCertificate.Names.Contains(n)))
+        var unknown = change.Certificates.Except(RenewableCertificate.Names).ToList();
+        if (unknown.Count > 0)
         {
-            var name = change.Certificates.First(n => !RenewableCertificate.Names.Contains(n));
-            errors.Add(new("certificates", ChangesMessages.CertificateUnknown(name, RenewableCertificate.Names)));
+            errors.Add(new("certificates", ChangesMessages.CertificateUnknown(unknown[0], RenewableCertificate.Names)));
         }
 
         var nodes = cluster.Spec.Members.Where(m => change.HostIds.Count == 0 || change.HostIds.Contains(m.HostId)).ToList();
