@@ -56,7 +56,7 @@ public sealed class ExtensionFaultsTests
     private static async Task StopAndRepeatAfterTheEndAsync(Scenario scenario, Doctor user)
     {
         var authorities = new ShortAuthorities(scenario.Lab, Nodes);
-        await authorities.ShortenAsync(TimeSpan.FromSeconds(10));
+        await authorities.ShortenAsync(TimeSpan.FromSeconds(30));
         await authorities.PassAsync();
         await authorities.RebootAsync();
         await user.FindsAsync("^h.: the CA in .* expired", "ExtendCas");

@@ -125,11 +125,12 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
     [
         ("extend-cas", "h1", ReplaceCopies, 0),
         ("copy-cas", "h2", ReplaceCopies, 0),
+        ("lists-without-h1", "h4", Change, 0.2),
         ("renew-certificates-h2", "h2", Change, 1),
         ("kubelet-certificate-h3", "h3", Change, 0.5),
         ("await-ready-pods-h1", "h1", Look, 0),
         ("publish-ca", "h1", ReplaceMap, 0),
-        ("load-balancer-with-ca", "h4", Change, 0.2),
+        ("load-balancer-with-ca", "h4", Look, 0),
         ("confirm-extension", "h1", Look, 0),
     ];
 
