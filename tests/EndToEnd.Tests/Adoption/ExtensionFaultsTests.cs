@@ -35,7 +35,13 @@ public sealed class ExtensionFaultsTests
         var authorities = new ShortAuthorities(scenario.Lab, Nodes);
         await authorities.ShortenAsync(TimeSpan.FromDays(20));
         await authorities.RebootAsync();
-        await user.IsHealthyAsync();
+        foreach (var master in Nodes[..3])
+        {
+            await scenario.UntilHostAsync(master, $"{Life.Kubectl} get --raw /readyz", TimeSpan.FromMinutes(5));
+        }
+
+        // The last report can be from before the reboot, so only a steady health counts.
+        Assert.Null(await user.AdviceAsync());
 
         var points = CrashPoint.EverywhereInExtension(CrashFault.KillPanel, FaultMoment.During);
         await PlanFaultsAsync(scenario, points.Select(p => p.Place));
