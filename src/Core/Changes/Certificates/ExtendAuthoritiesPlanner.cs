@@ -37,26 +37,25 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
 
         var mayStopEtcd = endInMemory < now || ExpiredCertificates.StopEtcd(spec, stopping);
         var lacksQuorum = mayStopEtcd && await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
-        var works = !lacksQuorum && expired.Count == 0;
-        if (works && EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is { } lost)
-        {
-            throw new ConflictException(lost);
-        }
-
         var hasKey = await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
         var found = new FoundAuthorities(AuthorityFindings.MasterWithLongest(spec, certificates), nodes, oldEnd)
         {
             Expired = expired,
             LacksQuorum = lacksQuorum,
             RestartsPods = lacksQuorum || oldEnd < now,
-            BacksUp = works && hasKey && !spec.IsSimulator,
+            CanBackUp = hasKey && !spec.IsSimulator,
         };
+        if (found.Works && EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is { } lost)
+        {
+            throw new ConflictException(lost);
+        }
+
         return ExtendAuthoritiesPlan.Build(new PlanInput(cluster.Id, spec, null), found) with
         {
             Warning = ChangesMessages.Together(
                 lacksQuorum ? RepairMessages.AllAtOnce : null,
-                works ? null : AuthorityMessages.WithoutQuorum,
-                works && !hasKey ? AuthorityMessages.WithoutKey : null,
+                found.Works ? null : AuthorityMessages.WithoutQuorum,
+                found.Works && !hasKey ? AuthorityMessages.WithoutKey : null,
                 silent.Count > 0 ? AuthorityMessages.WorkersUnread(silent) : null,
                 AuthorityMessages.Duties(oldEnd, now)
             ),

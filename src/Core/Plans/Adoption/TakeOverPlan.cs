@@ -46,9 +46,8 @@ public static class TakeOverPlan
         plan.Run(new UseOwnApiServer()).On(masters);
         plan.Run(new IssueKubeletCertificates()).On(masters).Suffixed("-masters");
 
-        var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
         IStep first = found.Adopted.VirtualIp.Length > 0 ? new StopLvscare() : new InstallLoadBalancer();
-        plan.Then().Run(first).On(workers).StartsWave(new(atOnce, atOnce));
+        plan.Then().Run(first).On(workers).StartsWave(WorkerWave.TenthOf(workers.Count));
         plan.Run(new InstallLoadBalancer()).On(workers).When(first is StopLvscare);
         plan.Run(new ConfigureApiServerName()).On(workers);
         plan.Run(new TakeOverKubelet()).On(workers);

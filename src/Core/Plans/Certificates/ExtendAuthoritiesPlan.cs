@@ -21,7 +21,8 @@ internal sealed record FoundAuthorities(ClusterMember Source, IReadOnlyList<Clus
     /// <summary>True if pods can have a CA that has expired.</summary>
     public bool RestartsPods { get; init; }
 
-    public bool BacksUp { get; init; }
+    /// <summary>True if the panel has what a backup needs.</summary>
+    public bool CanBackUp { get; init; }
 
     /// <summary>True if nothing that has expired stops a master.</summary>
     public bool Works => !LacksQuorum && Expired.Count == 0;
@@ -36,7 +37,7 @@ internal static class ExtendAuthoritiesPlan
     {
         var workers = found.Nodes.Workers();
         var plan = new PlanBuilder(input);
-        if (found.BacksUp)
+        if (found.Works && found.CanBackUp)
         {
             plan.BackUp(new(BackupOrigin.BeforeExtension, input.Spec), found.Source);
         }
@@ -84,15 +85,14 @@ internal static class ExtendAuthoritiesPlan
         plan.Then().UpdateKubectl().On(masters);
     }
 
-    // While the cluster works, a tenth of the kubelets restart at a time, so that Services keep most of their pods.
+    // In a cluster that does not work, pods cannot become Ready, so all kubelets restart together.
     private static void RenewWorkers(this PlanBuilder plan, FoundAuthorities found)
     {
         var workers = found.Nodes.Workers();
         var stage = plan.Then().Run(new IssueKubeletCertificates(), Renewal).On(workers);
         if (found.Works)
         {
-            var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
-            stage.StartsWave(new WorkerWave(atOnce, atOnce));
+            stage.StartsWave(WorkerWave.TenthOf(workers.Count));
             plan.Run(new AwaitReadyPods()).On(workers);
         }
     }

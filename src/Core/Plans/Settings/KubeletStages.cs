@@ -30,11 +30,10 @@ internal static class KubeletStages
         var nodes = change.After.Members.Where(n => Changes(n, change)).ToList();
         var workers = nodes.Workers();
         var before = new EarlierSettings(change.Before.KubeadmConfiguration);
-        var atOnce = Math.Clamp(workers.Count / 10, 1, 20);
         plan.Then().Harden(nodes).Suffixed(suffix);
         plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");
         plan.Then().Run(new ConfigureKubelet(), before).On(nodes.Masters()).OneByOne().Suffixed("-masters");
-        plan.Then().Run(new ConfigureKubelet(), before).On(workers.Skip(1)).StartsWave(new WorkerWave(atOnce, atOnce));
+        plan.Then().Run(new ConfigureKubelet(), before).On(workers.Skip(1)).StartsWave(WorkerWave.TenthOf(workers.Count));
         if (nodes.Count > 0)
         {
             plan.Restarts(ChangeSettingsMessages.Restart(Kubelet, nodes));

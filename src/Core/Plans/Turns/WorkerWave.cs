@@ -6,4 +6,14 @@ namespace ClusterPanel.Core.Plans;
 /// How many nodes can be unavailable in total: these workers, and nodes that have failed, are not Ready or are cordoned.
 /// </param>
 /// <param name="MostFailed">How many workers can have failed while others still start.</param>
-public sealed record WorkerWave(int AtOnce, int MaxUnavailable, int MostFailed = 0);
+public sealed record WorkerWave(int AtOnce, int MaxUnavailable, int MostFailed = 0)
+{
+    private const int MostAtOnce = 20;
+
+    /// <summary>A tenth of the workers, so that Services keep most of their pods while kubelets restart.</summary>
+    internal static WorkerWave TenthOf(int workers)
+    {
+        var atOnce = Math.Clamp(workers / 10, 1, MostAtOnce);
+        return new WorkerWave(atOnce, atOnce);
+    }
+}
