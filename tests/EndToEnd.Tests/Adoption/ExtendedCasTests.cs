@@ -17,6 +17,11 @@ public sealed class ExtendedCasTests
             - {name: main, image: lab.local/hostgw:1.0, command: [sh, -c, "exec busybox sleep 600"]}
         """;
 
+    private const string SignWithCompanyCa = """
+        openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=company -keyout /root/company.key -out /root/company.crt
+        openssl req -x509 -key ca.key -subj /CN=kubernetes -CA /root/company.crt -CAkey /root/company.key -out ca.crt
+        """;
+
     private static readonly CancellationToken None = CancellationToken.None;
 
     [Fact]
@@ -71,6 +76,8 @@ public sealed class ExtendedCasTests
         await authorities.RebootAsync();
 
         await cluster.User.FindsAsync("^h.: the CA in .* expired", "ExtendCas");
+        await RefusesAsync(cluster, lab, "rm ca.key", @"h2 lacks /etc/kubernetes/pki/ca\.key");
+        await RefusesAsync(cluster, lab, SignWithCompanyCa, @"h2: the CA in /etc/kubernetes/pki/ca\.crt was signed by .*company");
         await lab.DoAsync("kill", "h5");
         var output = await cluster.SucceedsAsync("renew", "--extend-cas", "--yes");
         Assert.Matches("(?s)keep the old CA: h5.*The CAs are valid until.*have the expired CA", output);
@@ -84,9 +91,25 @@ public sealed class ExtendedCasTests
         await cluster.SucceedsAsync("take-over", "--yes");
         await UpgradeLab.RegisterAsync(scenario, package);
         var empty = await scenario.AddHostAsync("h6", await scenario.RootPasswordAsync());
+        await cluster.User.IsHealthyAsync();
+        var start = DateTimeOffset.UtcNow;
         await scenario.DoAsync(new RestoreCluster(cluster.User.Id, backup.Id) { MasterHostIds = [empty.Id] }, ForeignCluster.Limit);
+        var history = await scenario.Backend.History.ListAsync(cluster.User.Id, start, None);
+        var findings = string.Join('\n', history.SelectMany(period => period.Findings).Select(finding => finding.Text));
+        await cluster.User.NoteAsync(findings);
+        Assert.DoesNotContain("One more failure", findings, StringComparison.Ordinal);
         await cluster.HasSurvivedAsync("h6");
         await authorities.AreLongAsync("h4", "h6");
+    }
+
+    private static async Task RefusesAsync(ForeignCluster cluster, LabHosts lab, string edit, string reason)
+    {
+        await lab.RunAsync("h2", $"cd /etc/kubernetes/pki; tar -cf /root/ca.tar ca.crt ca.key; {edit}");
+        var (code, output) = await cluster.User.RunAsync("renew", "--extend-cas", "--yes");
+        await lab.RunAsync("h2", "tar -C /etc/kubernetes/pki -xf /root/ca.tar");
+        await cluster.User.NoteAsync(output);
+        Assert.NotEqual(0, code);
+        Assert.Matches(reason, output);
     }
 
     private static async Task AdoptAsync(Scenario scenario, ForeignCluster cluster)

@@ -64,6 +64,8 @@ internal sealed class ManualPictures(Scenario scenario, Browser browser, PageCam
         await ShowsAsync("kubeadm-configuration", _page.GetByText("Restarts, in this order"));
         await scenario.Backend.Packages.RegisterAsync(nextPackage, None);
         await PageAsync("upgrade", $"{cluster}/upgrade", _page.GetByText("Packages to build").First);
+        await Expect(_page.GetByRole(AriaRole.Row, new() { Name = "hostgw" })).ToBeVisibleAsync(AfterAReading);
+        await Expect(browser.Link("Update pod network")).ToHaveCountAsync(0);
     }
 
     public async Task OfEditedNodeAsync(string cluster)
