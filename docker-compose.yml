@@ -1,6 +1,6 @@
 # ClusterPanel with PostgreSQL. Create the two secrets first. The panel runs as user 10001 and rejects a key that others can read.
 # Without the first line, compose builds the image from the Dockerfile.
-#   docker load --input clusterpanel-1.1.1-container-amd64.tar       # built by ./package
+#   docker load --input clusterpanel-1.2.0-container-amd64.tar       # built by ./package
 #   mkdir -m 700 secrets
 #   openssl rand -base64 32 > secrets/master-key
 #   openssl rand -hex 24 > secrets/database-password
