@@ -1,5 +1,4 @@
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Packages;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -31,9 +30,6 @@ public sealed class GatewayTests
         string[] routes = [.. from scheme in (string[])["http", "https"] from path in (string[])["", "route"] select Url(scheme, path)];
         string[] urls = [.. routes, Url("http", "ping")];
 
-        // The panel shares its cores with the visitors and the nodes only in the lab, where splitting a package starves their TLS.
-        var package = await UpgradeLab.RegisterAsync(scenario, present);
-        await scenario.Backend.Pieces.GetAsync(package, PieceCompression.Zstd, () => Task.CompletedTask, None);
         var update = await Visitors.DuringAsync(urls, () => user.SucceedsAsync("add-ons", "traefik", "--pkg-url", present, "--yes"), 5);
         await user.NoteAsync($"the update\n{Visitors.Describe(update)}");
         await ShowAsync(scenario, gateway.Address);
