@@ -12,6 +12,7 @@ public sealed class GatewayTests
         + " {.items[*].status.addresses[*].value}' | xargs";
 
     private static readonly string Folder = Path.Combine(Repository.Root, "tests", "EndToEnd.Tests", "Failures", "DeadServers");
+    private static readonly string[] Masters = ["h1", "h2", "h3"];
     private static readonly string[] Workers = ["h4", "h5"];
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
     private static readonly CancellationToken None = CancellationToken.None;
@@ -30,7 +31,7 @@ public sealed class GatewayTests
         string[] routes = [.. from scheme in (string[])["http", "https"] from path in (string[])["", "route"] select Url(scheme, path)];
         string[] urls = [.. routes, Url("http", "ping")];
 
-        var update = await Visitors.DuringAsync(urls, () => user.SucceedsAsync("add-ons", "traefik", "--pkg-url", present, "--yes"), 5);
+        var update = await VisitAsync(lab, urls, () => user.SucceedsAsync("add-ons", "traefik", "--pkg-url", present, "--yes"), after: 5);
         await user.NoteAsync($"the update\n{Visitors.Describe(update)}");
         await ShowAsync(scenario, gateway.Address);
         await UnusualRequestsWorkAsync(lab, gateway.Address);
@@ -89,10 +90,19 @@ public sealed class GatewayTests
         Assert.Equal(expected.SelectMany(line => (string[])[line, line]), results.Trim().Split('\n'));
     }
 
+    // The masters serve no visitor, but share the lab's cores with the workers. Three control planes would leave the workers too little.
+    private static async Task<List<Visit>> VisitAsync(LabHosts lab, string[] urls, Func<Task> action, int after)
+    {
+        await lab.WeighAsync(5, Masters);
+        var visits = await Visitors.DuringAsync(urls, action, after);
+        await lab.WeighAsync(100, Masters);
+        return visits;
+    }
+
     private static async Task<List<Visit>> LoseAsync(Scenario scenario, Doctor user, string worker, string[] urls)
     {
         // With its cable, a killed host would still close its connections.
-        var visits = await Visitors.DuringAsync(urls, () => scenario.Lab.DoAsync("cut", worker), after: 70);
+        var visits = await VisitAsync(scenario.Lab, urls, () => scenario.Lab.DoAsync("cut", worker), after: 70);
         await scenario.Lab.DoAsync("kill", worker);
         await user.NoteAsync($"{worker} loses power\n{Visitors.Describe(visits)}");
         await scenario.Lab.DoAsync("start", worker);
