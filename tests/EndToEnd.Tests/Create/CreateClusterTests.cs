@@ -4,6 +4,7 @@ using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.EndToEnd.Faults;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.EndToEnd.Tests;
@@ -184,6 +185,37 @@ public sealed class CreateClusterTests
         );
         Assert.Equal(3, members.Length);
         Assert.All(members, m => Assert.Contains(", started,", m, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Slow]
+    public async Task Create_AnotherMemberIsDownWhileAJoinIsUndone_WaitsForThatMember()
+    {
+        Assert.SkipWhen(RealPackage.Missing is not null, RealPackage.Missing ?? "");
+        var joined = new FaultPoint("join-control-plane", "h3", FaultMoment.After, FaultAction.Wait);
+        await using var scenario = await Scenario.BeginAsync(3, faults: [joined]);
+        var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
+        var faults = new FaultPlan(scenario.Panel.FaultFolder!);
+        var deployment = await scenario.StartAsync(await scenario.RequestAsync(hosts, 3, await RealPackage.AnyAsync("1.34")));
+        await Poll.UntilAsync(() => Task.FromResult(faults.ReachedAt(joined) is not null), "the join of h3", Limit);
+
+        // Without its mark, the join counts as incomplete although its member already votes.
+        await scenario.Panel.KillAsync();
+        await scenario.Lab.RunAsync("h3", "rm /var/lib/clusterpanel/kubeadm/joined");
+        await scenario.Lab.RunAsync("h2", "mv /etc/kubernetes/manifests/etcd.yaml /root");
+        await scenario.UntilHostAsync("h2", "! ss -Hltn sport = 2379 | grep .", Limit);
+        faults.Release(joined);
+        await scenario.Panel.StartAsync();
+        await Poll.UntilAsync(
+            async () => (await scenario.LogAsync(deployment)).Any(l => l.Text.Contains("1 of 2 members", StringComparison.Ordinal)),
+            "the notice about the quorum",
+            Limit
+        );
+        await scenario.Lab.RunAsync("h2", "mv /root/etcd.yaml /etc/kubernetes/manifests");
+
+        await scenario.EndsAsync(deployment, DeploymentStatus.Succeeded, Limit);
+        var members = await scenario.Lab.RunAsync("h1", $"{LabHosts.Etcdctl} member list");
+        Assert.Equal(3, members.Split('\n').Count(m => m.Contains(", started,", StringComparison.Ordinal)));
     }
 
     [Fact]

@@ -162,18 +162,38 @@ internal sealed class JoinControlPlane : IStep
     {
         await RegainQuorumAsync(context);
         var master = await context.HealthyControlPlaneAsync();
-        var members = await EtcdCommands.ReadAsync(context, master);
-        if (EtcdMemberList.Of(members, context.Target) is { } own)
-        {
-            if (EtcdQuorum.WhyNotRemove(members, own) is { } why)
-            {
-                throw context.Failure(NodeStepMessages.EtcdMemberNotRemovable, why);
-            }
+        // The outage that has interrupted the join may have restarted another master too.
+        await context.UntilAsync(
+            new Wait(NodeStepMessages.EtcdHealthBeforeUndo, TimeSpan.FromMinutes(5), EtcdStepMessages.MasterIsDown),
+            () => TryRemoveMemberAsync(context, master)
+        );
+        await JoinCommands.UndoAsync(context, master);
+    }
 
-            await context.ChangeAsync(EtcdCommands.RemoveMember, master, Encoding.ASCII.GetBytes(own.Id + "\n"));
+    // Returns why the target's member must stay for now, or null if it is gone.
+    private static async Task<Message?> TryRemoveMemberAsync(StepContext context, ClusterMember master)
+    {
+        var members = await EtcdCommands.ReadAsync(context, master);
+        if (EtcdMemberList.Of(members, context.Target) is not { } own)
+        {
+            return null;
         }
 
-        await JoinCommands.UndoAsync(context, master);
+        if (EtcdQuorum.WhyNotRemove(members, own) is { } why)
+        {
+            return why;
+        }
+
+        try
+        {
+            await context.ChangeAsync(EtcdCommands.RemoveMember, master, Encoding.ASCII.GetBytes(own.Id + "\n"));
+            return null;
+        }
+        catch (CommandFailedException e) when (e.LastLines.Any(l => l.Contains("etcdserver: unhealthy cluster", StringComparison.Ordinal)))
+        {
+            // etcd counts a member that has returned only after it has been connected for five seconds.
+            return e.Reason;
+        }
     }
 
     // The second master's etcd member was added, but its host was lost before it started. Without a quorum the API server is unavailable

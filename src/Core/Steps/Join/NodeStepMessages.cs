@@ -64,7 +64,7 @@ internal static class NodeStepMessages
     public static Message EtcdQuorumLost(ClusterMember master, ClusterMember neverStarted) =>
         Texts.Get([master.HostName, neverStarted.HostName]);
 
-    public static Message EtcdMemberNotRemovable => Texts.Get();
+    public static Message EtcdHealthBeforeUndo => Texts.Get();
     public static Message IncompleteJoinRemains => Texts.Get();
     public static Message FilesOfJoinRemain => Texts.Get();
 

@@ -224,9 +224,39 @@ public sealed class JoinControlPlaneTests
     }
 
     [Fact]
+    public void RunAsync_AnotherMasterRestartsDuringTheUndo_RemovesTheMemberWhenThatMasterIsBack()
+    {
+        var down = Etcdctl.Members("h1", "h2", "h3!");
+        var back = Etcdctl.Members("h1", "h2", "h3");
+
+        _bench.On("h2", "state", "partial", "absent").On("h1", "members", down, down, down, back, Etcdctl.Members("h1", "h3")).Run();
+
+        Assert.Equal(4, _bench.Did.TakeWhile(c => c != "h1 remove-member").Count(c => c == "h1 members"));
+        Assert.Equal("ac\n", _bench.Inputs["remove-member"]);
+        Assert.Contains("h2 join", _bench.Changes);
+    }
+
+    [Theory]
+    [InlineData("Error: etcdserver: unhealthy cluster", 2)]
+    [InlineData("Error: no space left on device", 1)]
+    public void RunAsync_RemovalFails_IsRepeatedOnlyIfEtcdStillMissesAMember(string error, int removals)
+    {
+        var all = Etcdctl.Members("h1", "h2", "h3");
+        _bench
+            .On("h2", "state", "partial", "absent")
+            .On("h1", "members", all, all, all, Etcdctl.Members("h1", "h3"))
+            .On("h1", "remove-member", FakeSessions.Result(1, "", error + "\n"), FakeSessions.Ok(""));
+
+        var e = Record.Exception(_bench.Run);
+
+        Assert.Equal(removals, _bench.Changes.Count(c => c == "h1 remove-member"));
+        Assert.Equal(removals == 2, e is null);
+    }
+
+    [Fact]
     public void RunAsync_RemovalWouldLoseTheQuorum_IsRefusedWithTheArithmetic()
     {
-        var e = _bench.On("h2", "state", "partial").On("h1", "members", Etcdctl.Members("h1", "h2?")).RunFails();
+        var e = _bench.On("h2", "state", "partial").On("h1", "members", Etcdctl.Members("h1", "h2?")).Takes("h1", "members", 2).RunFails();
 
         Assert.Contains("1 of 2", e.Message);
         Assert.Empty(_bench.Changes);
