@@ -77,7 +77,7 @@ use_sdk() {
   return 1
 }
 
-sdk_package=dotnet-sdk-10.0
+sdk_package=dotnet-sdk-11.0
 apt_offers_sdk() { apt-cache show $sdk_package > /dev/null 2>&1; }
 
 # need_sdk yes|ask: an SDK that satisfies global.json. Installs one where the distribution has it; otherwise says where it comes from.
@@ -99,6 +99,6 @@ need_sdk() {
     echo "The .NET SDK does not start. dotnet reports: $(head -n 1 <<< "$output")" >&2
     return 1
   fi
-  echo "$reason Install $version or a later 10.0 version: https://learn.microsoft.com/dotnet/core/install/linux" >&2
+  echo "$reason Install $version or a later 11.0 version: https://learn.microsoft.com/dotnet/core/install/linux" >&2
   return 1
 }

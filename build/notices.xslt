@@ -4,7 +4,10 @@
   <xsl:output method="text" encoding="utf-8" />
   <xsl:template match="/">
     <xsl:text>ClusterPanel is published with the following software of others. The texts of the licences are at the end.&#10;&#10;</xsl:text>
-    <xsl:for-each select="b:bom/b:components/b:component">
+    <!-- SQLite's package names no licence, because it needs none. -->
+    <xsl:variable name="sqlite" select="b:bom/b:components/b:component[b:name = 'SQLite']" />
+    <xsl:value-of select="concat('SQLite ', $sqlite/b:version, ' (public domain)&#10;')" />
+    <xsl:for-each select="b:bom/b:components/b:component[b:name != 'SQLite']">
       <xsl:sort select="b:name" />
       <xsl:variable name="licence" select="b:licenses/b:license/b:id | b:licenses/b:expression" />
       <xsl:if test="not($licence = 'MIT' or $licence = 'Apache-2.0' or $licence = 'PostgreSQL' or $licence = 'BSD-2-Clause')">

@@ -161,7 +161,7 @@ internal sealed class ExternalAccounts(IServiceScopeFactory scopes, IAuditStore 
 
     private static bool IsUsable(UserManager<AppUser> users, string? name) =>
         name is { Length: > 0 and <= MaxNameLength }
-        && name.All(c => users.Options.User.AllowedUserNameCharacters.Contains(c, StringComparison.Ordinal));
+        && name.All(c => users.Options.User.AllowedUserNameCharacters!.Contains(c, StringComparison.Ordinal));
 
     private static void Check(IdentityResult result)
     {

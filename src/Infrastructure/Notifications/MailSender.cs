@@ -25,8 +25,9 @@ internal static class MailSender
             _ => SecureSocketOptions.StartTls,
         };
         using var mail = Compose(settings, message);
+        var request = new Request(mail, message.Delivery.IsStuck);
         await using var connection = await client.ConnectAsync(settings.Host, settings.EffectivePort, cancellationToken);
-        using var smtp = new Session(trust, message.Delivery.IsStuck) { ServerCertificateValidationCallback = Verify };
+        using var smtp = new Session(trust) { ServerCertificateValidationCallback = Verify };
         try
         {
             await smtp.ConnectAsync(connection, settings.Host, settings.EffectivePort, security, cancellationToken);
@@ -35,9 +36,10 @@ internal static class MailSender
                 await smtp.AuthenticateAsync(settings.User, password, cancellationToken);
             }
 
-            await smtp.SendAsync(mail, cancellationToken);
+            await smtp.SendAsync(request, cancellationToken);
             await smtp.DisconnectAsync(quit: true, cancellationToken);
-            return new(DeliveryStatus.Delivered, smtp.Refused.Count > 0 ? DeliveryMessages.RecipientsRefused(server, smtp.Refused) : null);
+            var remark = request.Refused.Count > 0 ? DeliveryMessages.RecipientsRefused(server, request.Refused) : null;
+            return new(DeliveryStatus.Delivered, remark);
         }
         catch (Exception e) when (e is AuthenticationException or MailKit.ServiceNotAuthenticatedException)
         {
@@ -76,23 +78,26 @@ internal static class MailSender
                 chain?.ChainStatus is [var fault, ..] ? fault.StatusInformation : errors.ToString()
             );
 
-    private sealed class Session(X509ChainPolicy? trust, bool isStuck) : SmtpClient
+    private sealed class Session(X509ChainPolicy? trust) : SmtpClient
     {
-        public List<string> Refused { get; } = [];
-
         // Certificates are checked as for HTTPS. MailKit's own need revocation lists, which a panel without internet cannot fetch.
         protected override SslClientAuthenticationOptions GetSslClientAuthenticationOptions(
             string host,
             RemoteCertificateValidationCallback remoteCertificateValidationCallback
         ) => new() { TargetHost = host, CertificateChainPolicy = trust };
+    }
+
+    private sealed class Request(MimeMessage mail, bool isStuck) : SmtpSendRequest(mail)
+    {
+        public List<string> Refused { get; } = [];
 
         // The closed or full mailbox of one colleague must not silence the channel for all others.
-        protected override void OnRecipientNotAccepted(MimeMessage message, MailboxAddress mailbox, SmtpResponse response)
+        public override void OnRecipientNotAccepted(MailboxAddress mailbox, SmtpResponse response)
         {
             Refused.Add(mailbox.Address);
-            if (((int)response.StatusCode < 500 && !isStuck) || Refused.Count == message.To.Count)
+            if (((int)response.StatusCode < 500 && !isStuck) || Refused.Count == Message.To.Count)
             {
-                base.OnRecipientNotAccepted(message, mailbox, response);
+                base.OnRecipientNotAccepted(mailbox, response);
             }
         }
     }

@@ -11,7 +11,7 @@ namespace ClusterPanel.Infrastructure.Packages;
 /// </summary>
 internal sealed class GzipContent : ReadStream
 {
-    /// <summary>Maximum length of one read.</summary>
+    /// <summary>The length of one read when content is copied or skipped.</summary>
     public const int BufferSize = 1024 * 1024;
 
     /// <summary>Total length up to which files cannot fill a disk, because deflate needs at least 2 bits for 258 bytes.</summary>
@@ -47,7 +47,6 @@ internal sealed class GzipContent : ReadStream
     public override int Read(Span<byte> buffer)
     {
         _cancellationToken.ThrowIfCancellationRequested();
-        ShortReads.Check(buffer.Length, _name);
         var count = _gzip.Read(buffer);
         Count += count;
         return IsBomb(Count, _packed.Count)

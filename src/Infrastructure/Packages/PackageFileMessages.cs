@@ -33,8 +33,6 @@ internal static class PackageFileMessages
 
     public static Message LinkLeadsOutside(Message archive, string name, string target) => Texts.Get([archive, name, target]);
 
-    public static Message NameTooLong(Message name, int mebibytes) => Texts.Get([name, mebibytes]);
-
     public static Message UnpacksTooLarge(Message name, long unpacked, long packed) => Texts.Get([name, unpacked, packed]);
 
     public static Message GzipIncomplete(Message name) => Texts.Get([name]);

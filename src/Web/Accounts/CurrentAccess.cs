@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Security.Claims;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
@@ -94,6 +95,7 @@ internal sealed class CurrentAccess(
     }
 
     // The provider knows the user of a page. For a plain request there is no page, and the provider throws an exception.
+    [SuppressMessage("Usage", "BL0013", Justification = "The user is read for every check, and never kept.")]
     private async Task<ClaimsPrincipal> UserAsync()
     {
         if (hubCaller.User is { } user)

@@ -31,7 +31,7 @@ internal static partial class UnreadableRequest
             _ => null,
         };
 
-    // Turns "$.masters[0]" into "masters". Text that cannot be the name of a field is not repeated.
+    // Turns "$.masters[0]" into "masters", and "$['$type']" into "$type". Text that cannot be the name of a field is not repeated.
     private static string FieldOf(string? path) =>
         FieldPattern().Match(path ?? "") is { Success: true } field ? field.Groups[1].Value : Body;
 
@@ -44,7 +44,7 @@ internal static partial class UnreadableRequest
             _ => ApiMessages.JsonInvalid(e.LineNumber + 1, e.BytePositionInLine + 1),
         };
 
-    [GeneratedRegex(@"^\$\.([A-Za-z0-9_$-]{1,64})(?:[.\[]|\z)", RegexOptions.CultureInvariant)]
+    [GeneratedRegex(@"^\$(?:\.|\[')([A-Za-z0-9_$-]{1,64})(?:[.\[]|'\]|\z)", RegexOptions.CultureInvariant)]
     private static partial Regex FieldPattern();
 
     // The message of minimal APIs: Failed to bind parameter "Nullable<int> take" from "x".

@@ -90,7 +90,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         }
         catch (Exception e) when (Explain(e) is { } reason)
         {
-            await line.InvocationConfiguration.Error.WriteLineAsync($"package build stopped: {reason}");
+            await line.InvocationConfiguration.Error.WriteLineAsync($"package build stopped: {reason}", CancellationToken.None);
             return e is OperationCanceledException ? 130 : 1;
         }
     }
@@ -122,33 +122,37 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
             : await build.FindAsync(Request(line), cancellationToken);
         if (line.GetValue(_list))
         {
-            await output.WriteLineAsync(string.Join('\n', parts.Needs()));
+            await output.WriteLineAsync(string.Join('\n', parts.Needs()), cancellationToken);
             return;
         }
 
         if (line.GetValue(_from) is null && DefaultVersions.WarningAt(TimeProvider.System.GetUtcNow()) is { } warning)
         {
-            await error.WriteLineAsync($"Note: {warning}");
+            await error.WriteLineAsync($"Note: {warning}", cancellationToken);
         }
 
         var folder = Folder(line, _output);
-        await error.WriteLineAsync($"Fetching {parts.Parts.Count} parts of Kubernetes {parts.Kubernetes} for {parts.Architecture}…");
+        await error.WriteLineAsync(
+            $"Fetching {parts.Parts.Count} parts of Kubernetes {parts.Kubernetes} for {parts.Architecture}…",
+            cancellationToken
+        );
         parts = await build.FetchAsync(parts, cancellationToken);
-        await error.WriteLineAsync("Packing and checking…");
+        await error.WriteLineAsync("Packing and checking…", cancellationToken);
         var (path, notes) = await build.PackAsync(parts, folder, reader, cancellationToken);
         foreach (var note in notes)
         {
-            await error.WriteLineAsync($"Note: {note}");
+            await error.WriteLineAsync($"Note: {note}", cancellationToken);
         }
 
         if (parts.Parts.Count(p => p.Mirror is not null) is > 0 and var count)
         {
             await error.WriteLineAsync(
-                $"Note: Only a mirror vouches for {count} of the checksums. The package's manifest.json names them."
+                $"Note: Only a mirror vouches for {count} of the checksums. The package's manifest.json names them.",
+                cancellationToken
             );
         }
 
-        await output.WriteLineAsync(path);
+        await output.WriteLineAsync(path, cancellationToken);
     }
 
     private BuildRequest Request(ParseResult line) =>

@@ -55,7 +55,7 @@ internal sealed class FileCommands(ClientCommands commands)
                 "schema",
                 "Print the JSON schema of cluster files",
                 [],
-                (_, _) => Console.Out.WriteAsync(ClusterFile.Schema),
+                (_, cancellationToken) => Console.Out.WriteAsync(ClusterFile.Schema, cancellationToken),
                 "schema > cluster.schema.json"
             ),
         ];

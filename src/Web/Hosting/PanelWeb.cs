@@ -13,6 +13,7 @@ using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Components.Authorization;
 using Microsoft.AspNetCore.Identity;
 using Microsoft.AspNetCore.SignalR;
+using Microsoft.OpenApi;
 using MudBlazor;
 using MudBlazor.Services;
 
@@ -89,6 +90,8 @@ internal static class PanelWeb
         services.AddAuthorizationBuilder().SetFallbackPolicy(new AuthorizationPolicyBuilder().RequireAuthenticatedUser().Build());
         services.AddOpenApi("v1", o =>
         {
+            // Clients are generated from this document, and many generators cannot read 3.2, the default.
+            o.OpenApiVersion = OpenApiSpecVersion.OpenApi3_1;
             o.ShouldInclude = d => d.RelativePath?.StartsWith("api/", StringComparison.Ordinal) == true;
             o.AddSchemaTransformer(EnumNames.DescribeAsync);
             o.AddDocumentTransformer(

@@ -11,7 +11,7 @@ public sealed class BackupLimitTests
             var manifest = Bombs.Entry("backup.json", SampleManifest());
             await RefusedAsync(OfFiles, Bombs.Entries(10_001));
             await RefusedAsync(OfFiles, Bombs.LongNames(400));
-            await RefusedAsync(OfFiles, Bombs.Zeros("././@LongLink", 64, 'L'));
+            await RefusedAsync("is damaged", Bombs.Zeros("././@LongLink", 64, 'L'));
             await RefusedAsync(OfFiles, Bombs.Zeros("master/large", 64));
             await RefusedAsync(OfFiles, [manifest, Bombs.Entry("etcd.db", "the snapshot"), .. Bombs.Zeros("after", 64)]);
             await RefusedAsync("limit of 64 GiB", [manifest, HugeSnapshot()]);
@@ -22,6 +22,7 @@ public sealed class BackupLimitTests
     {
         var header = Bombs.Header("etcd.db", 0);
         "ustar\000"u8.CopyTo(header.AsSpan(257));
+        Bombs.SetChecksum(header);
         return [.. Bombs.Entry("attributes", "21 size=100000000000\n", 'x'), .. header];
     }
 

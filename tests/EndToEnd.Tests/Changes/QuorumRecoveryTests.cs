@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text.Json;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
@@ -81,6 +80,6 @@ public sealed class QuorumRecoveryTests
         using var answer = await api.PostAsJsonAsync(path, body, None);
         var text = await answer.Content.ReadAsStringAsync(None);
         Assert.True(answer.IsSuccessStatusCode, $"{path} answers {answer.StatusCode}: {text}");
-        return JsonDocument.Parse(text).RootElement;
+        return JsonElement.Parse(text);
     }
 }

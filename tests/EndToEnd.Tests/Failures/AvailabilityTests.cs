@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.EndToEnd.Tests.Fixtures;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 using Microsoft.Playwright;
 

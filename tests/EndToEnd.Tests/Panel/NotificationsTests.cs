@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Security.Cryptography;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Clusters;

@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Text;
 using System.Text.Json;
 using ClusterPanel.Core.Engine;
@@ -281,7 +280,7 @@ public sealed class CanaryTests
         using var answer = await api.PostAsync($"api/v1/{path}", body is null ? null : JsonContent.Create(body), None);
         var text = await answer.Content.ReadAsStringAsync(None);
         Assert.True(answer.IsSuccessStatusCode, $"{path} answers {answer.StatusCode}: {text}");
-        return JsonDocument.Parse(text).RootElement;
+        return JsonElement.Parse(text);
     }
 
     // Searches each page, renders it in both themes, and checks its accessibility.

@@ -13,11 +13,17 @@ public static class Bombs
         Encoding.ASCII.GetBytes(name).CopyTo(header, 0);
         "0000644\00000000\00000000\0"u8.CopyTo(header.AsSpan(100));
         Encoding.ASCII.GetBytes(Convert.ToString(length, 8).PadLeft(12, '0') + "00000000000").CopyTo(header, 124);
-        header.AsSpan(148, 8).Fill((byte)' ');
         header[156] = (byte)type;
         "ustar  \0"u8.CopyTo(header.AsSpan(257));
-        Encoding.ASCII.GetBytes($"{Convert.ToString(header.Sum(b => b), 8).PadLeft(6, '0')}\0 ").CopyTo(header, 148);
+        SetChecksum(header);
         return header;
+    }
+
+    /// <summary>Completes a header, because TarReader refuses one with a wrong checksum.</summary>
+    public static void SetChecksum(byte[] header)
+    {
+        header.AsSpan(148, 8).Fill((byte)' ');
+        Encoding.ASCII.GetBytes($"{Convert.ToString(header.Sum(b => b), 8).PadLeft(6, '0')}\0 ").CopyTo(header, 148);
     }
 
     /// <summary>A file and its header.</summary>

@@ -25,7 +25,7 @@ public sealed class ArchiveLimitTests : IDisposable
             await RefusedAsync("100 times the size of the file", Bombs.Zeros("layer", 600));
             await RefusedAsync("more than 100000 files", Bombs.Entries(100_001));
             await RefusedAsync("limit of 16 MiB", Bombs.LongNames(400));
-            await RefusedAsync("a file name of 64 MiB", Bombs.Zeros("././@LongLink", 64, 'L'));
+            await RefusedAsync("it is damaged", Bombs.Zeros("././@LongLink", 64, 'L'));
         });
 
     [Fact]

@@ -135,7 +135,7 @@ internal static class BadPackages
                 () => Zeros(700),
                 "it unpacks to more than 512 MiB out of 5, which would fill the hosts' disks. " + OtherSource
             ),
-            ("a name of many megabytes", LongName, "it holds a file name of 64 MiB, which is not plausible. " + OtherSource),
+            ("a name of many megabytes", LongName, "it is damaged, or no tar archive inside gzip. Copy it again."),
         ];
 
     private static IEnumerable<(string, Func<byte[]>, string)> Paths =>

@@ -74,6 +74,6 @@ public sealed class AcceptedWarningsTests : IAsyncLifetime
     private async Task<(HttpStatusCode Status, JsonElement Body)> SendAsync(ApiRequest request)
     {
         using var response = await _panel.SendAsync(request);
-        return (response.StatusCode, JsonDocument.Parse(await response.Content.ReadAsStringAsync(Stop)).RootElement);
+        return (response.StatusCode, JsonElement.Parse(await response.Content.ReadAsStringAsync(Stop)));
     }
 }

@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text.Json;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Web.Tests.Hosting;
@@ -58,7 +57,7 @@ internal sealed class ApiClient(HttpClient http) : IDisposable
         return (
             (int)response.StatusCode,
             response.Content.Headers.ContentType?.MediaType?.EndsWith("json", StringComparison.Ordinal) == true
-                ? JsonDocument.Parse(text).RootElement
+                ? JsonElement.Parse(text)
                 : default
         );
     }

@@ -44,9 +44,9 @@ public sealed class CommandLineTests : IDisposable
 
     [Theory]
     [InlineData("'backupp'", "backupp")]
-    [InlineData("argument missing", "backup")]
-    [InlineData("argument missing", "restore", Setting)]
-    [InlineData("argument missing", "listen")]
+    [InlineData("argument 'FILE' missing", "backup")]
+    [InlineData("argument 'FILE' missing", "restore", Setting)]
+    [InlineData("argument 'ADDRESS' missing", "listen")]
     [InlineData("'--force'", "restore", "--force", "/backup/clusterpanel.db")]
     [InlineData("'--force'", "backup", "--force")]
     [InlineData("'/backup/2'", "backup", "/backup/1", "/backup/2")]

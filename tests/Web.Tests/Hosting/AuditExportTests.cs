@@ -52,6 +52,6 @@ public sealed class AuditExportTests(PanelHost host) : IClassFixture<PanelHost>
         var lines = (await client.GetStringAsync("/audit.jsonl?q=formula", Token)).Split('\n', StringSplitOptions.RemoveEmptyEntries);
 
         Assert.Contains($",formula,{cell},", csv, StringComparison.Ordinal);
-        Assert.Contains(target, lines.Select(l => JsonDocument.Parse(l).RootElement.GetProperty("target").GetString()));
+        Assert.Contains(target, lines.Select(l => JsonElement.Parse(l).GetProperty("target").GetString()));
     }
 }

@@ -64,7 +64,7 @@ public sealed class BadInputTests(SeededPanel panel) : IClassFixture<SeededPanel
         Assert.Equal("nosniff", Assert.Single(response.Headers.GetValues("X-Content-Type-Options")));
         Assert.True(text.Length <= LongestAnswer, $"{text.Length}: {Start(text)}");
         Assert.All(NeverSaid, word => Assert.DoesNotContain(word, text, StringComparison.OrdinalIgnoreCase));
-        CheckProblem(row, JsonDocument.Parse(text).RootElement);
+        CheckProblem(row, JsonElement.Parse(text));
         var connections = int.Parse(before[InputPanel.Connections], CultureInfo.InvariantCulture) + row.Connections;
         Assert.Equal(new Dictionary<string, string>(before) { [InputPanel.Connections] = $"{connections}" }, panel.Known.ToDictionary());
     }

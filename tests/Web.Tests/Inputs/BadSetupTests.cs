@@ -78,7 +78,7 @@ public sealed class BadSetupTests(InputPanel panel) : IClassFixture<InputPanel>
             ("Input.Repeat", field == "password" ? value : Password)
         );
 
-        var problem = JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Stop)).RootElement;
+        var problem = JsonElement.Parse(await answer.Content.ReadAsStringAsync(Stop));
         Assert.Equal((400, field), ((int)answer.StatusCode, Assert.Single(problem.GetProperty("errors").EnumerateObject()).Name));
         Assert.Contains(
             BadForm.SaysOf(value, says),
@@ -109,7 +109,7 @@ public sealed class BadSetupTests(InputPanel panel) : IClassFixture<InputPanel>
             .Message(panel.Root, t => t);
         using var answer = await program.SendAsync(message, Stop);
 
-        var problem = JsonDocument.Parse(await answer.Content.ReadAsStringAsync(Stop)).RootElement;
+        var problem = JsonElement.Parse(await answer.Content.ReadAsStringAsync(Stop));
         Assert.Equal((400, field), ((int)answer.StatusCode, Assert.Single(problem.GetProperty("errors").EnumerateObject()).Name));
         Assert.Equal(before, await panel.StateAsync(Stop));
     }

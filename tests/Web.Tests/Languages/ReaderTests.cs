@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using ClusterPanel.Core;
 using ClusterPanel.Web.Languages;
 using ClusterPanel.Web.Tests.Hosting;

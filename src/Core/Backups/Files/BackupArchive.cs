@@ -73,7 +73,7 @@ internal sealed record BackupArchive(BackupManifest Manifest, IReadOnlyDictionar
     /// <exception cref="ConflictException">It is not a cluster's backup, or one of a later version.</exception>
     public static async Task<BackupArchive> ReadAsync(Stream from, string name, Func<Stream, long, Task>? snapshot)
     {
-        // Names and headers count too, because TarReader keeps a name of any length in memory.
+        // Names and headers count too, because each name can have a MiB, and stays in memory.
         long allowed = MaxBytes;
         using var limited = new ReadingStream(ReadWithinLimitAsync);
         using var tar = new TarReader(limited, leaveOpen: true);

@@ -77,7 +77,7 @@ public sealed class ClusterFile
             "name" => "metadata.name",
             "cron" or "timeZone" => $"spec.backups.{field}",
             "package" or "packages" or "packageId" => Spec.Package is null ? "spec.version" : "spec.package",
-            _ => Json.GetTypeInfo(typeof(FileSpec)).Properties.Any(p => p.Name == field) ? $"spec.{field}" : null,
+            _ => Json.GetTypeInfo<FileSpec>().Properties.Any(p => p.Name == field) ? $"spec.{field}" : null,
         };
 
     private static string ReadSchema()

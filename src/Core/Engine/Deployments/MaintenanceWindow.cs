@@ -66,8 +66,9 @@ public sealed partial record MaintenanceWindow(IReadOnlyList<DayOfWeek> Days, Ti
         return new DateTimeOffset(local, zone.GetUtcOffset(local));
     }
 
+    // TimeOnly would read 24:00 as 00:00, and the window would open a day early.
     private static TimeOnly? ParseTime(string? text) =>
-        TimeOnly.TryParseExact(text, "HH:mm", CultureInfo.InvariantCulture, DateTimeStyles.None, out var time) ? time : null;
+        TimeSpan.TryParseExact(text, @"hh\:mm", CultureInfo.InvariantCulture, out var time) ? TimeOnly.FromTimeSpan(time) : null;
 
     // .NET looks for a file with this name.
     private static bool IsKnown(string timeZone) =>

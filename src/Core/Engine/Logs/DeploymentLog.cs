@@ -144,7 +144,7 @@ public sealed class DeploymentLog : IAsyncDisposable
                 // lines may still be in the queue.
                 if (length < BatchLength)
                 {
-                    await Task.WhenAny(Task.Delay(FlushInterval, _time), _flushRequested.Task);
+                    await _flushRequested.Task.WaitAsync(FlushInterval, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                     if (_flushRequested.Task.IsCompleted)
                     {
                         _flushRequested = NewSignal();

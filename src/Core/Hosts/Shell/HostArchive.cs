@@ -54,7 +54,15 @@ internal static class HostArchive
                 entries.Add((entry, data.ToArray()));
             }
         }
-        catch (Exception e) when (e is IOException or FormatException or ArgumentException or OverflowException or NotSupportedException)
+        catch (Exception e)
+            when (e
+                    is IOException
+                        or FormatException
+                        or ArgumentException
+                        or OverflowException
+                        or NotSupportedException
+                        or InvalidOperationException
+            )
         {
             throw new InvalidDataException(HostsMessages.ArchiveIncomplete.English, e);
         }

@@ -22,7 +22,11 @@ internal sealed partial record Quantities(string? Cpu, string? Memory)
         var unit = parts[2].Value switch
         {
             [var binary, 'i'] => 1L << (10 * " KMGTPE".IndexOf(binary, StringComparison.Ordinal)),
-            [var metric] => (decimal)Math.Pow(1000, "num kMGTPE".IndexOf(metric, StringComparison.Ordinal) - 3),
+            ['n'] => 1e-9m,
+            ['u'] => 1e-6m,
+            ['m'] => 1e-3m,
+            // As a double, a power of 1000 is exact only if it is a whole number.
+            [var metric] => (decimal)Math.Pow(1000, " kMGTPE".IndexOf(metric, StringComparison.Ordinal)),
             _ => 1m,
         };
         var fits = decimal.TryParse(parts[1].ValueSpan, NumberStyles.Float, CultureInfo.InvariantCulture, out var number);

@@ -58,7 +58,7 @@ internal sealed class ImageArchive(string title, Func<long> position, Func<strin
         }
 
         var names = new NameBudget(title);
-        using var tar = new TarReader(new ShortReads(content, title, cancellationToken));
+        using var tar = new TarReader(new CancellableStream(content, cancellationToken));
         for (var entries = 1; tar.GetNextEntry() is { } entry; entries++)
         {
             if (entries > ArchiveLimits.ImageEntries)

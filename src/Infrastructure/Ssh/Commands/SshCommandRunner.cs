@@ -153,7 +153,7 @@ internal sealed class SshCommandRunner(SshConnection connection, SshClient clien
         catch (Exception e) when (SshFailures.IsLink(e))
         {
             // A command without the rest of its input ends only if its reader was killed: see RootShell.Announcing.
-            await Task.WhenAny(ended, Task.Delay(CleanUpTime, time));
+            await ended.WaitAsync(CleanUpTime, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (!ended.IsCompleted)
             {
                 throw;

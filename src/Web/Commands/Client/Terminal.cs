@@ -60,7 +60,9 @@ internal static partial class Terminal
     /// <summary>Says what the command waits for, if that takes long enough to wonder.</summary>
     public static async Task<T> WaitAsync<T>(string what, Task<T> work)
     {
-        if (await Task.WhenAny(work, Task.Delay(TimeSpan.FromSeconds(2))) != work)
+        Task patience = work.WaitAsync(TimeSpan.FromSeconds(2));
+        await patience.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!work.IsCompleted)
         {
             Say(what);
         }

@@ -1,4 +1,5 @@
 using System.Formats.Tar;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.RegularExpressions;
 using ClusterPanel.Core.Steps;
@@ -148,6 +149,10 @@ public sealed partial class SnapshotArchiveTests
                 Archive(Header("before/done", '0', "0\0" + "0000002000"), Header("before", 'L', "17777777777"))
             },
             {
+                "is not a complete archive",
+                MachineSnapshot.Pack(new GnuTarEntry(TarEntryType.Directory, "before/" + RandomNumberGenerator.GetHexString(2 << 20)))
+            },
+            {
                 "has more entries than the panel's limit",
                 MachineSnapshot.Pack([.. Enumerable.Range(0, 100_001).Select(i => new V7TarEntry(TarEntryType.Directory, $"before/{i}"))])
             },
@@ -187,9 +192,8 @@ public sealed partial class SnapshotArchiveTests
         Encoding.ASCII.GetBytes(name).CopyTo(header, 0);
         Encoding.ASCII.GetBytes(size).CopyTo(header, 124);
 
-        // TarReader treats a header without a checksum as the end, and accepts any other.
-        header[148] = (byte)'1';
         header[156] = (byte)type;
+        Bombs.SetChecksum(header);
         return header;
     }
 

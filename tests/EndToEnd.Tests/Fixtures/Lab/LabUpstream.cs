@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Microsoft.Playwright;
 
 namespace ClusterPanel.EndToEnd.Tests.Fixtures;

@@ -45,7 +45,7 @@ public sealed class SchedulePanelTests : WebTestContext
 
         await UntilAsync(() => Field(page, "Schedule").Change("weekly"));
         Field(page, "Day").Change("3");
-        Field(page, "Time").Change("25:00");
+        Field(page, "Time").Change("24:00");
         Button(page, "Save schedule").Click();
         Assert.Empty(Backups.Schedules);
 

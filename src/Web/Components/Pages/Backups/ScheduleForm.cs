@@ -55,14 +55,9 @@ public sealed partial class ScheduleForm
             Hourly => int.TryParse(Minute, CultureInfo.InvariantCulture, out var minute) && minute is >= 0 and < 60
                 ? $"{minute} * * * *"
                 : "",
-            Daily or Weekly => TimeOnly.TryParseExact(
-                Time?.Trim(),
-                ["H:mm", "H:mm:ss"],
-                CultureInfo.InvariantCulture,
-                default,
-                out var time
-            )
-                ? $"{time.Minute} {time.Hour} * * {(Repeat == Weekly ? Day : "*")}"
+            // TimeOnly would read 24:00 as 00:00, which is a day early.
+            Daily or Weekly => TimeSpan.TryParseExact(Time?.Trim(), [@"h\:mm", @"h\:mm\:ss"], CultureInfo.InvariantCulture, out var time)
+                ? $"{time.Minutes} {time.Hours} * * {(Repeat == Weekly ? Day : "*")}"
                 : "",
             _ => Expression?.Trim() ?? "",
         };

@@ -23,12 +23,12 @@ public sealed partial class TokenDialog
     [CascadingParameter]
     public IMudDialogInstance Dialog { get; set; } = default!;
 
-    [Inject]
-    public required AuthenticationStateProvider Authentication { get; init; }
+    [CascadingParameter]
+    public required Task<AuthenticationState> Authentication { get; set; }
 
     protected override async Task OnInitializedAsync()
     {
-        var user = (await Authentication.GetAuthenticationStateAsync()).User;
+        var user = (await Authentication).User;
         _role = OperatorRoles.Names.Split(',').Any(user.IsInRole) ? nameof(Role.Operator) : nameof(Role.Viewer);
     }
 

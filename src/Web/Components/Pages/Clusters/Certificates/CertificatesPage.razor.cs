@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Pki;
@@ -33,6 +34,7 @@ public sealed partial class CertificatesPage
 
     protected override Task OnShownAsync() => ReadAsync();
 
+    [SuppressMessage("Usage", "BL0012", Justification = "OnShownAsync calls it too, and no rendering follows that by itself.")]
     private async Task ReadAsync()
     {
         _reading = true;

@@ -54,8 +54,8 @@ public sealed partial class CreateClusterPage
     [Inject]
     public required ProtectedSessionStorage Storage { get; init; }
 
-    [Inject]
-    public required AuthenticationStateProvider Authentication { get; init; }
+    [CascadingParameter]
+    public required Task<AuthenticationState> Authentication { get; set; }
 
     [Inject]
     public required IDialogService Dialogs { get; init; }
@@ -101,7 +101,7 @@ public sealed partial class CreateClusterPage
 
     protected override async Task OnInitializedAsync()
     {
-        var drafts = new DraftStore(Storage, (await Authentication.GetAuthenticationStateAsync()).User.Identity?.Name);
+        var drafts = new DraftStore(Storage, (await Authentication).User.Identity?.Name);
         _model = await NewModelAsync();
         if (HostList.ValidPart(Navigation.HistoryEntryState ?? "") is { HasOnlyHosts: false } list)
         {
