@@ -1,7 +1,6 @@
 # The panel in a container, for `docker compose up` in a clone. ./package makes the same image without a container engine.
 # Context: the repository. build/pin-images writes the images' digests.
-FROM ubuntu:26.04@sha256:da6fc2be547864451aa253836dd926da33623312df4a9a243e35dc877c378a78 AS build
-RUN apt-get update && apt-get install -y --no-install-recommends ca-certificates dotnet-sdk-11.0 && rm -rf /var/lib/apt/lists/*
+FROM mcr.microsoft.com/dotnet/sdk:11.0.100-resolute@sha256:65f3c7c6a25a239ab3e6719f2896147e7b68242ff2d8818dd70498bde6ef8bea AS build
 WORKDIR /source
 COPY . .
 # The programs for hosts are made of Debian's packages.
