@@ -37,9 +37,14 @@ public sealed class HistoryInBrowserTests
         await scenario.Lab.DoAsync("kill", "h2");
         await UntilAsync(other, HealthLevel.Degraded);
         await LookAsync(browser, cluster, "Replace h2", "degraded");
+
+        // The history has no gap only if both panels have seen the same health, from the writer's last confirmation to the takeover.
+        var seenByBoth = TimeProvider.System.GetUtcNow();
+        var confirmed = await PeriodAsync(p => p.ConfirmedAt > seenByBoth, "the confirmation of the period");
         await scenario.Panel.KillAsync();
         await LookAsync(browser, "/hosts", "Failing", "hosts");
         await LookAsync(browser, "/", "Replace h2", "home");
+        await PeriodAsync(p => p.Writer != confirmed.Writer, "the takeover of the history");
         await scenario.Lab.DoAsync("kill", "h3");
         var history = await UntilAsync(other, HealthLevel.Down);
         await LookAsync(browser, cluster, "lost its quorum", "down");
@@ -49,6 +54,14 @@ public sealed class HistoryInBrowserTests
         Assert.Single(history, "Healthy");
         Assert.True(_faults.Count == 0, string.Join('\n', _faults.Distinct()));
         browser.AssertClean();
+
+        async Task<HealthPeriod> PeriodAsync(Func<HealthPeriod, bool> condition, string what)
+        {
+            await Poll.UntilAsync(async () => condition(await LatestAsync()), what, TimeSpan.FromMinutes(2));
+            return await LatestAsync();
+        }
+
+        async Task<HealthPeriod> LatestAsync() => Assert.Single(await scenario.Backend.History.ListLatestAsync(Token));
 
         async Task<List<string?>> UntilAsync(PanelProcess panel, HealthLevel level)
         {
