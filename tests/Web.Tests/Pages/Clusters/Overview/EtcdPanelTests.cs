@@ -108,21 +108,20 @@ public sealed class EtcdPanelTests : ClusterPageContext
 
         var page = await OpenReadyAsync();
 
+        // The wait advances the clock, so the first reading can already be shown as an old one.
         await UntilAsync(() =>
-            Assert.Contains(
-                "master3: down: no response.",
-                page.Find("svg.vip-picture").GetAttribute("aria-label"),
-                StringComparison.Ordinal
-            )
-        );
-        Assert.Contains("14 connections", page.Find("svg.vip-picture").TextContent, StringComparison.Ordinal);
-        var rows = page.FindAll("table[aria-label='Load balancers'] tbody")[0]
-            .QuerySelectorAll("tr")
-            .Select(r => string.Join('|', r.QuerySelectorAll("td").Select(c => c.TextContent.Trim())))
-            .ToList();
-        Assert.StartsWith("IPVS", rows[0], StringComparison.Ordinal);
-        Assert.Contains("master1 10.0.0.11|ready|1|7|", rows[0], StringComparison.Ordinal);
-        Assert.StartsWith("master3 10.0.0.13|down: no response|0|0|", rows[2], StringComparison.Ordinal);
+        {
+            var picture = page.Find("svg.vip-picture");
+            Assert.Contains("master3: down: no response.", picture.GetAttribute("aria-label"), StringComparison.Ordinal);
+            Assert.Contains("14 connections", picture.TextContent, StringComparison.Ordinal);
+            var rows = page.FindAll("table[aria-label='Load balancers'] tbody")[0]
+                .QuerySelectorAll("tr")
+                .Select(r => string.Join('|', r.QuerySelectorAll("td").Select(c => c.TextContent.Trim())))
+                .ToList();
+            Assert.StartsWith("IPVS", rows[0], StringComparison.Ordinal);
+            Assert.Contains("master1 10.0.0.11|ready|1|7|", rows[0], StringComparison.Ordinal);
+            Assert.StartsWith("master3 10.0.0.13|down: no response|0|0|", rows[2], StringComparison.Ordinal);
+        });
     }
 
     // A host with the same name replaces a master, and Blazor ends a page whose siblings have the same key.
