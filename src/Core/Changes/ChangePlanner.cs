@@ -24,8 +24,14 @@ internal abstract class ChangePlanner
     /// <summary>The user's command for hosts, without secrets, for the audit log. Null if the change has none.</summary>
     public virtual string? AuditedCommand(ClusterChange change) => null;
 
-    /// <summary>Computes the plan without changing anything.</summary>
+    /// <summary>Checks a request against the stored record, so that an invalid one is refused before the nodes are asked.</summary>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The state of the cluster does not allow the change.</exception>
-    public abstract Task<Plan> PlanAsync(Cluster cluster, ClusterChange change, CancellationToken cancellationToken);
+    public abstract Task ValidateAsync(Cluster cluster, ClusterChange change, CancellationToken cancellationToken);
+
+    /// <summary>Computes the plan of a validated request without changing anything.</summary>
+    /// <param name="cluster">The cluster with the spec of <paramref name="record"/>.</param>
+    /// <exception cref="InvalidInputException">A field does not suit what the nodes have.</exception>
+    /// <exception cref="ConflictException">The state of the cluster does not allow the change.</exception>
+    public abstract Task<Plan> PlanAsync(Cluster cluster, ClusterChange change, CaughtUpRecord record, CancellationToken cancellationToken);
 }

@@ -223,8 +223,10 @@ public sealed class ClusterChangeService
         }
 
         var accepted = AcceptedRisks.Of(change);
-        var (plan, record) = await CaughtUpRecord.PlanAsync(_services, cluster, change, cancellationToken);
+        await planner.ValidateAsync(cluster, change, cancellationToken);
+        var record = await CaughtUpRecord.ReadAsync(_services, cluster, change, planner.Kind, cancellationToken);
         cluster = cluster.With(record.Spec);
+        var plan = await planner.PlanAsync(cluster, change, record, cancellationToken);
         // Outside a change of settings, the difference consists of the kept edits by hand.
         var difference = SettingsDifference.Of(record.Recorded, plan.Spec);
         plan = plan with

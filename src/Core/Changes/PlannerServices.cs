@@ -27,12 +27,6 @@ internal sealed record PlannerServices(
     TimeProvider Time
 )
 {
-    /// <summary>
-    /// Asks the nodes once what they have got after the record. A planner that reads this record must start from its spec. Null while no
-    /// change is planned.
-    /// </summary>
-    public Lazy<Task<CaughtUpRecord>>? Record { get; init; }
-
     public EncryptionGuard Encryption => new(Members, Secrets);
 
     public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
@@ -11,18 +12,12 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers joining, MemberReader members)
     : ChangePlanner<ApplyAddOns>(DeploymentKind.ApplyAddOns, "cluster.add-ons")
 {
+    protected override Task ValidateAsync(Cluster cluster, ApplyAddOns change, CancellationToken cancellationToken) =>
+        ChooseAsync(cluster, change, cancellationToken);
+
     protected override async Task<Plan> PlanAsync(Cluster cluster, ApplyAddOns change, CancellationToken cancellationToken)
     {
-        if (change.Names.Count == 0)
-        {
-            throw new InvalidInputException(AddOnRules.Field, AddOnMessages.NoneChosen);
-        }
-
-        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
-        var package = await joining.ChoosePackageAsync(spec, change.PackageId, cancellationToken);
-        var errors = new List<FieldError>();
-        var addOns = AddOnRules.Choose(package, change.Names, errors);
-        InvalidInputException.ThrowIfAny(errors);
+        var (spec, package, addOns) = await ChooseAsync(cluster, change, cancellationToken);
         var state = await running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
 
@@ -44,6 +39,25 @@ internal sealed class ApplyAddOnsPlanner(RunningCluster running, JoiningMembers 
                 isNewPackage ? await joining.WarningAsync(cluster, input, cancellationToken) : null
             ),
         };
+    }
+
+    private async Task<(ClusterSpec, OfflinePackage, IReadOnlyList<AddOn>)> ChooseAsync(
+        Cluster cluster,
+        ApplyAddOns change,
+        CancellationToken cancellationToken
+    )
+    {
+        if (change.Names.Count == 0)
+        {
+            throw new InvalidInputException(AddOnRules.Field, AddOnMessages.NoneChosen);
+        }
+
+        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        var package = await joining.ChoosePackageAsync(spec, change.PackageId, cancellationToken);
+        var errors = new List<FieldError>();
+        var addOns = AddOnRules.Choose(package, change.Names, errors);
+        InvalidInputException.ThrowIfAny(errors);
+        return (spec, package, addOns);
     }
 
     // A node that does not respond fails in the plan, where a user can skip it.

@@ -12,13 +12,16 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class TakeOverPlanner(PlannerServices services)
     : ChangePlanner<TakeOverCluster>(DeploymentKind.TakeOverCluster, "cluster.take-over")
 {
-    protected override async Task<Plan> PlanAsync(Cluster cluster, TakeOverCluster change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, TakeOverCluster change)
     {
         if (cluster.Spec.Adopted is null)
         {
             throw new ConflictException(TakeOverMessages.NotAdopted(cluster.Name));
         }
+    }
 
+    protected override async Task<Plan> PlanAsync(Cluster cluster, TakeOverCluster change, CancellationToken cancellationToken)
+    {
         if (!await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
         {
             throw new ConflictException(TakeOverMessages.NeedsBackup);

@@ -24,34 +24,23 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
 
     public override Message? Confirms => BackupChangeMessages.Restoring;
 
+    protected override Task ValidateAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken) =>
+        FindBackupAsync(cluster, change, cancellationToken);
+
     protected override Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken) =>
         PlanAsync(cluster, change, keepsNodes: true, cancellationToken);
 
     private async Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, bool keepsNodes, CancellationToken cancellationToken)
     {
-        cluster.ThrowUnlessReady();
-        var backup = await services.Backups.FindAsync(change.BackupId, cancellationToken)
-            ?? throw new InvalidInputException("backup", BackupMessages.BackupMissing);
-        if (backup.ClusterId != cluster.Id)
-        {
-            throw new InvalidInputException("backup", BackupChangeMessages.OtherCluster(backup.FileName, cluster.Name));
-        }
-
+        var backup = await FindBackupAsync(cluster, change, cancellationToken);
         var snapshot = 0L;
         var archive = await services.Backups.ReadArchiveAsync(backup.Id, MeasureAsync, cancellationToken);
         var then = archive.Manifest.SpecIn(await services.Hosts.ListAsync(cancellationToken));
-        var catchingUp = services.Record!.Value;
         var reading = services.Health.ReadAsync(cluster, null, cancellationToken);
         var before = services.Time.GetUtcNow();
         var found = await ReadNodesAsync(cluster.Spec, cancellationToken);
         var health = await reading;
-        var present = (await catchingUp).Spec;
-
-        // Nodes that have joined after the record were not read, and would count as lost.
-        if (present.Members.Count > cluster.Spec.Members.Count)
-        {
-            return await PlanAsync(cluster.With(present), change, keepsNodes, cancellationToken);
-        }
+        var present = cluster.Spec;
 
         bool IsUnchanged(ClusterMember node) => keepsNodes && IsIn(then, node) && found[node].IsIn(archive.Manifest, node, before);
         var nodes = Sort(cluster, change, found, IsUnchanged) with
@@ -135,6 +124,19 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             snapshot = length;
             return content.CopyToAsync(Stream.Null, cancellationToken);
         }
+    }
+
+    private async Task<Backup> FindBackupAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken)
+    {
+        cluster.ThrowUnlessReady();
+        var backup = await services.Backups.FindAsync(change.BackupId, cancellationToken)
+            ?? throw new InvalidInputException("backup", BackupMessages.BackupMissing);
+        if (backup.ClusterId != cluster.Id)
+        {
+            throw new InvalidInputException("backup", BackupChangeMessages.OtherCluster(backup.FileName, cluster.Name));
+        }
+
+        return backup;
     }
 
     // A host that joins again keeps its files. Earlier backups lack files outside of kubeadm's folders, and all lack sockets.

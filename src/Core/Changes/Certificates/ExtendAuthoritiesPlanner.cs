@@ -31,7 +31,8 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
         var stopping = certificates.FindAll(c => CertificateFindings.Stops(c, now) || (c.IsAuthority && c.Ends < now));
         var expired = nodes.Masters().FindAll(m => stopping.Exists(c => c.HostId == m.HostId));
 
-        var endInMemory = await StoppedExtension.FindOldEndAsync(services.Deployments, cluster.Id, cancellationToken);
+        var requests = new StoredRequests(services.Deployments, cluster.Id);
+        var endInMemory = await requests.FindEndBeforeStoppedExtensionAsync(cancellationToken);
         var endInFiles = ofCluster.Min(c => c.Ends);
         var oldEnd = endInMemory < endInFiles ? endInMemory.Value : endInFiles;
 

@@ -11,8 +11,7 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class RenewCertificatesPlanner(PlannerServices services)
     : ChangePlanner<RenewCertificates>(DeploymentKind.RenewCertificates, "certificates.renew")
 {
-    // Uses the stored spec, because expired certificates can make the API unavailable.
-    protected override async Task<Plan> PlanAsync(Cluster cluster, RenewCertificates change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, RenewCertificates change)
     {
         var errors = new List<FieldError>();
         var unknown = change.Certificates.Except(RenewableCertificate.Names).ToList();
@@ -21,16 +20,13 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
             errors.Add(new("certificates", ChangesMessages.CertificateUnknown(unknown[0], RenewableCertificate.Names)));
         }
 
-        var nodes = cluster.Spec.Members.Where(m => change.HostIds.Count == 0 || change.HostIds.Contains(m.HostId)).ToList();
+        var nodes = NodesOf(cluster, change);
         if (cluster.Status != ClusterStatus.Ready || (change.HostIds.Count > 0 && nodes.Count != change.HostIds.Distinct().Count()))
         {
             errors.Add(new("hosts", ChangesMessages.NodesNotOfReadyCluster(cluster)));
         }
 
-        IReadOnlyList<string> names =
-        [
-            .. RenewableCertificate.Names.Where(n => change.Certificates.Count == 0 || change.Certificates.Contains(n)),
-        ];
+        var names = NamesOf(change);
         if (nodes.All(n => n.Role == NodeRole.Worker) && !names.Contains(RenewableCertificate.Kubelet))
         {
             errors.Add(new("hosts", ChangesMessages.CertificateNotOnWorkers));
@@ -42,11 +38,18 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
         }
 
         InvalidInputException.ThrowIfAny(errors);
+    }
+
+    // Uses the stored spec, because expired certificates can make the API unavailable.
+    protected override async Task<Plan> PlanAsync(Cluster cluster, RenewCertificates change, CancellationToken cancellationToken)
+    {
         if (change.ExtendCas)
         {
             return await new ExtendAuthoritiesPlanner(services).PlanAsync(cluster, cancellationToken);
         }
 
+        var nodes = NodesOf(cluster, change);
+        var names = NamesOf(change);
         var input = new PlanInput(cluster.Id, cluster.Spec, null);
         var present = await ExpiredCertificates.ReadAllAsync(services, cluster.Spec.ControlPlane, cluster.Spec, cancellationToken);
         var expired = present.FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
@@ -72,6 +75,12 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
             }
             : plan;
     }
+
+    private static List<ClusterMember> NodesOf(Cluster cluster, RenewCertificates change) =>
+        [.. cluster.Spec.Members.Where(m => change.HostIds.Count == 0 || change.HostIds.Contains(m.HostId))];
+
+    private static IReadOnlyList<string> NamesOf(RenewCertificates change) =>
+        [.. RenewableCertificate.Names.Where(n => change.Certificates.Count == 0 || change.Certificates.Contains(n))];
 
     private async Task<MissedExtension> FindMissedAsync(
         ClusterSpec spec,

@@ -9,11 +9,15 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class ChangeFloatingIpPlanner(PlannerServices services, SharedIp ip, DeploymentKind kind)
     : ChangePlanner<ChangeFloatingIp>(kind, $"{ip.Name}.change")
 {
-    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeFloatingIp change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, ChangeFloatingIp change)
     {
         var wanted = ip.With(cluster.Spec, change.Address);
         var errors = FloatingIpRules.Check(ip, wanted).Concat(FloatingIpRules.CheckCluster(ip, wanted));
         InvalidInputException.ThrowIfAny([.. errors.Take(1)]);
+    }
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeFloatingIp change, CancellationToken cancellationToken)
+    {
         var running = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var spec = ip.With(running, change.Address);
         var withFirewall = change.Address is { } address ? await CheckNodesAsync(spec, address, cancellationToken) : [];

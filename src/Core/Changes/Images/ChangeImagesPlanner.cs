@@ -9,7 +9,7 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class ChangeImagesPlanner(PlannerServices services)
     : ChangePlanner<ChangeImages>(DeploymentKind.ChangeImages, "images.change")
 {
-    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeImages change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, ChangeImages change)
     {
         var present = cluster.Spec.Images ?? [];
         var removed = change.Remove.Select(ImageName.Full).ToList();
@@ -22,6 +22,12 @@ internal sealed class ChangeImagesPlanner(PlannerServices services)
         InvalidInputException.ThrowIfAny([
             .. unknown.Select(n => new FieldError("remove", ImageMessages.NotInCluster(InputText.Shown(n)))),
         ]);
+    }
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeImages change, CancellationToken cancellationToken)
+    {
+        var present = cluster.Spec.Images ?? [];
+        var removed = change.Remove.Select(ImageName.Full).ToList();
         var running = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var spec = ImageRules.With(running, present.ExceptBy(removed, i => i.Name));
         var package = await services.Joining.PackageAsync(spec, cancellationToken);

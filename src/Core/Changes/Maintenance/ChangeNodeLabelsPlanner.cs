@@ -7,7 +7,7 @@ namespace ClusterPanel.Core.Changes;
 
 internal sealed class ChangeNodeLabelsPlanner() : ChangePlanner<ChangeNodeLabels>(DeploymentKind.ChangeNodeLabels, "nodes.label")
 {
-    protected override Task<Plan> PlanAsync(Cluster cluster, ChangeNodeLabels change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, ChangeNodeLabels change)
     {
         cluster.ThrowUnlessReady();
         var errors = new List<FieldError>();
@@ -26,6 +26,10 @@ internal sealed class ChangeNodeLabelsPlanner() : ChangePlanner<ChangeNodeLabels
         }
 
         InvalidInputException.ThrowIfAny(errors);
+    }
+
+    protected override Task<Plan> PlanAsync(Cluster cluster, ChangeNodeLabels change, CancellationToken cancellationToken)
+    {
         var spec = cluster.Spec with
         {
             Members =

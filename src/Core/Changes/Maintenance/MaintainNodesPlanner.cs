@@ -25,10 +25,14 @@ internal sealed class MaintainNodesPlanner(RunningCluster running, HostsHealthSe
     public override string? AuditedCommand(ClusterChange change) =>
         change is MaintainNodes { Work.Command: { } command } ? Redactor.OfShapes.Clean(command.Text) : null;
 
-    protected override async Task<Plan> PlanAsync(Cluster cluster, MaintainNodes change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, MaintainNodes change)
     {
         cluster.ThrowUnlessReady();
         InvalidInputException.ThrowIfAny([.. Check(cluster, change)]);
+    }
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, MaintainNodes change, CancellationToken cancellationToken)
+    {
         var spec = await running.ReadSpecAsync(cluster, cancellationToken);
         var nodes = spec.Members.Where(m => change.HostIds.Contains(m.HostId)).ToList();
         await CheckReachableAsync(nodes, cancellationToken);

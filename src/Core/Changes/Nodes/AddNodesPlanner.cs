@@ -7,18 +7,12 @@ namespace ClusterPanel.Core.Changes;
 
 internal sealed class AddNodesPlanner(PlannerServices services) : ChangePlanner<AddNodes>(DeploymentKind.AddNodes, "nodes.add")
 {
+    protected override Task ValidateAsync(Cluster cluster, AddNodes change, CancellationToken cancellationToken) =>
+        ExtendAsync(cluster, change, cancellationToken);
+
     protected override async Task<Plan> PlanAsync(Cluster cluster, AddNodes change, CancellationToken cancellationToken)
     {
-        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        var input = await services.Joining.ExtendAsync(
-            cluster.Id,
-            spec,
-            change.MasterHostIds,
-            change.WorkerHostIds,
-            change.Addresses,
-            change.Labels,
-            cancellationToken
-        );
+        var (spec, input) = await ExtendAsync(cluster, change, cancellationToken);
         if (change.MasterHostIds.Count > 0)
         {
             var etcd = await services.Health.ReadEtcdAsync(spec, cancellationToken);
@@ -34,5 +28,24 @@ internal sealed class AddNodesPlanner(PlannerServices services) : ChangePlanner<
         {
             Warning = ChangesMessages.Together(await services.Joining.WarningAsync(cluster, input, cancellationToken), edits.Notice),
         };
+    }
+
+    private async Task<(ClusterSpec Spec, PlanInput Extended)> ExtendAsync(
+        Cluster cluster,
+        AddNodes change,
+        CancellationToken cancellationToken
+    )
+    {
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var input = await services.Joining.ExtendAsync(
+            cluster.Id,
+            spec,
+            change.MasterHostIds,
+            change.WorkerHostIds,
+            change.Addresses,
+            change.Labels,
+            cancellationToken
+        );
+        return (spec, input);
     }
 }

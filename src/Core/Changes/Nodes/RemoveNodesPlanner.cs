@@ -8,9 +8,10 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class RemoveNodesPlanner(RunningCluster running, LeavingMembers checks)
     : ChangePlanner<RemoveNodes>(DeploymentKind.RemoveNodes, "nodes.remove")
 {
-    protected override async Task<Plan> PlanAsync(Cluster cluster, RemoveNodes change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, RemoveNodes change)
     {
-        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        cluster.ThrowUnlessReady();
+        var spec = cluster.Spec;
         var errors = new List<FieldError>();
         var masters = LeavingMembers.Choose(spec, change.MasterHostIds, NodeRole.ControlPlane, "masters", errors);
         var workers = LeavingMembers.Choose(spec, change.WorkerHostIds, NodeRole.Worker, "workers", errors);
@@ -31,6 +32,13 @@ internal sealed class RemoveNodesPlanner(RunningCluster running, LeavingMembers 
 
         LeavingMembers.CheckDrain(change.Drain, errors);
         InvalidInputException.ThrowIfAny(errors);
+    }
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, RemoveNodes change, CancellationToken cancellationToken)
+    {
+        var spec = await running.ReadSpecAsync(cluster, cancellationToken);
+        var masters = LeavingMembers.Choose(spec, change.MasterHostIds, NodeRole.ControlPlane, "masters", []);
+        var workers = LeavingMembers.Choose(spec, change.WorkerHostIds, NodeRole.Worker, "workers", []);
         // First removes masters that are powered off, because the others then need fewer votes for a majority.
         IReadOnlyList<ClusterMember> leaving = [.. masters.OrderBy(m => !change.PoweredOff.Contains(m.HostId)), .. workers];
         await Task.WhenAll(

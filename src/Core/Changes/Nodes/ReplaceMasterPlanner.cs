@@ -9,40 +9,19 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class ReplaceMasterPlanner(PlannerServices services)
     : ChangePlanner<ReplaceMaster>(DeploymentKind.ReplaceMaster, "master.replace")
 {
+    protected override Task ValidateAsync(Cluster cluster, ReplaceMaster change, CancellationToken cancellationToken) =>
+        ExtendAsync(cluster, change, cancellationToken);
+
     protected override async Task<Plan> PlanAsync(Cluster cluster, ReplaceMaster change, CancellationToken cancellationToken)
     {
-        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        var errors = new List<FieldError>();
-        var old = LeavingMembers.Choose(spec, [change.HostId], NodeRole.ControlPlane, "name", errors);
-        if (spec.ControlPlane.Count() == 1 && change.PoweredOff)
-        {
-            errors.Add(new("name", ChangesMessages.LastMasterReplaced));
-        }
-
-        // A host can replace itself after a reinstallation, with its old name and address.
+        var (spec, input) = await ExtendAsync(cluster, change, cancellationToken);
+        var old = LeavingMembers.Choose(spec, [change.HostId], NodeRole.ControlPlane, "name", []);
         var isReinstalled = change.NewHostId == change.HostId;
-        if (isReinstalled && !change.PoweredOff)
-        {
-            errors.Add(new("with", ChangesMessages.MasterNotReinstalled(old.FirstOrDefault())));
-        }
-
-        LeavingMembers.CheckDrain(change.Drain, errors);
-        InvalidInputException.ThrowIfAny(errors);
         Guid[] poweredOff = change.PoweredOff ? [change.HostId] : [];
         var remaining = LeavingMembers.Without(spec, old, poweredOff);
         var without = new PlanInput(cluster.Id, remaining, null);
         try
         {
-            // Checks the request before it connects to a host.
-            var input = await services.Joining.ExtendAsync(
-                cluster.Id,
-                isReinstalled ? remaining with { NotCleaned = spec.NotCleaned } : remaining,
-                [change.NewHostId],
-                [],
-                ForHost(change.NewHostId, change.Address),
-                ForHost(change.NewHostId, old[0].Labels),
-                cancellationToken
-            );
             var responding = change.PoweredOff ? remaining.Members : spec.Members;
             var edits = await services.KeepEditsAsync(change, input.Spec, responding, cancellationToken);
             input = new(cluster.Id, edits.Spec, input.Package);
@@ -65,19 +44,65 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
         }
         catch (InvalidInputException e)
         {
-            // The shared checks name the fields of a request that adds several masters.
-            throw new InvalidInputException([
-                .. e.Errors.Select(f =>
-                    f.Field switch
-                    {
-                        "masters" => f with { Field = "with" },
-                        "addresses" => f with { Field = "address" },
-                        _ => f,
-                    }
-                ),
-            ]);
+            throw WithOwnFields(e);
         }
     }
+
+    private async Task<(ClusterSpec Spec, PlanInput Extended)> ExtendAsync(
+        Cluster cluster,
+        ReplaceMaster change,
+        CancellationToken cancellationToken
+    )
+    {
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var errors = new List<FieldError>();
+        var old = LeavingMembers.Choose(spec, [change.HostId], NodeRole.ControlPlane, "name", errors);
+        if (spec.ControlPlane.Count() == 1 && change.PoweredOff)
+        {
+            errors.Add(new("name", ChangesMessages.LastMasterReplaced));
+        }
+
+        // A host can replace itself after a reinstallation, with its old name and address.
+        var isReinstalled = change.NewHostId == change.HostId;
+        if (isReinstalled && !change.PoweredOff)
+        {
+            errors.Add(new("with", ChangesMessages.MasterNotReinstalled(old.FirstOrDefault())));
+        }
+
+        LeavingMembers.CheckDrain(change.Drain, errors);
+        InvalidInputException.ThrowIfAny(errors);
+        var remaining = LeavingMembers.Without(spec, old, change.PoweredOff ? [change.HostId] : []);
+        try
+        {
+            var input = await services.Joining.ExtendAsync(
+                cluster.Id,
+                isReinstalled ? remaining with { NotCleaned = spec.NotCleaned } : remaining,
+                [change.NewHostId],
+                [],
+                ForHost(change.NewHostId, change.Address),
+                ForHost(change.NewHostId, old[0].Labels),
+                cancellationToken
+            );
+            return (spec, input);
+        }
+        catch (InvalidInputException e)
+        {
+            throw WithOwnFields(e);
+        }
+    }
+
+    // The shared checks name the fields of a request that adds several masters.
+    private static InvalidInputException WithOwnFields(InvalidInputException e) =>
+        new([
+            .. e.Errors.Select(f =>
+                f.Field switch
+                {
+                    "masters" => f with { Field = "with" },
+                    "addresses" => f with { Field = "address" },
+                    _ => f,
+                }
+            ),
+        ]);
 
     private static Dictionary<Guid, string> ForHost(Guid hostId, string? value) => value is null ? [] : new() { [hostId] = value };
 

@@ -23,50 +23,17 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
     /// <summary>The plan's sentences about what was newer than the record.</summary>
     public IReadOnlyList<Message> Notices { get; init; } = [];
 
-    /// <summary>
-    /// Plans a change from the stored record first, so that an invalid request reads no host. Plans it again if the nodes are newer.
-    /// </summary>
-    public static async Task<(Plan Plan, CaughtUpRecord Record)> PlanAsync(
+    /// <summary>Asks the masters and the first workers, which every change reaches first, and the nodes that are to be repaired.</summary>
+    public static async Task<CaughtUpRecord> ReadAsync(
         PlannerServices services,
         Cluster cluster,
         ClusterChange change,
-        CancellationToken cancellationToken
-    )
-    {
-        var reading = new Lazy<Task<CaughtUpRecord>>(() => ReadAsync(services, cluster, change, cancellationToken));
-        var planner = change.NewPlanner(services with { Record = reading });
-        var plan = await planner.PlanAsync(cluster, change, cancellationToken);
-        if (reading.IsValueCreated)
-        {
-            return (plan, await reading.Value);
-        }
-
-        var record = StoresSpec(planner.Kind) ? await reading.Value : new(cluster.Spec, cluster.Spec);
-        if (record.Notices.Count > 0)
-        {
-            plan = await planner.PlanAsync(cluster.With(record.Spec), change, cancellationToken);
-        }
-
-        return (plan, record);
-    }
-
-    public CaughtUpRecord Taking(ClusterSpec newer, Message notice) => this with { Spec = newer, Notices = [.. Notices, notice] };
-
-    // True if the deployment stores a spec, in the record or in a backup, for nodes that stay in the cluster.
-    private static bool StoresSpec(DeploymentKind kind) =>
-        kind == DeploymentKind.BackUp
-        || (kind.SupersedesStopped() && kind is not (DeploymentKind.ResetCluster or DeploymentKind.CleanHosts));
-
-    // Every change reaches the masters or the first workers first, so other nodes are asked only for their own repair.
-    private static async Task<CaughtUpRecord> ReadAsync(
-        PlannerServices services,
-        Cluster cluster,
-        ClusterChange change,
+        DeploymentKind kind,
         CancellationToken cancellationToken
     )
     {
         var spec = cluster.Spec;
-        if (cluster.Status != ClusterStatus.Ready || spec.Adopted is not null)
+        if (!StoresSpec(kind) || cluster.Status != ClusterStatus.Ready || spec.Adopted is not null)
         {
             return new(spec, spec);
         }
@@ -87,6 +54,13 @@ internal sealed record CaughtUpRecord(ClusterSpec Recorded, ClusterSpec Spec)
         record = await NewerAddresses.AddAsync(record, requests, cancellationToken);
         return await new NewerFlags(services, cluster.Id, requests).AddAsync(record, change is RestoreCluster, cancellationToken);
     }
+
+    public CaughtUpRecord Taking(ClusterSpec newer, Message notice) => this with { Spec = newer, Notices = [.. Notices, notice] };
+
+    // True if the deployment stores a spec, in the record or in a backup, for nodes that stay in the cluster.
+    private static bool StoresSpec(DeploymentKind kind) =>
+        kind == DeploymentKind.BackUp
+        || (kind.SupersedesStopped() && kind is not (DeploymentKind.ResetCluster or DeploymentKind.CleanHosts));
 
     private static InstalledOnNode? Parse(ClusterSpec spec, ClusterMember node, CommandResult result) =>
         HostAnswer.Read(node.HostName, InstalledMessages.Read, result.Output, text =>

@@ -1,10 +1,13 @@
+using System.Text.Json;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
-/// <summary>Asks a cluster's stored plans whether something that only a node has is older or newer than the record.</summary>
+/// <summary>Asks a cluster's stored plans what its record does not know: what stopped deployments wanted, and what it once had.</summary>
 internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
 {
     // With a backup every hour, that is more than a year.
@@ -60,6 +63,63 @@ internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
         var before = await SpecAsync(previous, cancellationToken);
         return (before.Images ?? []).ExceptBy((wanted.Images ?? []).Select(i => i.Name), i => i.Name);
     }
+
+    /// <summary>
+    /// The labels and taints that a rebuild has taken from a host's Node and not given back, unless the host has joined since.
+    /// Once the Node is deleted, only the stored plan has those that somebody has set with kubectl.
+    /// </summary>
+    public async Task<IReadOnlyList<string>> FindLostLabelsAsync(Guid hostId, CancellationToken cancellationToken)
+    {
+        var sinceAbandoned = (await ListAsync(cancellationToken)).Reverse().SkipWhile(d => !IsAbandoned(d));
+        foreach (var deployment in sinceAbandoned.Reverse().Where(d => d.Kind.ChangesSpec()))
+        {
+            var plan = await store.ReadPlanAsync(deployment.Id, cancellationToken);
+            if (plan.Joining().FirstOrDefault(m => m.HostId == hostId) is not { } node)
+            {
+                continue;
+            }
+
+            if (deployment.Status == DeploymentStatus.Succeeded)
+            {
+                break;
+            }
+
+            var attempts = await store.ListAttemptsAsync(deployment.Id, cancellationToken);
+            if (IsAbandoned(deployment) && attempts.Any(a => a.Stage == new DeleteNode().Key))
+            {
+                var labeling = plan.Stages.FirstOrDefault(s => s.Step == new SetNodeLabels().Key)?.Key;
+                return attempts.Any(a => a.Stage == labeling && a.Status == StepStatus.Succeeded) ? [] : NodeLabels.Words(node.Labels);
+            }
+        }
+
+        return [];
+    }
+
+    /// <summary>
+    /// The end of the cluster's CA before its last extension, if that has stopped. Otherwise null. The files can then have the new CAs,
+    /// while etcd and the pods still run with the old ones.
+    /// </summary>
+    public async Task<DateTimeOffset?> FindEndBeforeStoppedExtensionAsync(CancellationToken cancellationToken)
+    {
+        var deployments = await ListAsync(cancellationToken);
+        foreach (var renewal in deployments.Where(d => d.Kind == DeploymentKind.RenewCertificates))
+        {
+            var plan = await store.ReadPlanAsync(renewal.Id, cancellationToken);
+            var confirmation = plan.Stages.FirstOrDefault(s => s.Step == new ConfirmExtension().Key);
+            if (confirmation?.Arguments is not { } arguments)
+            {
+                continue;
+            }
+
+            var before = arguments.Deserialize<ConfirmExtension.Before>(JsonSerializerOptions.Web)!;
+            return renewal.Status == DeploymentStatus.Succeeded ? null : new DateTimeOffset(before.End, TimeSpan.Zero);
+        }
+
+        return null;
+    }
+
+    private static bool IsAbandoned(Deployment deployment) =>
+        deployment is { Kind: DeploymentKind.RebuildNode, Status: not DeploymentStatus.Succeeded };
 
     private static bool HasSetRecord(Deployment deployment) =>
         deployment.Status == DeploymentStatus.Succeeded && deployment.Kind.SupersedesStopped();

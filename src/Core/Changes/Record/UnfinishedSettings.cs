@@ -54,12 +54,12 @@ internal static class UnfinishedSettings
     public static async Task<SettingsChange?> ForRepairAsync(
         PlannerServices services,
         Cluster cluster,
+        CaughtUpRecord record,
         EditHandling edits,
         IReadOnlyList<ClusterMember> repaired,
         CancellationToken cancellationToken
     )
     {
-        var record = await services.Record!.Value;
         var state = await services.Running.FindStateAsync(cluster, cancellationToken);
         var ready = state?.Nodes.Where(n => n.Ready == true).Select(n => n.Name);
         var absent = cluster.Spec.Members.ExceptBy(ready ?? [], m => m.NodeName).Except(repaired).ToList();

@@ -14,10 +14,13 @@ namespace ClusterPanel.Core.Changes;
 
 internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlanner<RebuildNode>(DeploymentKind.RebuildNode, "node.rebuild")
 {
-    protected override async Task<Plan> PlanAsync(Cluster cluster, RebuildNode change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, RebuildNode change)
     {
-        var old = cluster.Spec.Members.FirstOrDefault(m => m.HostId == change.HostId)
-            ?? throw new InvalidInputException("host", ChangesMessages.ChosenHostNotMember);
+        if (cluster.Spec.Members.All(m => m.HostId != change.HostId))
+        {
+            throw new InvalidInputException("host", ChangesMessages.ChosenHostNotMember);
+        }
+
         var errors = new List<FieldError>();
         LeavingMembers.CheckDrain(change.Drain, errors);
         if (change.Address is { } chosen && !Ipv4Networks.IsIPv4(chosen))
@@ -27,6 +30,11 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
 
         InvalidInputException.ThrowIfAny(errors);
         cluster.ThrowUnlessReady();
+    }
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, RebuildNode change, CancellationToken cancellationToken)
+    {
+        var old = cluster.Spec.Members.First(m => m.HostId == change.HostId);
         await CheckQuorumAsync(cluster.Spec, old, cancellationToken);
 
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
@@ -43,7 +51,7 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var input = new PlanInput(cluster.Id, edits.Spec with { Members = [.. members], PackageId = package.Id }, package);
         var (withRoom, unread) = await new RejoinCheck(services.Members, input).RunAsync([node], change, cancellationToken);
         await ThrowIfPathMissingAsync(input.Spec, node, cancellationToken);
-        var lost = await services.Deployments.FindLostLabelsAsync(cluster.Id, old.HostId, cancellationToken);
+        var lost = await new StoredRequests(services.Deployments, cluster.Id).FindLostLabelsAsync(old.HostId, cancellationToken);
         var present = await services.Running.ReadLabelsAsync(cluster, old, cancellationToken);
         var labels = Labels(old, [.. present, .. lost]);
         return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, withRoom.Count > 0, edits) with

@@ -7,19 +7,26 @@ using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
-internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlanner<RepairNodes>(DeploymentKind.RepairNodes, "nodes.repair")
+internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlanner<RepairNodes>(DeploymentKind.RepairNodes, "nodes.repair")
 {
-    // Uses the stored spec, because the API may be unavailable until the repair.
-    protected override async Task<Plan> PlanAsync(Cluster cluster, RepairNodes change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, RepairNodes change)
     {
         var nodes = cluster.Spec.Members.Where(m => change.HostIds.Contains(m.HostId)).ToList();
         if (cluster.Status != ClusterStatus.Ready || nodes.Count == 0 || nodes.Count != change.HostIds.Distinct().Count())
         {
             throw new InvalidInputException("hosts", ChangesMessages.NodesNotOfReadyCluster(cluster));
         }
+    }
 
-        var record = await services.Record!.Value;
-        cluster = cluster.With(record.Spec);
+    // Does not read the spec from the API, which may be unavailable until the repair.
+    protected override async Task<Plan> PlanAsync(
+        Cluster cluster,
+        RepairNodes change,
+        CaughtUpRecord record,
+        CancellationToken cancellationToken
+    )
+    {
+        var nodes = cluster.Spec.Members.Where(m => change.HostIds.Contains(m.HostId)).ToList();
         var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, cancellationToken);
         var reached = readings.Where(r => r.Answer is not null).ToList();
         var expired = await ExpiredCertificates.ReadAsync(services, reached.Select(r => r.Member), cancellationToken);
@@ -49,7 +56,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : ChangePlann
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
         var settings = record.Unfinished is null
             ? null
-            : await UnfinishedSettings.ForRepairAsync(services, cluster, edits, nodes, cancellationToken);
+            : await UnfinishedSettings.ForRepairAsync(services, cluster, record, edits, nodes, cancellationToken);
         var spec = settings?.After ?? edits.Spec;
         var installed = record.Nodes.Where(n => nodes.Contains(n.Node)).ToList();
         needs = needs with

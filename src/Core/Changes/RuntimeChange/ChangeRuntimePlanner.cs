@@ -13,7 +13,7 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
 {
     private static readonly Containerd Runtime = new();
 
-    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeRuntime change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, ChangeRuntime change)
     {
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         var errors = new List<FieldError>();
@@ -23,7 +23,11 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
         {
             throw new ConflictException(RuntimeChangeMessages.HasContainerd(cluster.Name));
         }
+    }
 
+    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeRuntime change, CancellationToken cancellationToken)
+    {
+        var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken) with { Runtime = RuntimeKind.Containerd };
         var package = await ChoosePackageAsync(spec, cancellationToken);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);

@@ -11,21 +11,28 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Changes;
 
 internal sealed class ChangeSettingsPlanner(PlannerServices services)
-    : ChangePlanner<ChangeSettings>(DeploymentKind.ChangeSettings, "cluster.settings")
+    : RecordPlanner<ChangeSettings>(DeploymentKind.ChangeSettings, "cluster.settings")
 {
     // A patch or a file can run anything as root on every master.
     public override Message? Confirms => ChangeSettingsMessages.Act;
 
-    protected override async Task<Plan> PlanAsync(Cluster cluster, ChangeSettings change, CancellationToken cancellationToken)
+    protected override async Task ValidateAsync(Cluster cluster, ChangeSettings change, CancellationToken cancellationToken)
     {
         if (change.Revision is { } revision && revision != SettingsDifference.Revision(cluster.Spec))
         {
             throw new ConflictException(ChangeSettingsMessages.ChangedMeanwhile);
         }
 
-        // Validates against the stored record first, so that an invalid request does not read the nodes.
         await ResolveAsync(cluster, change, new(cluster.Spec, cluster.Spec), cancellationToken);
-        var record = await services.Record!.Value;
+    }
+
+    protected override async Task<Plan> PlanAsync(
+        Cluster cluster,
+        ChangeSettings change,
+        CaughtUpRecord record,
+        CancellationToken cancellationToken
+    )
+    {
         var (stored, wanted) = await ResolveAsync(cluster, change, record, cancellationToken);
         var found = await services.ReadEditsAsync(cluster.Id, stored, cancellationToken);
         var (settings, edits) = await found.ForSettingsAsync(
@@ -60,7 +67,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         CancellationToken cancellationToken
     )
     {
-        var stored = await services.Running.ReadSpecAsync(cluster.With(record.Spec), cancellationToken);
+        var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var wanted = record.Rebase(Wanted(stored, change.Settings));
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         return (stored, await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken));

@@ -8,13 +8,18 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class UpdatePartsPlanner(PlannerServices services)
     : ChangePlanner<UpdateParts>(DeploymentKind.UpdateParts, "cluster.update-parts")
 {
-    protected override async Task<Plan> PlanAsync(Cluster cluster, UpdateParts change, CancellationToken cancellationToken)
+    protected override void Validate(Cluster cluster, UpdateParts change)
     {
         var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         var errors = new List<FieldError>();
         WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MaxWorkersAtOnce, change.MaxUnavailable, errors);
         LeavingMembers.CheckDrain(drain, errors);
         InvalidInputException.ThrowIfAny(errors);
+    }
+
+    protected override async Task<Plan> PlanAsync(Cluster cluster, UpdateParts change, CancellationToken cancellationToken)
+    {
+        var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
         var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var package = await services.Joining.ChoosePackageAsync(spec, change.PackageId, cancellationToken);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);

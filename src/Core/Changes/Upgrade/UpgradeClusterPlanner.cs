@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
@@ -10,27 +11,13 @@ namespace ClusterPanel.Core.Changes;
 internal sealed class UpgradeClusterPlanner(PlannerServices services)
     : ChangePlanner<UpgradeCluster>(DeploymentKind.UpgradeCluster, "cluster.upgrade")
 {
+    protected override Task ValidateAsync(Cluster cluster, UpgradeCluster change, CancellationToken cancellationToken) =>
+        ChooseAsync(cluster, change, cancellationToken);
+
     protected override async Task<Plan> PlanAsync(Cluster cluster, UpgradeCluster change, CancellationToken cancellationToken)
     {
-        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
-        var errors = new List<FieldError>();
-        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MaxWorkersAtOnce, change.MaxUnavailable, errors);
-        var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
-        LeavingMembers.CheckDrain(drain, errors);
-        var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
+        var (spec, state, packages, drain) = await ChooseAsync(cluster, change, cancellationToken);
         var nodes = state.Nodes;
-        if (spec.Runtime == RuntimeKind.Docker && nodes.Any(n => n.UsesContainerd && spec.Members.Any(m => m.NodeName == n.Name)))
-        {
-            throw new ConflictException(AdoptionMessages.RuntimesDiffer);
-        }
-
-        var packages = await services.Upgrades.ChooseAsync(spec, nodes, change.PackageIds, errors, cancellationToken);
-        if (change.AllowCgroupV1 && packages.FirstOrDefault(p => p.Manifest.Version.Release.Cgroups == CgroupSupport.OnlyV2) is { } without)
-        {
-            errors.Add(new("allowCgroupV1", ChangesMessages.CgroupV1NotSupported(without.Manifest.Version)));
-        }
-
-        InvalidInputException.ThrowIfAny(errors);
         var etcd = await services.Health.ReadEtcdStateAsync(spec, cancellationToken);
         var found = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
         var repositories = await services.Upgrades.ListRepositoriesAsync(cancellationToken);
@@ -65,5 +52,33 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
                 edits.Notice
             ),
         };
+    }
+
+    private async Task<(ClusterSpec, ClusterState, IReadOnlyList<OfflinePackage>, DrainOptions)> ChooseAsync(
+        Cluster cluster,
+        UpgradeCluster change,
+        CancellationToken cancellationToken
+    )
+    {
+        var spec = await services.Running.ReadSpecAsync(cluster, cancellationToken);
+        var errors = new List<FieldError>();
+        WorkerWaves.Check(change.WorkersAtOnce, UpgradeCluster.MaxWorkersAtOnce, change.MaxUnavailable, errors);
+        var drain = new DrainOptions(change.DrainMinutes ?? new DrainOptions().Minutes);
+        LeavingMembers.CheckDrain(drain, errors);
+        var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
+        var nodes = state.Nodes;
+        if (spec.Runtime == RuntimeKind.Docker && nodes.Any(n => n.UsesContainerd && spec.Members.Any(m => m.NodeName == n.Name)))
+        {
+            throw new ConflictException(AdoptionMessages.RuntimesDiffer);
+        }
+
+        var packages = await services.Upgrades.ChooseAsync(spec, nodes, change.PackageIds, errors, cancellationToken);
+        if (change.AllowCgroupV1 && packages.FirstOrDefault(p => p.Manifest.Version.Release.Cgroups == CgroupSupport.OnlyV2) is { } without)
+        {
+            errors.Add(new("allowCgroupV1", ChangesMessages.CgroupV1NotSupported(without.Manifest.Version)));
+        }
+
+        InvalidInputException.ThrowIfAny(errors);
+        return (spec, state, packages, drain);
     }
 }
