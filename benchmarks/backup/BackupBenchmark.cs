@@ -102,7 +102,6 @@ internal static class BackupBenchmark
         async Task<(IReadOnlyList<Host>, Deployment)> CreateAsync(Scenario scenario, int masters)
         {
             await scenario.StopProcessWatchAsync();
-            await scenario.Backend.Backups.CreateRecoveryKeyAsync(none);
             var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
             var creation = await scenario.StartAsync(await scenario.RequestAsync([.. hosts.Take(masters)], masters, args[2]));
             return (hosts, await scenario.EndsAsync(creation, DeploymentStatus.Succeeded, limit));

@@ -95,7 +95,6 @@ internal static class CreateBenchmark
         await Task.Delay(TimeSpan.FromSeconds(125));
         await TimeAsync("--version");
         await TimeAsync("doctor");
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(CancellationToken.None);
         await TimeAsync("backups", "create", "--yes");
         var backup = (await scenario.Backend.Journal.ListAsync(null, 1, CancellationToken.None))[0];
         Console.WriteLine($"backup {(backup.EndedAt - backup.StartedAt)!.Value.TotalSeconds:F1}");

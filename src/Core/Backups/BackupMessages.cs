@@ -5,8 +5,6 @@ internal static class BackupMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(BackupMessages));
 
-    public static Message RecoveryKeyMissing => Texts.Get();
-
     public static Message RecoveryKeyInvalid => Texts.Get();
 
     public static Message BackupMissing => Texts.Get();

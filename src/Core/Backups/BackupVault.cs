@@ -26,7 +26,7 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, Time
     /// <param name="write">Writes the content. It may block.</param>
     public async Task<Backup> SaveAsync(Backup backup, string extension, Func<Stream, Task> write, CancellationToken cancellationToken)
     {
-        var key = await store.OpenRecoveryKeyAsync(cancellationToken) ?? throw new ConflictException(BackupMessages.RecoveryKeyMissing);
+        var key = await store.EnsureRecoveryKeyAsync(cancellationToken);
         var target = (await store.GetScheduleAsync(backup.ClusterId, cancellationToken)).TargetId;
         using var folder = await OpenFolderAsync(target, cancellationToken);
         if (await store.OpenAsync(backup.Id, cancellationToken) is { Backup: var earlier } && earlier.TargetId == target)

@@ -5,17 +5,20 @@ namespace ClusterPanel.Core.Backups;
 /// <summary>Stores what the panel knows about backups. Keys and secrets are encrypted.</summary>
 public interface IBackupStore
 {
-    /// <summary>The key for new backups, or null until backups are set up.</summary>
+    /// <summary>The key for new backups, or null until the panel has needed one.</summary>
     Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken);
 
-    /// <summary>True if there is such a key. Does not decrypt it.</summary>
-    Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken);
+    /// <summary>The key for new backups, which is made if there is none. Panels that ask at once get the same key.</summary>
+    Task<string> EnsureRecoveryKeyAsync(CancellationToken cancellationToken);
 
     /// <summary>The fingerprint and date of the recovery key, or null.</summary>
     Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken);
 
     /// <summary>Replaces that key. Existing backups keep theirs.</summary>
     Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken);
+
+    /// <summary>Records who has a key. A key without such a record counts as saved.</summary>
+    Task MarkRecoveryKeyAsync(string key, RecoveryKeyState state, AuditEntry? entry, CancellationToken cancellationToken);
 
     /// <summary>The backups of a cluster, or of all, newest first. Includes those whose file is incomplete.</summary>
     Task<IReadOnlyList<Backup>> ListAsync(Guid? clusterId, CancellationToken cancellationToken);

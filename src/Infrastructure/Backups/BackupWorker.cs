@@ -38,7 +38,7 @@ internal sealed class BackupWorker(
         }
 
         var due = _states
-            .Values.Where(s => s.HasKey && s.Schedule.DueAt <= now)
+            .Values.Where(s => s.Schedule.DueAt <= now)
             .Select(s => s.Schedule)
             .Where(s =>
                 !_starts.TryGetValue(s.ClusterId, out var last)

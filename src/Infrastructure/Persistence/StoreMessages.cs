@@ -6,6 +6,8 @@ internal static class StoreMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(StoreMessages));
 
+    public static Message AuditedFirstKey => Texts.Get();
+
     public static Message KubeconfigInvalid(Message reason) => Texts.Get([reason]);
 
     public static Message CredentialInUse(Message names) => Texts.Get([names]);

@@ -36,6 +36,20 @@ internal sealed class BackupCommands(ClientCommands commands)
                 "backups restore ID",
                 "backups restore ID --master 10.0.0.31-10.0.0.33"
             ),
+            commands.New(
+                "show-key",
+                "Print the recovery key, until an administrator confirms having saved it",
+                [],
+                async session => Terminal.Print((await session.Api.PostAsync<RecoveryKeyAnswer>("/backups/recovery-key/show")).RecoveryKey),
+                "backups show-key > recovery-key.txt"
+            ),
+            commands.New(
+                "confirm-key",
+                "Read your copy of the recovery key from standard input, and confirm that you have saved it",
+                [],
+                ConfirmKeyAsync,
+                "backups confirm-key < recovery-key.txt"
+            ),
             commands.New("new-key", "Print a new recovery key, which all later backups need", [_flags.Yes], NewKeyAsync, "backups new-key"),
             commands.New(
                 "test-key",
@@ -56,20 +70,31 @@ internal sealed class BackupCommands(ClientCommands commands)
     {
         if (!session.Yes)
         {
-            Terminal.Confirm("The key is shown once, and replaces an earlier one for all later backups. Create it?", "--yes");
+            Terminal.Confirm("The key replaces an earlier one for all later backups. Create it?", "--yes");
         }
 
         Terminal.Print((await session.Api.PostAsync<RecoveryKeyAnswer>("/backups/recovery-key")).RecoveryKey);
     }
 
-    private static async Task TestKeyAsync(Session session)
+    private static RecoveryKeyBody ReadKey()
     {
         if (!Console.IsInputRedirected)
         {
             Terminal.Say("Enter the recovery key:");
         }
 
-        var test = await session.Api.PostAsync<RecoveryKeyTest>("/backups/recovery-key/test", new RecoveryKeyBody(Console.ReadLine()));
+        return new(Console.ReadLine());
+    }
+
+    private static async Task ConfirmKeyAsync(Session session)
+    {
+        var key = await session.Api.PostAsync<RecoveryKeyFacts>("/backups/recovery-key/confirm", ReadKey());
+        Terminal.Print($"The key {key.Fingerprint} counts as saved, and the panel no longer shows it.");
+    }
+
+    private static async Task TestKeyAsync(Session session)
+    {
+        var test = await session.Api.PostAsync<RecoveryKeyTest>("/backups/recovery-key/test", ReadKey());
         Terminal.Print($"The key {test.Fingerprint} opens {test.Opens} of {test.Backups} backups.");
         if (!test.Current)
         {

@@ -13,9 +13,6 @@ internal sealed class DoctorCommand(ClientCommands commands)
     // More would hide the findings, and usually have the same cause.
     private const int MaxDiagnoses = 3;
 
-    // The only advice that is not about one cluster.
-    private const string NewKey = "backups new-key";
-
     // The panel would wait for each master in turn.
     private static readonly TimeSpan DiagnosisTimeout = TimeSpan.FromSeconds(20);
 
@@ -61,7 +58,6 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.Backups => finding.Code switch
             {
                 "Health.BackupFailed" or "Health.BackupOverdue" or "Hardening.KeyWithoutBackup" => "backups create",
-                "Health.BackupsNeedKey" => NewKey,
                 "Health.BackupsOnPanelNode" => null,
                 _ => "backups restore ID",
             },
@@ -121,7 +117,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             var advice = Advice(finding, cluster, state);
             if (advice is not null)
             {
-                Terminal.Print($"  clusterpanel {advice}{(advice == NewKey ? "" : scope)}", "bold");
+                Terminal.Print($"  clusterpanel {advice}{scope}", "bold");
             }
 
             if (Hint(finding, advice) is { } hint)
@@ -133,6 +129,11 @@ internal sealed class DoctorCommand(ClientCommands commands)
             {
                 Terminal.Print(string.Join('\n', await Terminal.WaitAsync("Reading the diagnosis…", diagnosis)));
             }
+        }
+
+        if (!cluster.StandIn && await BackupAdvice.AboutKeyAsync(session.Api) is { } unsaved)
+        {
+            Terminal.Print($"Note: {unsaved}");
         }
 
         if (session.Line.GetValue(_bundle) is { } path)

@@ -53,10 +53,10 @@ public sealed class BackupScheduleTests
 
         await _bench.Scheduler.StartAsync(Daily, Stop);
 
-        var finding = BackupFindings.Of(new(Stored, null, null, HasKey: true), Samples.Now)!;
+        var finding = BackupFindings.Of(new(Stored, null, null), Samples.Now)!;
         Assert.Equal((Daily.DueAt, HealthLevel.Degraded), (Stored.DueAt, finding.Level));
         Assert.EndsWith(other.InTheWay.English, finding.Text.English, StringComparison.Ordinal);
-        Assert.Null(BackupFindings.Of(new(Stored, null, null, HasKey: true), Daily.DueAt!.Value.AddHours(1)));
+        Assert.Null(BackupFindings.Of(new(Stored, null, null), Daily.DueAt!.Value.AddHours(1)));
 
         other.Status = DeploymentStatus.Succeeded;
         await _bench.Scheduler.StartAsync(Stored, Stop);

@@ -80,6 +80,8 @@ internal sealed class ClusterChangeBench
 
     public BackupScheduler Scheduler => new(Vault, Backups, Store, _service, Time);
 
+    public BackupService BackupService => new(Access, new FakeAudit(), Vault, Backups, Clusters, Store, Packages, Time);
+
     public UpgradeService Upgrades { get; }
 
     public FakeDeploymentStore Store { get; }

@@ -44,7 +44,7 @@ public sealed class PanelOnNodeTests : IDisposable
         cluster.Is(HealthLevel.Healthy, HealthMessages.BackupsOnPanelNode(cluster[1]).English);
 
         var elsewhere = new BackupSchedule(cluster.Cluster.Id) { TargetId = Guid.NewGuid() };
-        cluster.View = cluster.View with { Backups = new(elsewhere, null, null, HasKey: true) };
+        cluster.View = cluster.View with { Backups = new(elsewhere, null, null) };
 
         cluster.Is(HealthLevel.Healthy);
     }

@@ -24,7 +24,6 @@ public sealed class ExtensionFaultsTests
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var user = new Doctor(scenario, api, await UpgradeLab.CreateAsync(scenario, hosts, 3, await RealPackage.OfAsync("1.34")));
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
 
         await ExtendAndRestoreInPlaceAsync(scenario, user);
         await StopAndRepeatAfterTheEndAsync(scenario, user);

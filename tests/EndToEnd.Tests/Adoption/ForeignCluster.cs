@@ -67,7 +67,6 @@ internal sealed class ForeignCluster(Scenario scenario, HttpClient api, int node
     public async Task IsAdoptedAsync()
     {
         User = new(scenario, api, Assert.Single(await scenario.Backend.Clusters.ListAsync(None)).Id);
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
     }
 
     /// <summary>The same, and its hosts still have these files.</summary>

@@ -82,7 +82,6 @@ public sealed class RuntimeChangeTests
 
         await lab.RunAsync("h1", $"{Life.Kubectl} delete pods --field-selector spec.nodeName=h1 -l '!app' --wait=false");
         // As after an upgrade that stops midway: the master is built again, from a package with Docker, and the worker stays.
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         var backup = await scenario.EndsAsync(await scenario.StartAsync(new BackUpCluster(id)), DeploymentStatus.Succeeded, Limit);
         await lab.RunAsync("h1", "touch /var/lib/clusterpanel/kubeadm/joined");
         await scenario.DoAsync(new RestoreCluster(id, backup.Id), Limit);

@@ -24,7 +24,7 @@ public sealed class BackupsInBrowserTests
         await browser.MakeAdministratorAsync(scenario.Panel.SetupCode!);
 
         await browser.Link("Backups").ClickAsync();
-        await browser.Button("Create the recovery key").ClickAsync();
+        await browser.Button("Show the recovery key").ClickAsync();
         var key = await page.Locator(".copy pre").InnerTextAsync();
         await ShootAsync(browser, "backups-recovery-key");
         await browser.Button("I have saved it").ClickAsync();

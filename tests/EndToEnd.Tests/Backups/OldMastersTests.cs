@@ -29,7 +29,6 @@ public sealed class OldMastersTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var shared = new SharedAddress(lab, 150);
         var user = await CreateAsync(scenario, api, [.. hosts.Take(4)], masters: 3, shared);
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await user.SucceedsAsync("backups", "create", "--yes");
         var backup = (await scenario.Backend.Backups.ListAsync(user.Id, None)).Single();
         await lab.RunAsync("h1", $"{Life.Kubectl} create namespace only-in-the-old-cluster");

@@ -100,7 +100,6 @@ public sealed class RealRestoreTests
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await UpgradeLab.CreateAsync(scenario, hosts, 1, await RealPackage.WithDockerAsync("1.17"));
         await OwnersEdits.AreNoneAsync(scenario, id);
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create configmap kept");
         var backup = await new BackedUpCluster(scenario, id, hosts, "h2").BackUpAsync();
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} delete configmap kept");

@@ -46,7 +46,6 @@ public sealed class LivedInTests
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var id = await CreateAsync(scenario, await scenario.RequestAsync(hosts, 2, package));
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await LivedIn.PlantAsync(scenario.Lab, Names);
 
         await RejoinAsync(scenario, new(scenario, api, id), next);
@@ -91,7 +90,6 @@ public sealed class LivedInTests
         using var api = await scenario.ApiAsync();
         var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
         var user = new Doctor(scenario, api, await UpgradeLab.CreateAsync(scenario, hosts, 1, package));
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await scenario.DoAsync(new UpgradeCluster(user.Id, [(await UpgradeLab.RegisterAsync(scenario, next)).Id]), Limit);
         await Shell.RunAsync(
             "sh",

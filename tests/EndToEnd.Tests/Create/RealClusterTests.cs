@@ -24,7 +24,7 @@ public sealed partial class RealClusterTests
         await browser.StartCreationAsync("first", ["h1"], ["h2"], encrypts: false);
         await browser.FinishedAsync();
         await AssertLogIsWholeAsync(browser.Page, scenario.Password);
-        await Assertions.Expect(browser.Button("Create the recovery key")).ToBeVisibleAsync();
+        await Assertions.Expect(browser.Button("Show the recovery key")).ToBeVisibleAsync();
         await browser.ShootAsync("created");
         await browser.OpenClusterWhenFinishedAsync();
         await browser.ShowsReadyAsync(2);
@@ -211,7 +211,7 @@ public sealed partial class RealClusterTests
         await browser.Page.GetByRole(AriaRole.Combobox, new() { Name = "Schedule" }).SelectOptionAsync("never");
         await browser.Button("Save schedule").ClickAsync();
         await Assertions.Expect(browser.Page.GetByText("Saved. No schedule")).ToBeVisibleAsync();
-        await browser.Button("Create the recovery key").ClickAsync();
+        await browser.Button("Show the recovery key").ClickAsync();
         await browser.Button("I have saved it").ClickAsync();
         await browser.OpenTabAsync("Overview");
         await Assertions.Expect(browser.Link("View backups")).ToHaveCountAsync(0);

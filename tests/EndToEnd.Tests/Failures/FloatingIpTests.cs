@@ -80,7 +80,6 @@ public sealed class FloatingIpTests
         await user.SucceedsAsync("join", "--master", hosts.Single(h => h.Name == removed).Address, "--yes");
         Assert.NotEqual(removed, await shared.HolderAsync(Masters));
 
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await user.SucceedsAsync("backups", "create", "--yes");
         var backup = (await scenario.Backend.Backups.ListAsync(user.Id, None)).Single();
         await user.SucceedsAsync("floating-ip", other.Address, "--yes");

@@ -47,7 +47,6 @@ public sealed class StockServersTests
         await ClusterUse.PodsRunAsync(scenario, "h1", names);
         await user.IsHealthyAsync();
         await scenario.DoAsync(new MaintainNodes(user.Id, [.. hosts.Take(3).Select(h => h.Id)], new(new(), new(Update), null)), Limit);
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(CancellationToken.None);
         await scenario.DoAsync(new UpgradeCluster(user.Id, [(await UpgradeLab.RegisterAsync(scenario, next)).Id]), Limit);
         await ClusterUse.PodsRunAsync(scenario, "h2", names);
         await user.IsHealthyAsync();

@@ -43,7 +43,6 @@ public sealed class UpstreamTests
         var image = own is null ? Image : ClusterUse.LabImage;
         await ClusterUse.PodsRunAsync(scenario, "h1", ["h1", "h2"], image);
 
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(CancellationToken.None);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create secret generic kept --from-literal=a=b");
         await scenario.DoAsync(new BackUpCluster(id), Limit);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} delete secret kept");

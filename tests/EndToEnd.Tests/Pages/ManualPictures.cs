@@ -33,7 +33,6 @@ internal sealed class ManualPictures(Scenario scenario, Browser browser, PageCam
     /// <summary>Returns the ID of the backup that it has taken.</summary>
     public async Task<Guid> OfHealthyClusterAsync(string cluster)
     {
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await _page.GotoAsync($"{cluster}/backups");
         await browser.Button("Back up now").ClickAsync();
         await _page.WaitForURLAsync("**/deployments/*", new() { Timeout = AfterAReading.Timeout });

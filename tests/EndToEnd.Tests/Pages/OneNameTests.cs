@@ -21,7 +21,6 @@ public sealed partial class OneNameTests
         await new Doctor(scenario, api, Guid.Empty).SucceedsAsync([.. init, "--accept-new-host-keys", "--yes"]);
         var creation = (await backend.Journal.ListAsync(null, 1, None))[0];
         var user = new Doctor(scenario, api, creation.ClusterId);
-        await backend.Backups.CreateRecoveryKeyAsync(None);
         List<string> storedNames = [];
         await RunAsync("backups", "create", "--yes");
         var worker = (await backend.Hosts.ListAsync(None)).Single(h => h.Address == lab.Hosts[1].Address);

@@ -56,7 +56,6 @@ public sealed class PatchingTests
         await lab.RunAsync("h3", OwnBuilds);
         await lab.RunAsync("h2", "echo '# of the owner' >> /etc/containerd/config.toml");
         await lab.RunAsync("h1", $"{Network} set env daemonset/hostgw OWN=yes; {Network} rollout status daemonset/hostgw");
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         var settings = await Task.WhenAll(Updated.Select(h => lab.RunAsync(h, Settings)));
         var application = await LabApplication.StartAsync(lab, "h3");
         var start = LabApplication.Now;

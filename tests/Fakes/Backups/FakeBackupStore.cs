@@ -15,12 +15,30 @@ public sealed class FakeBackupStore : IBackupStore
 
     public ConcurrentDictionary<Guid, (BackupTarget Target, TargetSecrets Secrets)> Targets { get; } = new();
 
-    public Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken) => Task.FromResult(RecoveryKey is not null);
+    public ConcurrentDictionary<string, RecoveryKeyState> KeyStates { get; } = new();
+
+    public Task<string> EnsureRecoveryKeyAsync(CancellationToken cancellationToken)
+    {
+        if (RecoveryKey is null)
+        {
+            RecoveryKey = Core.Backups.RecoveryKey.Create();
+            KeyStates[RecoveryKey] = RecoveryKeyState.Unseen;
+        }
+
+        return Task.FromResult(RecoveryKey);
+    }
+
+    public Task MarkRecoveryKeyAsync(string key, RecoveryKeyState state, AuditEntry? entry, CancellationToken cancellationToken) =>
+        Task.FromResult(KeyStates[key] = state);
 
     public Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken) => Task.FromResult(RecoveryKey);
 
     public Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(RecoveryKey is null ? null : new RecoveryKeyFacts(Core.Backups.RecoveryKey.Fingerprint(RecoveryKey), null));
+        Task.FromResult(
+            RecoveryKey is null
+                ? null
+                : new RecoveryKeyFacts(Core.Backups.RecoveryKey.Fingerprint(RecoveryKey), null, KeyStates.GetValueOrDefault(RecoveryKey))
+        );
 
     public Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken) =>
         Task.FromResult(RecoveryKey = key);
@@ -55,9 +73,7 @@ public sealed class FakeBackupStore : IBackupStore
         );
 
     public Task<IReadOnlyList<BackupState>> ListStatesAsync(CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<BackupState>>([
-            .. Schedules.Values.Select(s => new BackupState(s, null, null, RecoveryKey is not null)),
-        ]);
+        Task.FromResult<IReadOnlyList<BackupState>>([.. Schedules.Values.Select(s => new BackupState(s, null, null))]);
 
     public Task<IReadOnlyList<BackupTarget>> ListTargetsAsync(CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<BackupTarget>>([.. Targets.Values.Select(t => t.Target)]);

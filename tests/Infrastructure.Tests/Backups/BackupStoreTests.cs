@@ -6,6 +6,7 @@ using ClusterPanel.Core.Notifications;
 using ClusterPanel.Infrastructure.Backups;
 using ClusterPanel.Infrastructure.Persistence;
 using ClusterPanel.Infrastructure.Tests.Persistence;
+using Microsoft.EntityFrameworkCore;
 using Microsoft.Extensions.Time.Testing;
 
 namespace ClusterPanel.Infrastructure.Tests.Backups;
@@ -35,9 +36,23 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
             Objects = new Dictionary<string, int> { ["pods"] = 3 },
         };
         await Store.SaveAsync(backup, Key, null, Stop);
-        Assert.Equal(new(new(cluster.Id), at, null, HasKey: true), await StateAsync(cluster.Id));
+        Assert.Equal(new(new(cluster.Id), at, null), await StateAsync(cluster.Id));
         var (stored, key) = (await Store.OpenAsync(backup.Id, Stop))!.Value;
         Assert.Equal((3, Key, cluster.Spec.Version), (stored.Objects["pods"], key, stored.Version));
+    }
+
+    [Fact]
+    public async Task EnsureRecoveryKey_SeveralCallersAtOnce_GetOneKeyThatNobodyHasSeen()
+    {
+        await using (var db = await Panel.Get<IDbContextFactory<AppDbContext>>().CreateDbContextAsync(Stop))
+        {
+            await db.Settings.Where(s => s.Key == "recovery-key").ExecuteDeleteAsync(Stop);
+        }
+
+        var keys = await Task.WhenAll(Enumerable.Range(0, 8).Select(_ => Task.Run(() => Store.EnsureRecoveryKeyAsync(Stop))));
+
+        var facts = await Store.DescribeRecoveryKeyAsync(Stop);
+        Assert.Equal((RecoveryKey.Fingerprint(Assert.Single(keys.Distinct())), RecoveryKeyState.Unseen), (facts!.Fingerprint, facts.State));
     }
 
     [Fact]

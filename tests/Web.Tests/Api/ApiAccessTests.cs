@@ -158,6 +158,8 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["DELETE /backups/{id:guid}"] = Role.Administrator,
         ["POST /backups/import"] = Role.Administrator,
         ["POST /backups/recovery-key"] = Role.Administrator,
+        ["POST /backups/recovery-key/show"] = Role.Administrator,
+        ["POST /backups/recovery-key/confirm"] = Role.Administrator,
         ["GET /backups/recovery-key"] = Role.Viewer,
         ["POST /backups/recovery-key/test"] = Role.Administrator,
         ["GET /clusters/{id:guid}/kubeconfigs"] = Role.Viewer,

@@ -70,7 +70,6 @@ public sealed class DoctorDiagnosisTests
     [Theory]
     [InlineData("Health.BackupFailed", "backups create")]
     [InlineData("Hardening.KeyWithoutBackup", "backups create")]
-    [InlineData("Health.BackupsNeedKey", "backups new-key")]
     [InlineData("Health.EtcdFailed", "backups restore ID")]
     public void Advice_Backups_IsTheCommandThatEndsTheFinding(string code, string command)
     {

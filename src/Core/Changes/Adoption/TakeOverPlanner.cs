@@ -22,11 +22,6 @@ internal sealed class TakeOverPlanner(PlannerServices services)
 
     protected override async Task<Plan> PlanAsync(Cluster cluster, TakeOverCluster change, CancellationToken cancellationToken)
     {
-        if (!await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
-        {
-            throw new ConflictException(TakeOverMessages.NeedsBackup);
-        }
-
         var found = await ReadNodesAsync(cluster, cancellationToken);
         var configuration = await services.Running.ReadConfigurationAsync(cluster, cancellationToken);
 

@@ -1,4 +1,3 @@
-using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
@@ -38,11 +37,6 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
         if (cluster.Spec.IsSimulator)
         {
             throw new ConflictException(BackupChangeMessages.Simulated);
-        }
-
-        if (!await services.BackupStore.HasRecoveryKeyAsync(cancellationToken))
-        {
-            throw new ConflictException(BackupMessages.RecoveryKeyMissing);
         }
 
         var spec = await services.Running.ReadAnySpecAsync(cluster, cancellationToken);

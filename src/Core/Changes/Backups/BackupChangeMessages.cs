@@ -5,6 +5,12 @@ internal static class BackupChangeMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(BackupChangeMessages));
 
+    public static Message KeyNotCurrent => Texts.Get();
+
+    public static Message KeyAlreadySaved => Texts.Get();
+
+    public static Message ShowingKey => Texts.Get();
+
     public static Message Simulated => Texts.Get();
 
     public static Message NoHealthyMember(Message members) => Texts.Get([members]);
@@ -32,8 +38,6 @@ internal static class BackupChangeMessages
     public static Message TakeOver(Message hosts) => Texts.Get([hosts]);
 
     public static Message UnknownMastersRun(IEnumerable<string> members) => Texts.Get([string.Join(", ", members)]);
-
-    public static Message UpgradeWithoutBackup => Texts.Get();
 
     public static Message AcceptTakeOver(string name) => Texts.Get([name]);
 

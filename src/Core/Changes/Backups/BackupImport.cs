@@ -75,7 +75,7 @@ public sealed class BackupImport(
             await AddClusterAsync(actor, archive, file, credentialId, cancellationToken);
         }
 
-        if (!await store.HasRecoveryKeyAsync(cancellationToken))
+        if (await store.OpenRecoveryKeyAsync(cancellationToken) is null)
         {
             await store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
         }

@@ -17,13 +17,6 @@ public sealed class BackupService(
     TimeProvider time
 )
 {
-    /// <summary>True if the panel has a recovery key.</summary>
-    public async Task<bool> IsSetUpAsync(CancellationToken cancellationToken)
-    {
-        await access.RequireAsync(Role.Viewer, cancellationToken);
-        return await store.HasRecoveryKeyAsync(cancellationToken);
-    }
-
     /// <summary>The fingerprint and date of the recovery key, or null if there is none.</summary>
     public async Task<RecoveryKeyFacts?> DescribeRecoveryKeyAsync(CancellationToken cancellationToken)
     {
@@ -46,18 +39,55 @@ public sealed class BackupService(
         return (fingerprint, isCurrent, backups.Count(b => b.KeyFingerprint == fingerprint), backups.Count);
     }
 
-    /// <summary>Creates the key of all future backups. It cannot be read again.</summary>
+    /// <summary>A key for all future backups that nobody has seen before.</summary>
     public async Task<string> CreateRecoveryKeyAsync(CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        if (await store.HasRecoveryKeyAsync(cancellationToken))
+
+        // A key that nobody has seen is as good as a new one. If it were replaced, its backups would open only with this panel.
+        if (await store.DescribeRecoveryKeyAsync(cancellationToken) is null or { State: RecoveryKeyState.Unseen })
         {
-            await access.ConfirmAsync(actor, BackupChangeMessages.ReplacingKey, cancellationToken);
+            return await ShowRecoveryKeyAsync(cancellationToken);
         }
 
+        await access.ConfirmAsync(actor, BackupChangeMessages.ReplacingKey, cancellationToken);
         var key = RecoveryKey.Create();
+        await store.MarkRecoveryKeyAsync(key, RecoveryKeyState.Shown, null, cancellationToken);
         await store.SaveRecoveryKeyAsync(key, actor.Did("backup.key", BackupMessages.AuditedKey), cancellationToken);
         return key;
+    }
+
+    /// <summary>The recovery key, which is made if there is none.</summary>
+    /// <exception cref="ConflictException">An administrator has confirmed having saved it.</exception>
+    public async Task<string> ShowRecoveryKeyAsync(CancellationToken cancellationToken)
+    {
+        var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
+        await access.ConfirmAsync(actor, BackupChangeMessages.ShowingKey, cancellationToken);
+        var key = await store.EnsureRecoveryKeyAsync(cancellationToken);
+        if (await store.DescribeRecoveryKeyAsync(cancellationToken) is { IsSaved: true })
+        {
+            throw new ConflictException(BackupChangeMessages.KeyAlreadySaved);
+        }
+
+        var entry = actor.Did("backup.key-show", BackupMessages.AuditedKey);
+        await store.MarkRecoveryKeyAsync(key, RecoveryKeyState.Shown, entry, cancellationToken);
+        return key;
+    }
+
+    /// <summary>Records that the caller has a copy of the recovery key. The panel then no longer shows it.</summary>
+    /// <param name="typed">That copy.</param>
+    /// <exception cref="InvalidInputException">The text is not the key of new backups.</exception>
+    public async Task ConfirmRecoveryKeyAsync(string? typed, CancellationToken cancellationToken)
+    {
+        var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
+        var key = RecoveryKey.Read(typed) ?? throw new InvalidInputException("recoveryKey", BackupMessages.RecoveryKeyInvalid);
+        if (key != await store.OpenRecoveryKeyAsync(cancellationToken))
+        {
+            throw new InvalidInputException("recoveryKey", BackupChangeMessages.KeyNotCurrent);
+        }
+
+        var entry = actor.Did("backup.key-saved", BackupMessages.AuditedKey);
+        await store.MarkRecoveryKeyAsync(key, RecoveryKeyState.Saved, entry, cancellationToken);
     }
 
     /// <summary>The complete backups of a cluster, of <see cref="Backup.OfPanel"/>, or with null of all. Newest first.</summary>

@@ -38,13 +38,11 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
 
         var mayStopEtcd = endInMemory < now || ExpiredCertificates.StopEtcd(spec, stopping);
         var lacksQuorum = mayStopEtcd && await ExpiredCertificates.LacksQuorumAsync(services, spec, cancellationToken);
-        var hasKey = await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
         var found = new FoundAuthorities(AuthorityFindings.MasterWithLongest(spec, certificates), nodes, oldEnd)
         {
             Expired = expired,
             LacksQuorum = lacksQuorum,
             RestartsPods = lacksQuorum || oldEnd < now,
-            CanBackUp = hasKey && !spec.IsSimulator,
         };
         if (found.Works && EtcdQuorum.WhyLost(await services.Health.ReadEtcdAsync(spec, cancellationToken)) is { } lost)
         {
@@ -56,7 +54,6 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
             Warning = ChangesMessages.Together(
                 lacksQuorum ? RepairMessages.AllAtOnce : null,
                 found.Works ? null : AuthorityMessages.WithoutQuorum,
-                found.Works && !hasKey ? AuthorityMessages.WithoutKey : null,
                 silent.Count > 0 ? AuthorityMessages.WorkersUnread(silent) : null,
                 AuthorityMessages.Duties(oldEnd, now)
             ),

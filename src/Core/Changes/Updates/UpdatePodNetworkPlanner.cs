@@ -56,11 +56,9 @@ internal sealed class UpdatePodNetworkPlanner(PlannerServices services)
         var ofPolicies = await calico.FindEndingPoliciesAsync(master, cancellationToken);
         AcceptedRisks.Require([.. Risks(update, knowsOld: old is not null), .. ofPolicies], change);
         var input = new PlanInput(cluster.Id, spec with { PackageId = package.Id, CniManifest = path }, package);
-        var backsUp = !spec.IsSimulator && await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
-        return UpdatePodNetworkPlan.Build(input, update, master, backsUp ? new(BackupOrigin.BeforeUpgrade, spec) : null) with
+        return UpdatePodNetworkPlan.Build(input, update, master, spec.IsSimulator ? null : new(BackupOrigin.BeforeUpgrade, spec)) with
         {
             Warning = ChangesMessages.Together(
-                backsUp || spec.IsSimulator ? null : NetworkUpdateMessages.WithoutBackup,
                 crds > 0 ? NetworkUpdateMessages.CrdsChange(crds) : null,
                 package.Id == spec.PackageId ? null : AddOnMessages.PackageChanges(package),
                 AddOnRules.MissingImages(spec, package)

@@ -22,14 +22,13 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var found = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
         var repositories = await services.Upgrades.ListRepositoriesAsync(cancellationToken);
         var edits = await found.ForUpgradeAsync(change, packages[^1].Manifest.Version, repositories, cancellationToken);
-        var lacksKey = !await services.BackupStore.HasRecoveryKeyAsync(cancellationToken);
         var running = change.UpdatesParts ? await RunningParts.ReadAsync(spec, state, services.Members, cancellationToken) : null;
         var parts = running is null ? null : PartsChoice.Of(spec, running, packages[^1].Manifest, change.AllowDowngrade);
         var current = edits.Spec with { AllowsCgroupV1 = spec.AllowsCgroupV1 || change.AllowCgroupV1 };
         var mastersWithLeaderLast = spec.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
         var workers = WorkerWaves.Order(spec.Workers, nodes);
         var wave = WorkerWaves.Plan(spec.Members, nodes, change.WorkersAtOnce, change.MaxUnavailable);
-        var backsUp = !spec.IsSimulator && !lacksKey;
+        var backsUp = !spec.IsSimulator;
         return UpgradeClusterPlan.Build(
             cluster.Id,
             current,
@@ -45,7 +44,6 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         {
             Warning = ChangesMessages.Together(
                 spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
-                !spec.IsSimulator && lacksKey ? BackupChangeMessages.UpgradeWithoutBackup : null,
                 KubernetesReleases.Notice(packages[^1].Manifest.Version),
                 AddOnRules.MissingImages(parts?.In(spec) ?? spec, packages[^1]),
                 parts is null && spec.Runtime == RuntimeKind.Containerd ? PartMessages.PartsStay : parts?.Notice,

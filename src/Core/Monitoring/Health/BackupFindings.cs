@@ -25,10 +25,6 @@ internal static class BackupFindings
             {
                 Remedy = Remedy.Backups,
             },
-            { HasKey: false, Schedule.Cron: not null } => new(Key, HealthLevel.Healthy, HealthMessages.BackupsNeedKey)
-            {
-                Remedy = Remedy.Backups,
-            },
             _ => null,
         };
 

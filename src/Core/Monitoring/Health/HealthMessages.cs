@@ -93,7 +93,5 @@ internal static class HealthMessages
 
     public static Message BackupsOnPanelNode(ClusterMember node) => Texts.Get([node.NodeName]);
 
-    public static Message BackupsNeedKey => Texts.Get();
-
     public static Message EtcdUnsteady(ClusterMember master) => Texts.Get([master.NodeName]);
 }

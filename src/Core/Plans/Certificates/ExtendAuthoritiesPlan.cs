@@ -21,9 +21,6 @@ internal sealed record FoundAuthorities(ClusterMember Source, IReadOnlyList<Clus
     /// <summary>True if pods can have a CA that has expired.</summary>
     public bool RestartsPods { get; init; }
 
-    /// <summary>True if the panel has what a backup needs.</summary>
-    public bool CanBackUp { get; init; }
-
     /// <summary>True if nothing that has expired stops a master.</summary>
     public bool Works => !LacksQuorum && Expired.Count == 0;
 }
@@ -37,7 +34,7 @@ internal static class ExtendAuthoritiesPlan
     {
         var workers = found.Nodes.Workers();
         var plan = new PlanBuilder(input);
-        if (found.Works && found.CanBackUp)
+        if (found.Works && !input.Spec.IsSimulator)
         {
             plan.BackUp(new(BackupOrigin.BeforeExtension, input.Spec), found.Source);
         }

@@ -71,8 +71,6 @@ internal static class TakeOverMessages
 
     public static Message NotAdopted(string cluster) => Texts.Get([cluster]);
 
-    public static Message NeedsBackup => Texts.Get();
-
     public static Message NodesNotReady(IEnumerable<string> nodes) => Texts.Get([nodes]);
 
     public static Message NodesWithoutHost(IEnumerable<string> nodes) => Texts.Get([nodes]);

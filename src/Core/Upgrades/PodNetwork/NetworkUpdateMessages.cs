@@ -35,8 +35,6 @@ internal static class NetworkUpdateMessages
 
     public static Message CrdsChange(int count) => Texts.Get([count]);
 
-    public static Message WithoutBackup => Texts.Get();
-
     public static Message ApplyTitle => Texts.Get();
 
     public static Message Apply => Texts.Get();

@@ -23,8 +23,21 @@ internal sealed class BackupStore(
     private const string KeySetting = "recovery-key";
     private const string SinceSetting = "recovery-key-since";
 
-    public async Task<bool> HasRecoveryKeyAsync(CancellationToken cancellationToken) =>
-        await settings.FindAsync(KeySetting, cancellationToken) is not null;
+    public async Task<string> EnsureRecoveryKeyAsync(CancellationToken cancellationToken)
+    {
+        if (await OpenRecoveryKeyAsync(cancellationToken) is { } present)
+        {
+            return present;
+        }
+
+        // The mark comes first, because a key without one counts as saved.
+        var key = RecoveryKey.Create();
+        await MarkRecoveryKeyAsync(key, RecoveryKeyState.Unseen, null, cancellationToken);
+        await settings.SaveAsync(SinceSetting, time.GetUtcNow().ToString("O"), cancellationToken);
+        var entry = Actor.Panel.Did("backup.key", StoreMessages.AuditedFirstKey);
+        await settings.AddUnlessPresentAsync(KeySetting, Protect(key), entry, cancellationToken);
+        return (await OpenRecoveryKeyAsync(cancellationToken))!;
+    }
 
     public async Task<string?> OpenRecoveryKeyAsync(CancellationToken cancellationToken) =>
         await settings.FindAsync(KeySetting, cancellationToken) is { } stored
@@ -39,15 +52,22 @@ internal sealed class BackupStore(
         }
 
         var since = await settings.FindAsync(SinceSetting, cancellationToken);
-        return new(RecoveryKey.Fingerprint(key), since is null ? null : DateTimeOffset.Parse(since, CultureInfo.InvariantCulture));
+        var state = await settings.FindAsync(StateSetting(key), cancellationToken);
+        return new(
+            RecoveryKey.Fingerprint(key),
+            since is null ? null : DateTimeOffset.Parse(since, CultureInfo.InvariantCulture),
+            state is null ? RecoveryKeyState.Saved : Enum.Parse<RecoveryKeyState>(state)
+        );
     }
 
     public async Task SaveRecoveryKeyAsync(string key, AuditEntry entry, CancellationToken cancellationToken)
     {
         await settings.SaveAsync(SinceSetting, time.GetUtcNow().ToString("O"), cancellationToken);
-        var encrypted = protector.Protect(SecretKind.RecoveryKey, Guid.Empty, key);
-        await settings.SaveAsync(KeySetting, Convert.ToBase64String(encrypted), entry, cancellationToken);
+        await settings.SaveAsync(KeySetting, Protect(key), entry, cancellationToken);
     }
+
+    public Task MarkRecoveryKeyAsync(string key, RecoveryKeyState state, AuditEntry? entry, CancellationToken cancellationToken) =>
+        settings.SaveAsync(StateSetting(key), state.ToString(), entry, cancellationToken);
 
     public async Task<IReadOnlyList<Backup>> ListAsync(Guid? clusterId, CancellationToken cancellationToken)
     {
@@ -122,25 +142,11 @@ internal sealed class BackupStore(
     public async Task<IReadOnlyList<BackupState>> ListStatesAsync(CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
-
-        // Panels ask every few seconds, so one without backups needs only this query.
-        var keys = db.Settings.Where(s => s.Key == KeySetting).Select(s => s.Key);
-        var found = await keys.Union(db.BackupSchedules.Select(_ => "schedule")).ToListAsync(cancellationToken);
-        if (found.Count == 0)
-        {
-            return [];
-        }
-
         var running = db.Clusters.Where(c => c.Status == ClusterStatus.Ready).Select(c => c.Id);
         var schedules = await db
             .BackupSchedules.AsNoTracking()
             .Where(s => s.ClusterId == Backup.OfPanel || running.Contains(s.ClusterId))
             .ToDictionaryAsync(s => s.ClusterId, cancellationToken);
-        if (!found.Contains(KeySetting))
-        {
-            return [.. schedules.Values.Select(s => new BackupState(s, null, null, HasKey: false))];
-        }
-
         var verified = await db
             .Backups.Where(r => r.ClusterId == Backup.OfPanel || running.Contains(r.ClusterId))
             .GroupBy(r => r.ClusterId)
@@ -175,8 +181,7 @@ internal sealed class BackupStore(
                 .Select(id => new BackupState(
                     schedules.GetValueOrDefault(id) ?? new(id),
                     verified.GetValueOrDefault(id),
-                    failed.Find(d => d.ClusterId == id) is { } last ? (last.Id, last.Reason) : null,
-                    HasKey: true
+                    failed.Find(d => d.ClusterId == id) is { } last ? (last.Id, last.Reason) : null
                 )
                 {
                     SecretsRewrittenAt = rewritten.GetValueOrDefault(id),
@@ -248,4 +253,8 @@ internal sealed class BackupStore(
         await db.NotifyAsync(news, time, cancellationToken);
         await db.SaveChangesAsync(cancellationToken);
     }
+
+    private static string StateSetting(string key) => $"recovery-key-state-{RecoveryKey.Fingerprint(key)}";
+
+    private string Protect(string key) => Convert.ToBase64String(protector.Protect(SecretKind.RecoveryKey, Guid.Empty, key));
 }

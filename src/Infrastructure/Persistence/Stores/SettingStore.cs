@@ -13,6 +13,19 @@ internal sealed class SettingStore(IDbContextFactory<AppDbContext> factory, Time
         return await db.Settings.Where(s => s.Key == key).Select(s => s.Value).SingleOrDefaultAsync(cancellationToken);
     }
 
+    /// <summary>Of several callers at once, only the first stores its value and its entry.</summary>
+    public async Task AddUnlessPresentAsync(string key, string value, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        db.Settings.Add(new SettingRow { Key = key, Value = value });
+        db.Note(entry, time);
+        try
+        {
+            await db.SaveChangesAsync(cancellationToken);
+        }
+        catch (DbUpdateException e) when (e.IsTaken()) { }
+    }
+
     public Task SaveAsync(string key, string value, CancellationToken cancellationToken) => SaveAsync(key, value, null, cancellationToken);
 
     public async Task SaveAsync(string key, string value, AuditEntry? entry, CancellationToken cancellationToken)

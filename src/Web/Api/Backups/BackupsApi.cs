@@ -26,7 +26,15 @@ internal static class BackupsApi
         backups
             .MapPost("/recovery-key", CreateKeyAsync)
             .WithMetadata(administrator)
-            .WithSummary("Create the key of all future backups; it is shown once");
+            .WithSummary("Get a key for all future backups that nobody has seen before");
+        backups
+            .MapPost("/recovery-key/show", ShowKeyAsync)
+            .WithMetadata(administrator)
+            .WithSummary("Get the recovery key, until an administrator confirms having saved it");
+        backups
+            .MapPost("/recovery-key/confirm", ConfirmKeyAsync)
+            .WithMetadata(administrator)
+            .WithSummary("Confirm with your copy that you have saved the recovery key");
         backups.MapGet("/recovery-key", DescribeKeyAsync).WithSummary("Get the fingerprint and date of the recovery key");
         backups.MapPost("/recovery-key/test", TestKeyAsync).WithMetadata(administrator).WithSummary("Test your copy of a recovery key");
         backups
@@ -88,7 +96,22 @@ internal static class BackupsApi
         new(await backups.CreateRecoveryKeyAsync(cancellationToken));
 
     private static async Task<Contracts.RecoveryKeyFacts> DescribeKeyAsync(BackupService backups, CancellationToken cancellationToken) =>
-        await backups.DescribeRecoveryKeyAsync(cancellationToken) is { } key ? new(key.Fingerprint, key.Since) : new(null, null);
+        await backups.DescribeRecoveryKeyAsync(cancellationToken) is { } key
+            ? new(key.Fingerprint, key.Since, key.IsSaved)
+            : new(null, null, false);
+
+    private static async Task<RecoveryKeyAnswer> ShowKeyAsync(BackupService backups, CancellationToken cancellationToken) =>
+        new(await backups.ShowRecoveryKeyAsync(cancellationToken));
+
+    private static async Task<Contracts.RecoveryKeyFacts> ConfirmKeyAsync(
+        RecoveryKeyBody body,
+        BackupService backups,
+        CancellationToken cancellationToken
+    )
+    {
+        await backups.ConfirmRecoveryKeyAsync(body.RecoveryKey, cancellationToken);
+        return await DescribeKeyAsync(backups, cancellationToken);
+    }
 
     private static async Task<RecoveryKeyTest> TestKeyAsync(
         RecoveryKeyBody body,

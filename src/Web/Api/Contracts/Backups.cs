@@ -70,8 +70,8 @@ internal sealed record ImportBody(string? File, string? RecoveryKey, Guid? Targe
     public override string ToString() => nameof(ImportBody);
 }
 
-/// <summary>A new recovery key.</summary>
-/// <param name="RecoveryKey">The key, which cannot be read again.</param>
+/// <summary>The recovery key.</summary>
+/// <param name="RecoveryKey">The key. Save it away from the panel's server.</param>
 internal sealed record RecoveryKeyAnswer(string RecoveryKey)
 {
     /// <summary>Does not contain the key.</summary>
@@ -79,9 +79,10 @@ internal sealed record RecoveryKeyAnswer(string RecoveryKey)
 }
 
 /// <summary>The recovery key of new backups.</summary>
-/// <param name="Fingerprint">Tells it from other keys. Null if the panel has none, and so makes no backups.</param>
+/// <param name="Fingerprint">Tells it from other keys. Null until the panel has needed one.</param>
 /// <param name="Since">Since when the panel has it, if that is known.</param>
-internal sealed record RecoveryKeyFacts(string? Fingerprint, DateTimeOffset? Since);
+/// <param name="Saved">True if an administrator has confirmed having saved it. Until then, it can be shown.</param>
+internal sealed record RecoveryKeyFacts(string? Fingerprint, DateTimeOffset? Since, bool Saved);
 
 /// <summary>Your copy of a recovery key.</summary>
 /// <param name="RecoveryKey">The key.</param>

@@ -100,9 +100,9 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
                 Terminal.Say($"To use it: clusterpanel kubeconfig --cluster {diff.Cluster} -o {diff.Cluster}.kubeconfig");
             }
 
-            if ((!diff.Exists || showsNotes) && await _api.GetAsync<RecoveryKeyFacts>("/backups/recovery-key") is { Fingerprint: null })
+            if (!diff.Exists && await BackupAdvice.AboutKeyAsync(_api) is { } advice)
             {
-                Terminal.Say("The panel makes no backups until an administrator creates its recovery key: clusterpanel backups new-key");
+                Terminal.Say(advice);
             }
         }
     }

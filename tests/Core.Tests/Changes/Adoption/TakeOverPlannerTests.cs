@@ -95,7 +95,6 @@ public sealed class TakeOverPlannerTests : IDisposable
 
     [Theory]
     [InlineData("NotAdopted")]
-    [InlineData("NeedsBackup")]
     [InlineData("NodesNotReady")]
     [InlineData("NodesWithoutHost")]
     [InlineData("ProgramsMissing")]
@@ -105,7 +104,6 @@ public sealed class TakeOverPlannerTests : IDisposable
         Action plant = code switch
         {
             "NotAdopted" => () => _bench.Cluster.Spec = Samples.Spec(),
-            "NeedsBackup" => () => _bench.Backups.RecoveryKey = null,
             "NodesNotReady" => () => _bench.Api.NotReady.Add("node-h2"),
             "NodesWithoutHost" => () => _bench.Api.Nodes.Add(new("other", NodeRole.Worker, true, "v1.33.4", "10.0.0.99", null, true)),
             "ProgramsMissing" => () => File.Delete(_nodes["h2"].Folder["usr/bin/kubeadm"]),

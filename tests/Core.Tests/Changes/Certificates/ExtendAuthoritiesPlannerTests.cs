@@ -23,7 +23,7 @@ public sealed class ExtendAuthoritiesPlannerTests
 
         var keys = plan.Stages.Select(s => s.Key).Where(k => !k.StartsWith("lists-", StringComparison.Ordinal));
         Assert.Equal(
-            "spread-dns extend-cas copy-cas renew-certificates-h1 kubelet-certificate-h1 await-ready-pods-h1 "
+            "save-backup verify-backup spread-dns extend-cas copy-cas renew-certificates-h1 kubelet-certificate-h1 await-ready-pods-h1 "
                 + "renew-certificates-h2 kubelet-certificate-h2 await-ready-pods-h2 renew-certificates-h3 kubelet-certificate-h3 "
                 + "await-ready-pods-h3 kubectl publish-ca load-balancer-with-ca kubelet-certificate await-ready-pods "
                 + "verify-node verify-cluster confirm-extension",
@@ -31,7 +31,7 @@ public sealed class ExtendAuthoritiesPlannerTests
         );
         Assert.Equal(1, plan.Stages.Single(s => s.Key == "kubelet-certificate").Wave);
         Assert.DoesNotContain(plan.Stages.Where(s => !s.Optional).SelectMany(s => s.Hosts), h => h.Member.HostName == "h5");
-        Assert.Matches("(?s)without a backup.*keep the old CA: h5.*restart all pods", plan.Warning!.English);
+        Assert.Matches("(?s)keep the old CA: h5.*restart all pods", plan.Warning!.English);
     }
 
     [Theory]

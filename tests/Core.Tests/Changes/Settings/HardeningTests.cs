@@ -138,7 +138,7 @@ public sealed class HardeningTests
     [InlineData(1, null, false)]
     public void Finding_NoBackupSinceTheEncryption_Warns(int? backedUp, int? encrypted, bool warns)
     {
-        var state = new Core.Backups.BackupState(new(Samples.ClusterId), Day(backedUp), null, true) { SecretsRewrittenAt = Day(encrypted) };
+        var state = new Core.Backups.BackupState(new(Samples.ClusterId), Day(backedUp), null) { SecretsRewrittenAt = Day(encrypted) };
 
         Assert.Equal(warns, BackupFindings.JudgeEncryptionKey(Hardened("v1.34.3", HardeningLevel.Standard), state) is not null);
 

@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.Tests.Backups;
 using ClusterPanel.Core.Tests.Steps;
 
 namespace ClusterPanel.Core.Tests.Changes;
@@ -12,22 +11,14 @@ public sealed class UpgradeClusterPlannerTests
 
     public UpgradeClusterPlannerTests()
     {
-        _bench.Backups.RecoveryKey = SampleBackup.Key;
         _bench.Packages.Packages.AddRange(
             new[] { "v1.20.1", "v1.20.7", "v1.21.2", "v1.22.17", "v1.23.17" }.Select(v => Samples.OtherPackage(v))
         );
     }
 
     [Fact]
-    public async Task PreviewAsync_NoRecoveryKey_SaysThatThereIsNoBackup()
-    {
-        _bench.Backups.RecoveryKey = null;
-
-        var preview = await _bench.PreviewAsync(Change("v1.21.2"));
-
-        Assert.DoesNotContain(preview.Plan.Stages, s => s.Step == "save-backup");
-        Assert.Contains(preview.Warnings, w => w.English.Contains("clusterpanel backups new-key", StringComparison.Ordinal));
-    }
+    public async Task PreviewAsync_NobodyHasSetUpBackups_BeginsWithOne() =>
+        Assert.Equal("save-backup", (await _bench.PlanAsync(Change("v1.21.2"))).Stages[0].Step);
 
     [Fact]
     public async Task PreviewAsync_SeveralVersions_EndsEachTimeWithTheMasterThatLeadsEtcd()

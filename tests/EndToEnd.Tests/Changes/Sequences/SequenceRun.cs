@@ -35,7 +35,6 @@ internal sealed class SequenceRun(Scenario scenario, Doctor doctor, IReadOnlyLis
         var creation = await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit);
         await LabApplication.PublishAsync(scenario.Lab);
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create secret generic first --from-literal=word=made-up");
-        await scenario.Backend.Backups.CreateRecoveryKeyAsync(None);
         await scenario.DoAsync(new BackUpCluster(creation.ClusterId), Limit);
         return new(scenario, new(scenario, api, creation.ClusterId), hosts);
     }

@@ -57,8 +57,6 @@ internal static class AuthorityMessages
 
     public static Message WorkersUnread(IEnumerable<string> workers) => Texts.Get([workers]);
 
-    public static Message WithoutKey => Texts.Get();
-
     public static Message WithoutQuorum => Texts.Get();
 
     public static Message Missed(string node, string file, DateTimeOffset end) => Texts.Get([node, file, end]);
