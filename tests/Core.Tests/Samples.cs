@@ -288,7 +288,6 @@ internal static class Samples
                     .Build(new(ClusterId, spec, null), new(spec.Members[0], spec.Members, Now) { RestartsPods = true })
                     .Stages.Where(s =>
                         s.Step is "extend-cas" or "copy-cas" or "publish-ca" or "restart-network-pods" or "confirm-extension"
-                        || s.Key == "await-ready-pods"
                     )
             )
             .Append(new PlanBuilder(Input(version, masters)).Run(new PublishGatewayIp()).On(spec.Members[0]).Build()!)

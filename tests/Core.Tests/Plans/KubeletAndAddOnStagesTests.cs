@@ -13,11 +13,12 @@ public sealed class KubeletAndAddOnStagesTests
     [Theory]
     [InlineData(
         "kind: KubeletConfiguration\nmaxPods: 200",
-        "configure-kubelet-first h4, configure-kubelet-masters h1 h2 h3, configure-kubelet h5"
+        "configure-kubelet-first h4, await-ready-pods-first h4, configure-kubelet-masters h1 h2 h3, await-ready-pods-masters h1 h2 h3, "
+            + "configure-kubelet h5, await-ready-pods h5"
     )]
     [InlineData(
         "kind: InitConfiguration\nnodeRegistration: {kubeletExtraArgs: [{name: v, value: '2'}]}",
-        "configure-kubelet-masters h1 h2 h3"
+        "configure-kubelet-masters h1 h2 h3, await-ready-pods-masters h1 h2 h3"
     )]
     [InlineData("kind: KubeProxyConfiguration\nipvs: {strictARP: true}", "configure-kube-proxy-h1 h1")]
     public void Change_ConfigurationIsSetOrRemoved_ReachesOnlyItsReaders(string configuration, string stages)
@@ -33,13 +34,13 @@ public sealed class KubeletAndAddOnStagesTests
         var patch = new KubeadmPatch(KubeadmPatches.Kubelet, "maxPods: 200") { Nodes = ["h4"] };
         var change = new SettingsChange(Plain with { Patches = [patch] }, Plain with { Patches = [patch with { Nodes = ["h4", "h5"] }] });
 
-        Assert.Equal("configure-kubelet-first h5", Stages(change));
+        Assert.Equal("configure-kubelet-first h5, await-ready-pods-first h5", Stages(change));
     }
 
     [Fact]
     public void Change_EditsWithoutASettingAreReverted_WritesThemAgain() =>
         Assert.Equal(
-            "configure-kubelet-masters h2, configure-coredns-h1 h1",
+            "configure-kubelet-masters h2, await-ready-pods-masters h2, configure-coredns-h1 h1",
             Stages(new(Plain, Plain) { Rewritten = [("h2", "kubelet"), ("", "corednsservice")] })
         );
 

@@ -51,13 +51,18 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
         var nodes = NodesOf(cluster, change);
         var names = NamesOf(change);
         var input = new PlanInput(cluster.Id, cluster.Spec, null);
+        var ofKubelets = names.Contains(RenewableCertificate.Kubelet) ? nodes : [];
+        var reaching = services.Health.ReachAsync(ofKubelets, cancellationToken);
         var present = await ExpiredCertificates.ReadAllAsync(services, cluster.Spec.ControlPlane, cluster.Spec, cancellationToken);
         var expired = present.FindAll(c => CertificateFindings.Stops(c, services.Time.GetUtcNow()));
 
         // API servers and etcd load new serving certificates by themselves, so the files alone bring back clients and quorum.
         var invalid = expired.Concat(present.Where(c => c.MissingNames.Count > 0 && names.Contains(c.RenewedAs))).ToList();
-        var workers = names.Contains(RenewableCertificate.Kubelet) ? nodes.Workers() : [];
-        var missed = await FindMissedAsync(cluster.Spec, workers, present, cancellationToken);
+        var workers = ofKubelets.Workers();
+        var ofWorkers = await ExpiredCertificates.ReadWithoutCheckAsync(services, workers, null, cancellationToken);
+        var missed = FindMissed(cluster.Spec, workers, present, ofWorkers);
+        var cutOff = workers.FindAll(w => ofWorkers.Exists(c => c.HostId == w.HostId && CutsOff(c)));
+        var down = new DownNodes(cutOff, [.. (await reaching).Where(r => r.Why is not null).Select(r => r.Member).Except(cutOff)]);
 
         // A failed question alone proves no loss: the panel cannot ask etcd with an expired client certificate either.
         var hasCostQuorum =
@@ -65,7 +70,7 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
             && await ExpiredCertificates.LacksQuorumAsync(services, cluster.Spec, cancellationToken);
         var plan = hasCostQuorum
             ? RenewCertificatesPlan.BuildForLostQuorum(input)
-            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => invalid.Any(c => c.HostId == n.HostId)), missed);
+            : RenewCertificatesPlan.Build(input, names, nodes, nodes.FindAll(n => invalid.Any(c => c.HostId == n.HostId)), missed, down);
 
         // kubeadm's CAs last ten years, and the panel's own as long as all other certificates.
         return cluster.Spec.OtherMaker is not null && CertificateFindings.FirstShortAuthority(present, services.Time.GetUtcNow()) is { } ca
@@ -82,14 +87,17 @@ internal sealed class RenewCertificatesPlanner(PlannerServices services)
     private static IReadOnlyList<string> NamesOf(RenewCertificates change) =>
         [.. RenewableCertificate.Names.Where(n => change.Certificates.Count == 0 || change.Certificates.Contains(n))];
 
-    private async Task<MissedExtension> FindMissedAsync(
+    // With an expired serving certificate, a node stays Ready, and its pods still serve.
+    private bool CutsOff(NodeCertificate ofWorker) =>
+        ofWorker.File is KubeletFiles.ClientFile or NodeCertificate.ClusterAuthorityFile && ofWorker.Ends < services.Time.GetUtcNow();
+
+    private static MissedExtension FindMissed(
         ClusterSpec spec,
         List<ClusterMember> workers,
         List<NodeCertificate> ofMasters,
-        CancellationToken cancellationToken
+        List<NodeCertificate> ofWorkers
     )
     {
-        var ofWorkers = await ExpiredCertificates.ReadWithoutCheckAsync(services, workers, null, cancellationToken);
         var outdated = AuthorityFindings.Outdated(spec, [.. ofMasters, .. ofWorkers]);
         return new(workers.FindAll(w => outdated.Exists(c => c.HostId == w.HostId)), AuthorityFindings.MasterWithLongest(spec, ofMasters));
     }

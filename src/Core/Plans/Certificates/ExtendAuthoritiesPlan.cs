@@ -86,11 +86,13 @@ internal static class ExtendAuthoritiesPlan
     private static void RenewWorkers(this PlanBuilder plan, FoundAuthorities found)
     {
         var workers = found.Nodes.Workers();
-        var stage = plan.Then().Run(new IssueKubeletCertificates(), Renewal).On(workers);
         if (found.Works)
         {
-            stage.StartsWave(WorkerWave.TenthOf(workers.Count));
-            plan.Run(new AwaitReadyPods()).On(workers);
+            plan.ThenRestartKubelets(new IssueKubeletCertificates(), Renewal, workers, WorkerWave.TenthOf(workers.Count));
+        }
+        else
+        {
+            plan.Then().Run(new IssueKubeletCertificates(), Renewal).On(workers);
         }
     }
 }

@@ -8,6 +8,11 @@ namespace ClusterPanel.Core.Plans;
 /// <summary>The workers that were off during an extension of the CAs, and a master that has the extended CAs.</summary>
 public sealed record MissedExtension(IReadOnlyList<ClusterMember> Workers, ClusterMember Source);
 
+/// <summary>The nodes whose kubelets need no place in a wave.</summary>
+/// <param name="Expired">The workers that an expired certificate has cut off from the API.</param>
+/// <param name="Unreachable">The nodes that do not respond.</param>
+public sealed record DownNodes(IReadOnlyList<ClusterMember> Expired, IReadOnlyList<ClusterMember> Unreachable);
+
 /// <summary>Renews certificates on one master at a time, so that the others stay available.</summary>
 public static class RenewCertificatesPlan
 {
@@ -17,12 +22,14 @@ public static class RenewCertificatesPlan
     /// <param name="names">Names of the certificates.</param>
     /// <param name="expired">The masters among them with certificates that have expired or lack names, or null.</param>
     /// <param name="missed">The workers among them that need the extended CA, or null.</param>
+    /// <param name="down">The nodes among them that serve no pods, or null.</param>
     public static Plan Build(
         PlanInput input,
         IReadOnlyList<string> names,
         IReadOnlyList<ClusterMember> nodes,
         IReadOnlyList<ClusterMember>? expired = null,
-        MissedExtension? missed = null
+        MissedExtension? missed = null,
+        DownNodes? down = null
     )
     {
         var masters = nodes.Masters();
@@ -40,8 +47,11 @@ public static class RenewCertificatesPlan
             plan.Then().UpdateKubectl().On(masters).When(names.Contains(Admin));
         }
 
-        plan.Then().Run(new IssueKubeletCertificates(), renewal).On(nodes).When(ofKubelets);
-        plan.Run(new VerifyNode()).On(nodes).When(ofKubelets);
+        if (ofKubelets)
+        {
+            plan.RenewKubelets(nodes, renewal, down ?? new([], []));
+        }
+
         plan.Then().Run(new VerifyCluster()).On(input.Spec.ControlPlane.First()).OneByOne();
         return plan.Build(PlanMessages.RenewCertificates(names, ofKubelets ? nodes : masters, input.Spec));
     }
@@ -74,6 +84,20 @@ public static class RenewCertificatesPlan
         var plan = new PlanBuilder(input);
         plan.ChangeNames(before);
         return plan.Build(PlanMessages.ChangeApiServerNames(input.Spec));
+    }
+
+    private static void RenewKubelets(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes, CertificateRenewal renewal, DownNodes down)
+    {
+        var step = new IssueKubeletCertificates();
+        var serving = nodes.Except(down.Expired).Except(down.Unreachable).ToList();
+        var workers = serving.Workers();
+        // Kubernetes evicts the pods of these workers meanwhile, so none of them waits for another.
+        plan.Then().Run(step, renewal).On(down.Expired).Suffixed("-expired-workers");
+        plan.ThenRestartKubelets(step, renewal, serving.Masters(), WorkerWave.OneByOne, "-masters");
+        plan.ThenRestartKubelets(step, renewal, workers, WorkerWave.TenthOf(workers.Count));
+        // A failure ends a wave, so the nodes that will fail come last.
+        plan.Then().Run(step, renewal).On(down.Unreachable).Suffixed("-unreachable");
+        plan.Run(new VerifyNode()).On(nodes);
     }
 
     internal static void ChangeNames(this PlanBuilder plan, IReadOnlyList<string> before)

@@ -31,9 +31,10 @@ internal static class KubeletStages
         var workers = nodes.Workers();
         var before = new EarlierSettings(change.Before.KubeadmConfiguration);
         plan.Then().Harden(nodes).Suffixed(suffix);
-        plan.Then().Run(new ConfigureKubelet(), before).On(workers.Take(1)).Suffixed("-first");
-        plan.Then().Run(new ConfigureKubelet(), before).On(nodes.Masters()).OneByOne().Suffixed("-masters");
-        plan.Then().Run(new ConfigureKubelet(), before).On(workers.Skip(1)).StartsWave(WorkerWave.TenthOf(workers.Count));
+        plan.ThenRestartKubelets(new ConfigureKubelet(), before, [.. workers.Take(1)], WorkerWave.OneByOne, "-first");
+        plan.ThenRestartKubelets(new ConfigureKubelet(), before, nodes.Masters(), WorkerWave.OneByOne, "-masters");
+        plan.ThenRestartKubelets(new ConfigureKubelet(), before, [.. workers.Skip(1)], WorkerWave.TenthOf(workers.Count));
+        plan.Then();
         if (nodes.Count > 0)
         {
             plan.Restarts(ChangeSettingsMessages.Restart(Kubelet, nodes));

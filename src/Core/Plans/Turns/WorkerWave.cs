@@ -10,6 +10,8 @@ public sealed record WorkerWave(int AtOnce, int MaxUnavailable, int MostFailed =
 {
     private const int MostAtOnce = 20;
 
+    internal static WorkerWave OneByOne { get; } = new(1, 1);
+
     /// <summary>A tenth of the workers, so that Services keep most of their pods while kubelets restart.</summary>
     internal static WorkerWave TenthOf(int workers)
     {

@@ -40,7 +40,10 @@ public sealed class AdoptedClusterTests
     {
         var plan = await _bench.PlanAsync(new RenewCertificates(Samples.ClusterId, [], []));
 
-        Assert.Equal("renew-certificates pass-on-admin-kubeconfig kubelet-certificate verify-node verify-cluster", Steps(plan));
+        Assert.Equal(
+            "renew-certificates pass-on-admin-kubeconfig kubelet-certificate await-ready-pods verify-node verify-cluster",
+            Steps(plan)
+        );
         Assert.DoesNotContain(plan.Stages.SelectMany(s => s.Hosts).SelectMany(h => h.Commands), c =>
             c.Script.Contains("clusterpanel/before", StringComparison.Ordinal)
         );

@@ -1,4 +1,11 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Pki;
+using ClusterPanel.Core.Plans;
+using ClusterPanel.Core.Steps;
+using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Changes;
 
@@ -23,7 +30,10 @@ public sealed class RenewCertificatesPlannerTests
                 "renew-certificates-h3",
                 "lists-with-all",
                 "kubectl",
+                "kubelet-certificate-masters",
+                "await-ready-pods-masters",
                 "kubelet-certificate",
+                "await-ready-pods",
                 "verify-node",
                 "verify-cluster",
             ],
@@ -56,8 +66,47 @@ public sealed class RenewCertificatesPlannerTests
     {
         var plan = await _bench.PlanAsync(new RenewCertificates(Samples.ClusterId, ["kubelet"], [Samples.HostId(4)]));
 
-        Assert.Equal(["kubelet-certificate", "verify-node", "verify-cluster"], plan.Stages.Select(s => s.Key));
+        Assert.Equal(["kubelet-certificate", "await-ready-pods", "verify-node", "verify-cluster"], plan.Stages.Select(s => s.Key));
         Assert.Equal("h4", Assert.Single(plan.Stages[0].Hosts).Member.HostName);
+    }
+
+    [Fact]
+    public void Plan_ThirtyWorkers_RestartsThreeKubeletsAtATimeAndOneOfTheMasters()
+    {
+        var input = Samples.Input(workers: 30);
+
+        var stages = RenewCertificatesPlan.Build(input, ["kubelet"], input.Spec.Members).Stages;
+
+        Assert.Equal([1, 3], stages.Where(s => s.Step == "kubelet-certificate").Select(s => s.Wave));
+        Assert.Equal([true, true], stages.Where(s => s.Step == "await-ready-pods").Select(s => s.WithPrevious));
+    }
+
+    [Fact]
+    public async Task PreviewAsync_NodeIsOff_RenewsAllOthersBeforeIt()
+    {
+        _bench.SwitchOff("h2");
+
+        var plan = await _bench.PlanAsync(new RenewCertificates(Samples.ClusterId, ["kubelet"], []));
+
+        Assert.Equal(["h1 h3 in a wave", "h4 h5 in a wave", "h2"], KubeletRestarts(plan));
+    }
+
+    [Theory]
+    [InlineData(KubeletFiles.ClientFile, "h4 h5", "h1 h2 h3 in a wave")]
+    [InlineData("/var/lib/kubelet/pki/kubelet.crt", "h1 h2 h3 in a wave", "h4 h5 in a wave")]
+    public async Task PreviewAsync_WorkersCertificateHasExpired_SkipsTheWaveIfTheirPodsNoLongerServe(string file, params string[] restarts)
+    {
+        var now = _bench.Time.GetUtcNow();
+        using var key = ECDsa.Create();
+        using var expired = new CertificateRequest("CN=node", key, HashAlgorithmName.SHA256).CreateSelfSigned(
+            now.AddYears(-1),
+            now.AddDays(-1)
+        );
+        var answer = $"file {file}\n{expired.ExportCertificatePem()}\n";
+        _bench.Sessions.Respond = (host, command, _) =>
+            Task.FromResult(FakeSessions.Ok(host.Name is "h4" or "h5" && command.Script == CertificateScript.Text ? answer : _bench.Etcd));
+
+        Assert.Equal(restarts, KubeletRestarts(await _bench.PlanAsync(new RenewCertificates(Samples.ClusterId, [], []))));
     }
 
     [Theory]
@@ -107,4 +156,9 @@ public sealed class RenewCertificatesPlannerTests
         Assert.Equal("extraSans", error.Field);
         Assert.Contains("worker h4", error.Message.English, StringComparison.Ordinal);
     }
+
+    private static IEnumerable<string> KubeletRestarts(Plan plan) =>
+        plan
+            .Stages.Where(s => s.Step == "kubelet-certificate")
+            .Select(s => string.Join(' ', s.Hosts.Select(h => h.Member.HostName)) + (s.Wave is null ? "" : " in a wave"));
 }
