@@ -47,6 +47,7 @@ internal static class ShellTexts
             ["facts"] = HostFactsScript.Command.Script,
             ["dns-query"] = ShellScript.Text("dns-query", ("ADDRESS", "10.96.0.10")),
             ["health-etcd"] = EtcdHealthScript.Text,
+            ["health-lacking-objects"] = Core.Steps.LackingObject.Script(Samples.Spec(), ["shop"]),
             ["health-rejoining-host"] = Core.Changes.RejoiningHost.Script(Samples.Spec() with { DataDirectory = "/data" }),
             ["health-freed-space"] = Core.Changes.RejoinSpace.FreedScript("/var/lib/etcd", Samples.Package()),
             ["health-encryption"] = Core.Kubeadm.EncryptionManifest.Script,

@@ -30,11 +30,14 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, cancellationToken);
         var reached = readings.Where(r => r.Answer is not null).ToList();
         var expired = await ExpiredCertificates.ReadAsync(services, reached.Select(r => r.Member), cancellationToken);
+        var failed = reached.SelectMany(r => r.Answer!.FailedParts).ToList();
+        var lacking = await LackingObjects.FindAsync(services.Members, cluster.Spec, failed, cancellationToken);
         var needs = new RepairNeeds(
             [.. reached.Select(r => (r.Member, r.Answer!.Drift.Faults))],
             [.. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet))]
         )
         {
+            LackingObjects = lacking.Objects,
             LeakingAddresses = [.. reached.Where(r => r.Answer!.Surroundings.HasLeakedAddresses).Select(r => r.Member)],
         };
         if (needs.With(NodeFaults.Address) is [var moved, ..])
@@ -46,7 +49,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
             ? null
             : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
         // Without a package, the repair still does the rest, and its last test names the missing images.
-        var withoutImages = reached.SelectMany(r => r.Answer!.FailedParts).Where(f => f.Part is ImagesPart).Select(f => f.Node).ToList();
+        var withoutImages = failed.Where(f => f.Part is ImagesPart).Select(f => f.Node).ToList();
         if (withoutImages.Count > 0 && await services.Joining.PackageAsync(cluster.Spec, cancellationToken) is { Obstacle: null } source)
         {
             package = source;
@@ -71,6 +74,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         {
             Warning = ChangesMessages.Together([
                 Naming(NodeFaults.Containerd, RepairMessages.ContainerdFileReplaced),
+                .. lacking.Notices,
                 Naming(NodeFaults.Swap, RepairMessages.FstabEdited),
                 .. reached.Select(r => r.Answer!.Drift).Where(d => d.Faults.HasFlag(NodeFaults.Kernel)).Select(HealthMessages.NodeDrifted),
                 .. installed.Where(n => OtherImages(n).Any()).Select(n => InstalledMessages.RemovesImages(n.Node.NodeName, OtherImages(n))),

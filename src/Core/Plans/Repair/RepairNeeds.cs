@@ -32,6 +32,9 @@ public sealed record RepairNeeds(
     /// <summary>The addresses that nodes share, although the cluster has given them up.</summary>
     internal IReadOnlyList<(ClusterMember Node, SharedIp Ip)> StrayAddresses { get; init; } = [];
 
+    /// <summary>The objects of add-ons that the repair may bring back.</summary>
+    internal IReadOnlyList<LackingObject> LackingObjects { get; init; } = [];
+
     /// <summary>The nodes with a fault.</summary>
     public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];
 }

@@ -60,7 +60,7 @@ public static class RepairNodesPlan
         plan.Repair<KubeProxyPart>(nodes);
         plan.Repair<PodNetworkPart>(nodes);
         plan.Repair<DnsPart>(nodes);
-        plan.Repair<AddOnsPart>(nodes);
+        plan.Repair(new AddOnsPart { Lacking = needs.LackingObjects }, nodes);
         plan.Repair<KeepalivedPart>(nodes);
         plan.Share(SharedIp.Api, nodes).Optional(false);
         plan.Share(SharedIp.Gateway, nodes).Optional(false);
@@ -107,13 +107,16 @@ public static class RepairNodesPlan
         }
     }
 
-    // Nodes are repaired one by one, so that no two masters or holders of an address restart together.
     private static void Repair<T>(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes)
         where T : NodePart
     {
         foreach (var part in AllParts.InOrder.OfType<T>())
         {
-            plan.Run(new RepairPart(part)).On(nodes.Where(node => AllParts.Has(plan.Input.Spec, node, part))).OneByOne();
+            plan.Repair(part, nodes);
         }
     }
+
+    // Nodes are repaired one by one, so that no two masters or holders of an address restart together.
+    private static void Repair(this PlanBuilder plan, NodePart part, IReadOnlyList<ClusterMember> nodes) =>
+        plan.Run(new RepairPart(part)).On(nodes.Where(node => AllParts.Has(plan.Input.Spec, node, part))).OneByOne();
 }

@@ -111,4 +111,12 @@ internal static class NodePartMessages
     public static Message Address(Message name) => Texts.Get([name]);
 
     public static Message GatewayPublishesOther(string name) => Texts.Get([name]);
+
+    public static Message FindLackingObjects => Texts.Get();
+
+    public static Message CreatesAgain(string addOn, IEnumerable<string> objects) => Texts.Get([addOn, objects]);
+
+    public static Message GrantsAgain(string addOn, IEnumerable<string> objects) => Texts.Get([addOn, objects]);
+
+    public static Message LackingUnknown(Message why) => Texts.Get([why]);
 }

@@ -120,6 +120,26 @@ public sealed class RemedyPlannerTests
     }
 
     [Theory]
+    [InlineData("part add-ons h1 short shop Deployment web", true)]
+    [InlineData("", false)]
+    public async Task Repair_AddOnLacksAnObject_NamesAndCreatesItOnlyIfItsTestFails(string test, bool creates)
+    {
+        _bench.Clusters.Clusters[0] = _bench.Cluster.With(_bench.Cluster.Spec with { AddOns = [new("shop", [])] });
+        _bench.Sessions.Respond = (_, command, _) =>
+            Task.FromResult(
+                FakeSessions.Ok(
+                    command.Summary == MonitoringMessages.ReadNodeState ? test : $"{_bench.Etcd}\nlacks shop create Secret shop/key"
+                )
+            );
+
+        var plan = await _bench.PlanAsync(new RepairNodes(Samples.ClusterId, [Samples.HostId(1)]));
+
+        var remedy = plan.Stages.Single(s => s.Step == "repair-part-add-ons").Hosts[0].Commands.Single(c => c.Key == "remedy");
+        string?[] texts = [plan.Warning?.English, remedy.Script];
+        Assert.All(texts, text => Assert.Equal(creates, text?.Contains("Secret shop/key", StringComparison.Ordinal) == true));
+    }
+
+    [Theory]
     [InlineData("h1! h2! h3!", true)]
     [InlineData("h1 h2 h3", false)]
     public async Task Renew_AllCertificatesHaveExpired_RestartsAllAtOnceOnlyWithoutAQuorum(string members, bool atOnce)

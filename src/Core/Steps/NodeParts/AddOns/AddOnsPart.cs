@@ -8,12 +8,15 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// The add-ons have their objects, their workloads run, and the gateway may read its routes. The remedy creates what is missing from the
-/// master's copy of the manifest, and restarts the workloads. It changes no object that exists, except to add permissions and to publish
-/// the gateway IP.
+/// The add-ons have their objects, their workloads run, and the gateway may read its routes. The remedy creates what the plan names from
+/// the master's copy of the manifest, and replaces the pods that are not Ready. It changes no object that exists, except to add permissions
+/// and to publish the gateway IP.
 /// </summary>
 internal sealed class AddOnsPart : NodePart
 {
+    /// <summary>What the remedy may bring back. Its planned script contains them.</summary>
+    public IReadOnlyList<LackingObject> Lacking { get; init; } = [];
+
     public override string Key => "add-ons";
 
     public override Message Name => NodePartMessages.AddOns;
@@ -51,9 +54,12 @@ internal sealed class AddOnsPart : NodePart
                 NodePartMessages.RestoreAddOn,
                 ShellScript.Text(
                     "restore-add-on",
-                    ("KUBECTL", KubeadmText.Kubectl),
-                    ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
-                    ("GATEWAY", Gateway(spec))
+                    [
+                        .. LackingObject.Arguments(spec),
+                        ("NAMED", ShellText.Quote(string.Join('\n', Lacking.Select(o => o.ToLine())))),
+                        ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
+                        ("GATEWAY", Gateway(spec)),
+                    ]
                 ),
                 minutes: 10,
                 input: NodePartMessages.AddOnInput
@@ -64,7 +70,9 @@ internal sealed class AddOnsPart : NodePart
     {
         foreach (var name in Names(context.Spec).Intersect(faults.Select(f => f.Subject)))
         {
-            await context.ChangeAsync(Remedy, input: Encoding.UTF8.GetBytes(name + "\n"));
+            // Only the fault of pods that are not Ready has this mark. The test omits it while a node is down.
+            var replacesPods = faults.Any(f => f.Subject == name && f.CanFollowFromOtherNodes);
+            await context.ChangeAsync(Remedy, input: Encoding.UTF8.GetBytes($"{name}\n{(replacesPods ? "yes" : "no")}\n"));
         }
     }
 
