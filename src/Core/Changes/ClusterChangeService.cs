@@ -22,7 +22,7 @@ public sealed class ClusterChangeService
     private readonly IHostStore _hosts;
     private readonly QueueingService _queue;
     private readonly PlannerServices _services;
-    private readonly WhatIfReader _whatIf;
+    private readonly IClusterApi _api;
 
     /// <summary>Creates the service, and what its planners share.</summary>
     public ClusterChangeService(
@@ -48,7 +48,7 @@ public sealed class ClusterChangeService
         _clusters = clusters;
         _hosts = hosts;
         _queue = queue;
-        _whatIf = new WhatIfReader(api, health);
+        _api = api;
         var running = new RunningCluster(api, health);
         _services = new PlannerServices(
             new SettingSecrets(clusters),
@@ -81,13 +81,16 @@ public sealed class ClusterChangeService
         await RequireAsync(change, cancellationToken);
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
         // These findings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
-        var whatIf = Absence.In(preview.Plan) is { } absence ? _whatIf.ReadAsync(cluster, absence, cancellationToken) : null;
+        var placement = new Lazy<Task<PodPlacement>>(() => _api.ReadPlacementAsync(cluster, cancellationToken));
+        var whatIf = Absence.In(preview.Plan) is { } absence
+            ? new WhatIfReader(_services.Health).ReadAsync(cluster, absence, placement.Value, cancellationToken)
+            : null;
         var drained = DrainNode.EvictedIn(preview.Plan);
         var (drainWarning, risks) = await DrainPreview.CheckAsync(_services.Members, cluster.Spec, drained, cancellationToken);
         return preview with
         {
             Warnings = [.. preview.Warnings, .. drainWarning?.Lines() ?? []],
-            Risks = risks,
+            Risks = [.. await DataLosses.FindAsync(change, preview.Plan, () => placement.Value), .. risks],
             WhatIf = whatIf is null ? null : await whatIf,
         };
     }
@@ -107,6 +110,7 @@ public sealed class ClusterChangeService
             throw new ConflictException(ChangesMessages.ChangePlanOutdated);
         }
 
+        await DataLosses.RequireAcceptedAsync(change, preview.Plan, () => _api.ReadPlacementAsync(cluster, cancellationToken));
         await ConfirmAsync(actor, change, cancellationToken);
         var plan = preview.Plan.Accepting(change.AcceptedWarnings) with { Start = change.Start };
         return await QueueAsync(actor, change, cluster, plan, null, cancellationToken);

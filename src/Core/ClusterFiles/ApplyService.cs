@@ -74,7 +74,14 @@ public sealed class ApplyService(
         return new(comparison, first?.Preview)
         {
             HostWarnings = [.. planned.SelectMany(p => p.Warnings)],
-            Risks = [.. planned.SelectMany(p => p.Risks).DistinctBy(r => r.Name)],
+            // A name can cover other data in each change, and its user must see all of it.
+            Risks =
+            [
+                .. planned
+                    .SelectMany(p => p.Risks)
+                    .GroupBy(r => r.Name, r => r.What)
+                    .Select(same => new Risk(same.Key, Message.Join(" ", same.Distinct()))),
+            ],
             WhatIf = [.. planned.Select(p => p.Preview?.WhatIf).OfType<WhatIfReport>()],
             Warnings =
             [

@@ -113,8 +113,6 @@ internal static class UpgradesMessages
 
     public static Message PodAlone(string pod) => Texts.Get([pod]);
 
-    public static Message PodLocal(string pod) => Texts.Get([pod]);
-
     public static Message BudgetStrict(string budget) => Texts.Get([budget]);
 
     public static Message BudgetBusy(string budget) => Texts.Get([budget]);

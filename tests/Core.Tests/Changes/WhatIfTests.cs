@@ -135,18 +135,17 @@ public sealed class WhatIfTests
     }
 
     [Fact]
-    public async Task Plan_PodsCanNoLongerBeRead_SaysUnknownAndStartsWithTheSameHash()
+    public async Task Plan_PodsCanNoLongerBeRead_SaysUnknownAndKeepsItsHash()
     {
         var change = new RemoveNodes(Samples.ClusterId, [], [Samples.HostId(4)], [], new());
         var before = await _bench.PreviewAsync(change);
         _bench.Api.Placement = null;
 
         var after = await _bench.PreviewAsync(change);
-        await _bench.StartAsync(change, before.Hash);
 
         Assert.Equal((WhatIfOutcome.AtRisk, WhatIfOutcome.Unknown), (before.WhatIf!.Workloads.Outcome, after.WhatIf!.Workloads.Outcome));
         Assert.Equal(before.Warnings, after.Warnings);
-        Assert.Empty(before.Risks.Concat(after.Risks));
+        Assert.Equal(before.Hash, after.Hash);
     }
 
     private static PlacedWorkload On(string name, params string[] nodes) => new("Deployment", "shop", name, nodes);

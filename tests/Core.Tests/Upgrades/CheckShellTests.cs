@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
 using ClusterPanel.Core.Upgrades;
 
@@ -68,6 +69,7 @@ public sealed class CheckShellTests : IDisposable
             default/done|2|Succeeded|||h4||||||
             default/web|3|Running|||h4|web|||ReplicaSet||
             default/cache|4|Running|||h4|cache|{}||ReplicaSet||
+            default/scratch|9|Running|||h4|scratch|{}||ReplicaSet|||true
             default/agent|5|Running|||h4|agent|{}||DaemonSet||
             default/elsewhere|6|Running|||h9||||||
             default/old|7|Running|a/b||h4|||||2020-01-01T00:00:00Z|
@@ -75,7 +77,33 @@ public sealed class CheckShellTests : IDisposable
 
             """;
 
-        Assert.Equal("alone default/shell\nlocal default/cache\nheld default/old a/b\n", await RunAsync("pods", "get pods", Pods));
+        Assert.Equal("alone default/shell\nempty-dir default/cache|\nheld default/old a/b\n", await RunAsync("pods", "get pods", Pods));
+    }
+
+    [Fact]
+    public async Task DrainedPods_WithEmptyDir_HaveDataOnlyIfTheOwnerWouldLoseIt()
+    {
+        const string Pods = """
+            default/bare|1|Running|||h4||{}|||||
+            default/cache|2|Running|||h4|cache|map[]||ReplicaSet|||false
+            default/web|3|Running|||h4|web|||ReplicaSet|||
+            default/scratch|4|Running|||h4|scratch|{}||ReplicaSet|||true
+            default/done|5|Succeeded|||h4|job|{}||Job|||
+            default/ending|6|Running|||h4|cache|{}||ReplicaSet|2999-01-01T00:00:00Z||
+            default/metrics|7|Running||{"k8s-app":"metrics-server"}|h4|metrics|{}||ReplicaSet|||
+            kube-system/metrics|8|Running||{"k8s-app":"metrics-server"}|h4|metrics|{}||ReplicaSet|||
+            kube-system/own|9|Running||{"app":"own"}|h4|own|{}||ReplicaSet|||
+
+            """;
+        _box.Folder.Program("kubectl", $"cat {_box.Folder.Write("answer", Pods)}");
+
+        var pods = DrainedPod.Parse((await _box.RunPlannedAsync("drain-node", "h4", "drained-pods")).Output);
+
+        Assert.Equal(9, pods.Count);
+        Assert.Equal(
+            ["default/bare", "default/cache", "default/metrics", "kube-system/own"],
+            pods.Where(p => p.HasData).Select(p => p.Name)
+        );
     }
 
     [Fact]

@@ -288,7 +288,8 @@ public sealed class ClusterChecksTests
 
     [Theory]
     [InlineData("", false, 0)]
-    [InlineData("local default/cache\n", false, 1)]
+    [InlineData("empty-dir default/cache|\nempty-dir default/other|\n", true, 1)]
+    [InlineData("empty-dir kube-system/metrics-server-a|map[k8s-app:metrics-server]\n", false, 0)]
     [InlineData("alone default/shell\n", true, 1)]
     public void Pods_ThatADrainCannotMove_AreRefused(string output, bool blocks, int items)
     {

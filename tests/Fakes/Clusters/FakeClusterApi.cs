@@ -90,14 +90,16 @@ public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi
     public Task<ClusterWork?> ReadWorkAsync(Cluster cluster, CancellationToken cancellationToken) => Task.FromResult(Work);
 
     /// <summary>Null if the pods cannot be listed.</summary>
-    public PodPlacement? Placement { get; set; }
+    public PodPlacement? Placement { get; set; } = new([], [], [], []);
 
     public int PlacementReads { get; private set; }
 
     public Task<PodPlacement> ReadPlacementAsync(Cluster cluster, CancellationToken cancellationToken)
     {
         PlacementReads++;
-        return Task.FromResult(Placement ?? throw new HostUnreachableException(cluster.Name, "No master lists the pods."));
+        return Placement is null
+            ? Task.FromException<PodPlacement>(new HostUnreachableException(cluster.Name, "No master lists the pods."))
+            : Task.FromResult(Placement);
     }
 
     public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)

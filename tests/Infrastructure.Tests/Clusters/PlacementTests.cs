@@ -83,6 +83,28 @@ public sealed class PlacementTests : IDisposable
     }
 
     [Fact]
+    public void WithEmptyDir_PodsOfAllKinds_HasThoseWhoseDataADrainWouldDelete()
+    {
+        const string Scratch = "volumes:[{name:'a',emptyDir:{}}]";
+        const string Annotation = "annotations:{'cluster-autoscaler.kubernetes.io/safe-to-evict'";
+
+        var found = Tally(
+            [],
+            Pod("m1", Owner("StatefulSet", "db"), Scratch),
+            Pod("m2", Owner("StatefulSet", "db"), Scratch),
+            Pod("m1", $"name:'unsafe',{Annotation}:'false'}}", Scratch),
+            Pod("m1", $"name:'safe',{Annotation}:'true'}}", Scratch),
+            Pod("m1", "name:'metrics',labels:{'k8s-app':'metrics-server'}", Scratch),
+            Pod("m1", "name:'ending',deletionTimestamp:'2026'", Scratch),
+            Pod("m1", "name:'done'", Scratch, "phase:'Succeeded'"),
+            Pod("m1", Owner("DaemonSet", "agent"), Scratch),
+            Pod("m1")
+        );
+
+        Assert.Equal(["StatefulSet db m1,m2", "Pod unsafe m1"], found.WithEmptyDir.Select(Line));
+    }
+
+    [Fact]
     public void Volumes_OfAllKinds_AreLocalIfOneNodeHasTheirData()
     {
         var found = Tally(
@@ -106,6 +128,7 @@ public sealed class PlacementTests : IDisposable
             ["StatefulSet db m1 lvm", "Pod p m2 p-scratch", "Pod p m3 /data", "PersistentVolumeClaim idle m2 idle"],
             found.Volumes.Select(Line)
         );
+        Assert.Equal(["lvm m1", "idle m2", "p-scratch m2"], found.LocalClaims.Select(c => $"{c.Name} {Assert.Single(c.Nodes)}"));
 
         static string Claim(string name) => "{persistentVolumeClaim:{claimName:'" + name + "'}}";
 

@@ -9,7 +9,7 @@ public sealed record PlanPreview(Plan Plan, string Hash)
     /// <summary>Warnings for the user.</summary>
     public IReadOnlyList<Message> Warnings { get; init; } = [];
 
-    /// <summary>What would stop its drains. Users must accept each; API clients can start the plan without that.</summary>
+    /// <summary>The data that it loses, and what would stop its drains. Users must accept each, API clients only the losses.</summary>
     public IReadOnlyList<Risk> Risks { get; init; } = [];
 
     /// <summary>What the absence of the drained nodes costs, or null without a drain. It needs no acceptance.</summary>

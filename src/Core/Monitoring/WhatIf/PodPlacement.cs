@@ -12,4 +12,11 @@ public sealed record PodPlacement(
     IReadOnlyList<string> DnsNodes,
     IReadOnlyList<PlacedWorkload> Workloads,
     IReadOnlyList<PlacedWorkload> Volumes
-);
+)
+{
+    /// <summary>Each PersistentVolumeClaim that is bound to a local volume, with the nodes that have its data.</summary>
+    public IReadOnlyList<PlacedWorkload> LocalClaims { get; init; } = [];
+
+    /// <summary>Each workload with the nodes on which a drain would delete its owner's data in an emptyDir.</summary>
+    public IReadOnlyList<PlacedWorkload> WithEmptyDir { get; init; } = [];
+}

@@ -4,24 +4,28 @@ using ClusterPanel.Core.Hosts;
 namespace ClusterPanel.Core.Monitoring;
 
 /// <summary>Reads etcd from the masters and the pods from the API. A source that fails only makes its own findings unknown.</summary>
-internal sealed class WhatIfReader(IClusterApi api, HostsHealthService health)
+internal sealed class WhatIfReader(HostsHealthService health)
 {
-    public async Task<WhatIfReport> ReadAsync(Cluster cluster, Absence absence, CancellationToken cancellationToken)
+    public async Task<WhatIfReport> ReadAsync(
+        Cluster cluster,
+        Absence absence,
+        Task<PodPlacement> placement,
+        CancellationToken cancellationToken
+    )
     {
         var quorum = ReadQuorumAsync(cluster.Spec, absence, cancellationToken);
-        var (dns, workloads, volumes) = await ReadPodsAsync(cluster, absence, cancellationToken);
+        var (dns, workloads, volumes) = await ReadPodsAsync(absence, placement);
         return new(WhatIfJudge.Premise(absence), await quorum, dns, workloads, volumes);
     }
 
-    private async Task<(WhatIfFinding Dns, WhatIfFinding Workloads, WhatIfFinding Volumes)> ReadPodsAsync(
-        Cluster cluster,
+    private static async Task<(WhatIfFinding Dns, WhatIfFinding Workloads, WhatIfFinding Volumes)> ReadPodsAsync(
         Absence absence,
-        CancellationToken cancellationToken
+        Task<PodPlacement> placement
     )
     {
         try
         {
-            var found = await api.ReadPlacementAsync(cluster, cancellationToken);
+            var found = await placement;
             return (WhatIfJudge.Dns(absence, found.DnsNodes), WhatIfJudge.Workloads(absence, found), WhatIfJudge.Volumes(absence, found));
         }
         catch (HostException e)

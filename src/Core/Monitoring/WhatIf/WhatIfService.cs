@@ -18,6 +18,7 @@ public sealed class WhatIfService(IAccess access, IClusterApi api, HostsHealthSe
     public async Task<WhatIfReport> ReadLossAsync(Cluster cluster, ClusterMember node, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return await new WhatIfReader(api, health).ReadAsync(cluster, Absence.LossOf(node), cancellationToken);
+        var placement = api.ReadPlacementAsync(cluster, cancellationToken);
+        return await new WhatIfReader(health).ReadAsync(cluster, Absence.LossOf(node), placement, cancellationToken);
     }
 }

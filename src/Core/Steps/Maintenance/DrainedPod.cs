@@ -6,6 +6,9 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>A pod that has to leave a node. Its name begins with its namespace and a slash.</summary>
 internal sealed record DrainedPod(string Name, string Uid, PodState State, IReadOnlyList<string> Finalizers, IReadOnlyList<string> Labels)
 {
+    /// <summary>True if its eviction deletes data of the cluster's owner.</summary>
+    public bool HasData { get; private init; }
+
     public bool IsDeleted => State is PodState.Terminating or PodState.Overdue;
 
     /// <summary>Pods in other namespaces can have the same label, such as the DNS of a virtual cluster.</summary>
@@ -13,7 +16,10 @@ internal sealed record DrainedPod(string Name, string Uid, PodState State, IRead
 
     /// <summary>Parses the output of <c>drained-pods.sh</c>.</summary>
     /// <exception cref="FormatException">A value is impossible.</exception>
-    public static IReadOnlyList<DrainedPod> Parse(string output) =>
+    public static IReadOnlyList<DrainedPod> Parse(string output)
+    {
+        var withData = EmptyDirs.Parse(output).ToHashSet();
+        return
         [
             .. DrainText
                 .Lines(output, "pod", 5)
@@ -23,8 +29,12 @@ internal sealed record DrainedPod(string Name, string Uid, PodState State, IRead
                     HostAnswer.Word<PodState>(f[2]),
                     DrainText.Shown(f[3]).Split(' ', StringSplitOptions.RemoveEmptyEntries),
                     PodLabels.Of(f[4])
-                )),
+                )
+                {
+                    HasData = withData.Contains(f[0]),
+                }),
         ];
+    }
 
     /// <summary>Why it is still there.</summary>
     /// <param name="refusal">Why its last eviction has failed, or null.</param>

@@ -48,6 +48,13 @@ internal sealed class NodeDrain(StepContext context, ClusterMember master)
             throw context.Failure(MaintenanceStepMessages.DrainNodeTitle, Describe(lost, p => DrainMessages.Alone(p.Name)));
         }
 
+        // Such a pod can have come after the plan was approved. As with kubectl, a forced drain needs the consent too.
+        if (!context.Accepted.Contains(EmptyDirs.RiskName) && left.FindAll(p => p.HasData) is [_, ..] withData)
+        {
+            var why = Describe(withData, p => DrainMessages.HasEmptyDir(p.Name, EmptyDirs.SafeToEvict, EmptyDirs.RiskName));
+            throw context.Failure(MaintenanceStepMessages.DrainNodeTitle, why);
+        }
+
         var now = context.Time.GetUtcNow();
         if (left.Where(p => !p.IsDeleted && Try(p).Next <= now).OrderBy(p => Try(p).Next).Take(PodsAtOnce).ToList() is [_, ..] due)
         {

@@ -58,6 +58,7 @@ internal static class DrainCheck
     {
         var budgets = DisruptionBudget.Parse(output);
         var unasked = Named("unasked").Distinct().Count();
+        var loss = EmptyDirs.Parse(output) is [_, ..] pods ? EmptyDirs.RiskOf(pods) : null;
         return
         [
             .. Named("alone").Select(pod => new Obstacle(UpgradesMessages.PodAlone(pod), DrainMessages.DeleteAlone, RiskOfAlone(pod))),
@@ -73,7 +74,7 @@ internal static class DrainCheck
                 .Select(l => l.Split(' '))
                 .Select(w => new Obstacle(DrainMessages.Held(w[0], w[1..]), DrainMessages.FixFinalizer)),
             .. unasked == 0 ? [] : new[] { new Obstacle(DrainMessages.Unasked(unasked), DrainMessages.UnaskedMayBlock) },
-            .. Named("local").Select(pod => new Obstacle(UpgradesMessages.PodLocal(pod), DrainMessages.EmptyDirIsLost)),
+            .. loss is null ? [] : new[] { new Obstacle(loss.What, DrainMessages.EmptyDirIsLost, loss.Name) },
         ];
 
         IEnumerable<string> Named(string kind) => DrainText.Lines(output, kind, 1).Take(MaxOfAKind).Select(f => DrainText.Shown(f[0]));

@@ -53,4 +53,18 @@ internal static class DrainMessages
     public static Message MorePods(int count) => Texts.Get([count]);
 
     public static Message NotChecked(Message why) => Texts.Get([why]);
+
+    public static Message AndOthers(string first, int count) => Texts.Get([first, count]);
+
+    public static Message EmptyDirsAreDeleted(Message holders, string annotation) => Texts.Get([holders, annotation]);
+
+    public static Message EmptyDirsUnknown(Message why) => Texts.Get([why]);
+
+    public static Message HasEmptyDir(string pod, string annotation, string risk) => Texts.Get([pod, annotation, risk]);
+
+    public static Message ClaimsAreLost(Message claims) => Texts.Get([claims]);
+
+    public static Message ClaimsUnknown(Message why) => Texts.Get([why]);
+
+    public static Message AcceptLosses(Message losses, string names, string flags) => Texts.Get([losses, names, flags]);
 }

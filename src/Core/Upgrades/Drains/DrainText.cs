@@ -8,6 +8,7 @@ internal static class DrainText
 {
     private const int MaxLines = 20_000;
     private const int LongestLine = 32 * 1024;
+    private const int ShownNames = 50;
 
     // Created once, and not for each line of a long answer.
     private static readonly Message Word = UpgradesMessages.ObjectWord;
@@ -31,6 +32,13 @@ internal static class DrainText
 
     /// <summary>A field that users see, shortened.</summary>
     public static string Shown(string field) => field.Length <= 600 ? field : field[..600];
+
+    /// <summary>The first of these names, and how many others there are.</summary>
+    public static Message Some(IReadOnlyList<string> names)
+    {
+        var first = string.Join(", ", names.Order(StringComparer.Ordinal).Take(ShownNames));
+        return names.Count > ShownNames ? DrainMessages.AndOthers(first, names.Count - ShownNames) : first;
+    }
 
     /// <exception cref="FormatException">The number is too large.</exception>
     public static long Count(string field) => HostAnswer.NumberOrZero(Word, field, int.MaxValue);

@@ -55,12 +55,15 @@ printf '%s\n' "$all" | awk -F '|' -v OFS='|' -v nodes=' @NODES@ ' -v upgrade=@UP
   NF < 9 || !index(nodes, " " $6 " ") { next }
   $3 == "overdue" && $4 != "" { print "held", $1 " " $4 }
   $3 == "alone" && $1 !~ /^kube-system\/coredns-/ { print "alone", $1 }
-  $3 == "running" { new[owner] = pod; if ($8 != "") print "local", $1 }
+  $3 == "running" { new[owner] = pod }
+  ## The plans of other changes ask for this risk themselves, also if their drains are forced.
+  upgrade && ($3 == "running" || $3 == "alone") && $8 != "" { print "empty-dir", pod }
   ($3 == "running" || $3 == "alone") && !seen[owner, $5, $9]++ { print "evict", pod }
   END { for (owner in new) print "create_again", new[owner] }' | {
   count=0
   while IFS='|' read -r what pod uid owner labels; do
-    if [ -z "$uid" ]; then echo "$what $pod"
+    if [ "$what" = empty-dir ]; then echo "$what $pod|$labels"
+    elif [ -z "$uid" ]; then echo "$what $pod"
     elif [ "$(date +%s)" -ge "$end" ]; then echo "unasked $pod"
     else
       ask "$what" "$pod" "$uid" "$owner" "$labels" &

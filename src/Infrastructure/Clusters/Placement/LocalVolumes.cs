@@ -58,8 +58,17 @@ internal sealed class LocalVolumes(KeptNames names)
             _claims
                 .Where(c => c.Value.Node is not null)
                 .ExceptBy(_used.Select(u => u.Volume), c => c.Value.Volume)
-                .Select(c => (new WorkloadName("PersistentVolumeClaim", c.Key.Namespace, c.Key.Name), c.Value.Volume, c.Value.Node!))
+                .Select(c => (NameOf(c.Key), c.Value.Volume, c.Value.Node!))
         );
+
+    /// <summary>Each claim with the node of its volume, or else with the nodes of the pods that use it.</summary>
+    public IEnumerable<(WorkloadName Claim, string Node)> Claims()
+    {
+        var nodes = All().ToLookup(v => v.Volume, v => v.Node);
+        return _claims.SelectMany(c => nodes[c.Value.Volume].Distinct(), (c, node) => (NameOf(c.Key), node));
+    }
+
+    private static WorkloadName NameOf((string Namespace, string Name) claim) => new("PersistentVolumeClaim", claim.Namespace, claim.Name);
 
     private void Use(WorkloadName owner, string? volume, string? node)
     {

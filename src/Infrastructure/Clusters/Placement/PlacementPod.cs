@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Infrastructure.Clusters;
 
@@ -14,7 +15,10 @@ internal sealed record PlacementPod(PlacementPod.PodMetadata? Metadata, Placemen
         Marks? Annotations
     );
 
-    internal sealed record Marks([property: JsonPropertyName("kubernetes.io/config.mirror")] string? Mirror);
+    internal sealed record Marks(
+        [property: JsonPropertyName("kubernetes.io/config.mirror")] string? Mirror,
+        [property: JsonPropertyName(EmptyDirs.SafeToEvict)] string? SafeToEvict
+    );
 
     internal sealed record Owner(string? Kind, string? Name, bool? Controller);
 
@@ -33,7 +37,9 @@ internal sealed record PlacementPod(PlacementPod.PodMetadata? Metadata, Placemen
 
     internal sealed record Mount(string? Name, bool? ReadOnly);
 
-    internal sealed record Volume(string? Name, Claim? PersistentVolumeClaim, Claim? Ephemeral, HostPath? HostPath);
+    internal sealed record Volume(string? Name, Claim? PersistentVolumeClaim, Claim? Ephemeral, HostPath? HostPath, EmptyDir? EmptyDir);
+
+    internal sealed record EmptyDir;
 
     internal sealed record Claim(string? ClaimName);
 

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Infrastructure.Clusters;
 
@@ -9,6 +10,7 @@ internal sealed class PlacementTally(KeptNames names)
     private readonly Dictionary<string, Node> _nodes = [];
     private readonly HashSet<string> _dns = [];
     private readonly HashSet<(WorkloadName Owner, string Node, bool Serves)> _pods = [];
+    private readonly HashSet<(WorkloadName Owner, string Node)> _withEmptyDir = [];
     private readonly LocalVolumes _volumes = new(names);
 
     public void Add(PlacementNode node)
@@ -59,6 +61,10 @@ internal sealed class PlacementTally(KeptNames names)
         if (owner is not null && metadata.DeletionTimestamp is null)
         {
             _pods.Add((owner, node.Name, serves));
+            if (HasOwnersEmptyDir(metadata, spec))
+            {
+                _withEmptyDir.Add((owner, node.Name));
+            }
         }
     }
 
@@ -73,8 +79,20 @@ internal sealed class PlacementTally(KeptNames names)
             names.Show(_dns),
             [.. workloads],
             [.. _volumes.All().Select(v => Placed(v.Owner, [v.Node], names.Show(v.Volume)))]
-        );
+        )
+        {
+            LocalClaims = ByOwner(_volumes.Claims()),
+            WithEmptyDir = ByOwner(_withEmptyDir),
+        };
     }
+
+    private static bool HasOwnersEmptyDir(PlacementPod.PodMetadata pod, PlacementPod.PodSpec spec) =>
+        spec.Volumes?.Any(v => v.EmptyDir is not null) == true
+        && pod.Annotations?.SafeToEvict != "true"
+        && EmptyDirs.AreOwners(pod.Namespace, pod.Labels?.Select(l => $"{l.Key}:{l.Value}") ?? []);
+
+    private List<PlacedWorkload> ByOwner(IEnumerable<(WorkloadName Owner, string Node)> places) =>
+        [.. places.GroupBy(p => p.Owner, p => p.Node).Select(nodes => Placed(nodes.Key, nodes, null))];
 
     private NodeRequests Requests(Node node) =>
         new(

@@ -5,7 +5,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="ClusterId">ID of the cluster. To create it, send this ID back with the hash.</param>
 /// <param name="Title">Title.</param>
 /// <param name="Warnings">Warnings to read before you start it.</param>
-/// <param name="Risks">What would stop the drains of a removal, replacement or maintenance. Fix each, or send its name in accept.</param>
+/// <param name="Risks">Data that the plan loses, and what would stop its drains. Fix each, or send its name in accept.</param>
 /// <param name="KubeadmDiff">
 /// Generated kubeadm configuration, with + before the lines of your own. Empty if there is none.
 /// </param>

@@ -291,7 +291,7 @@ public sealed class HostAnswerFuzzTests
     public void PodsBeforeAnUpgrade_AnyAnswer_AreReadOrRefused() =>
         Mutations.Check(
             [
-                "alone default/shell\nlocal default/cache\nbatch/v1beta1 CronJob default/report\nplugin file\nheld a/b c\n",
+                "alone default/shell\nempty-dir default/cache|\nbatch/v1beta1 CronJob default/report\nplugin file\nheld a/b c\n",
                 "evict a/b|a/c|map[d:e]|the pod's disruption budget\nselects a/f|1|1|1|map[matchLabels:map[d:e]]\n",
                 "pod a/b|1|overdue|c d|map[d:e]\ncreate_again a/b|a/c||denied\n",
             ],

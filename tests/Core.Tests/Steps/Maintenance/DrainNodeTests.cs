@@ -8,6 +8,7 @@ namespace ClusterPanel.Core.Tests.Steps;
 public sealed class DrainNodeTests
 {
     private const string Web = "pod default/web-0|1|running||map[app:web]\n";
+    private const string WithData = "empty-dir default/web-0|map[app:web]\n";
     private const string Dns = "pod kube-system/coredns-a-b|2|running||map[k8s-app:kube-dns]\n";
     private const string Bare = "pod default/shell|3|alone||\n";
 
@@ -139,6 +140,27 @@ public sealed class DrainNodeTests
         _bench.On("h1", "drained-pods", Web + Bare, "").Run();
 
         Assert.Equal("default/shell 3\ndefault/web-0 1\n", _bench.Inputs["drain"]);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void RunAsync_PodWithEmptyDirIsNotAccepted_FailsAtOnceAndEvictsNothing(bool force)
+    {
+        var e = _bench.With(new DrainNode(), new DrainOptions(Force: force)).On("h1", "drained-pods", Web + WithData, "").RunFails();
+
+        Assert.Matches("default/web-0 would lose .* accept empty-dir", e.Message);
+        Assert.Equal(["h1 cordon"], _bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_PodWithEmptyDirIsAccepted_EvictsIt()
+    {
+        _bench.Accepted.Add("empty-dir");
+
+        _bench.On("h1", "drained-pods", Web + WithData, "").Run();
+
+        Assert.Equal("default/web-0 1\n", _bench.Inputs["drain"]);
     }
 
     [Fact]

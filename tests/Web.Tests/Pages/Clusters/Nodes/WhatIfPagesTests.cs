@@ -57,4 +57,19 @@ public sealed class WhatIfPagesTests : ClusterPageContext
         );
         Assert.False(Button(page, "Start").HasAttribute("disabled"));
     }
+
+    [Fact]
+    public async Task Plan_LosesData_StartsOnlyAfterItsAcceptance()
+    {
+        Reader.Placement = Reader.Placement! with { WithEmptyDir = [new("Deployment", "shop", "cache", ["worker1"])] };
+        var cluster = await AddReadyClusterAsync();
+        var drain = new MaintainNodes(cluster.Id, [cluster.Spec.Workers.First().HostId], new(new(), null, null));
+        var page = Render<ConfirmPlan>(p => p.Add(c => c.Change, drain).Add(c => c.Action, "Start"));
+        await UntilAsync(() => Assert.Contains("shop/cache", page.Find("[aria-label=Risks]").TextContent, StringComparison.Ordinal));
+        Assert.True(Button(page, "Start").HasAttribute("disabled"));
+
+        await page.Find("[aria-label=Risks] input").ChangeAsync(new() { Value = true });
+
+        await UntilAsync(() => Assert.False(Button(page, "Start").HasAttribute("disabled")));
+    }
 }
