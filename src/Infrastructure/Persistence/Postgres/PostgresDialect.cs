@@ -2,6 +2,7 @@ using System.Data.Common;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Infrastructure.Persistence.Rows;
 using Microsoft.EntityFrameworkCore;
+using Microsoft.EntityFrameworkCore.Migrations;
 using Npgsql;
 
 namespace ClusterPanel.Infrastructure.Persistence;
@@ -21,14 +22,19 @@ internal sealed class PostgresDialect()
 
     public override Task PrepareAsync(AppDbContext db, SqliteJournal journal, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public override Task BackUpAsync(AppDbContext db, string file, CancellationToken cancellationToken) =>
-        PostgresDump.SaveAsync(db.Database.GetConnectionString()!, file, cancellationToken);
+    public override async Task BackUpAsync(AppDbContext db, string file, CancellationToken cancellationToken)
+    {
+        await db.Database.OpenConnectionAsync(cancellationToken);
+        await PostgresDump.SaveAsync((NpgsqlConnection)db.Database.GetDbConnection(), file, cancellationToken);
+    }
 
     public override async Task RestoreAsync(AppDbContext db, string file, CancellationToken cancellationToken)
     {
-        // After a connection was opened, its string no longer contains the password.
-        var connectionString = db.Database.GetConnectionString()!;
-        if ((await db.Database.GetAppliedMigrationsAsync(cancellationToken)).Any())
+        // A panel that has started on an empty database has only created its tables.
+        if (
+            (await db.Database.GetAppliedMigrationsAsync(cancellationToken)).Any()
+            && (await db.Credentials.AnyAsync(cancellationToken) || await db.Clusters.AnyAsync(cancellationToken))
+        )
         {
             throw new StartRefusedException(
                 $"The database {db.Database.GetDbConnection().Database} is not empty, so nothing was restored: "
@@ -36,7 +42,9 @@ internal sealed class PostgresDialect()
             );
         }
 
-        await PostgresDump.RestoreAsync(connectionString, file, cancellationToken);
+        await db.Database.OpenConnectionAsync(cancellationToken);
+        var tables = db.Model.GetEntityTypes().Select(e => e.GetTableName()).OfType<string>().Append(HistoryRepository.DefaultTableName);
+        await PostgresRestore.RunAsync((NpgsqlConnection)db.Database.GetDbConnection(), file, tables.Distinct(), cancellationToken);
     }
 
     public override async Task InsertLogAsync(
