@@ -25,6 +25,10 @@ public sealed class PanelOptions
 
     public string SqliteFile => Path.Combine(EffectiveDataDirectory, "clusterpanel.db");
 
+    public string DefaultMasterKeyFile => Path.Combine(EffectiveDataDirectory, "master.key");
+
+    public string BackupDirectory => Path.Combine(EffectiveDataDirectory, "backups");
+
     public string EffectivePackageDirectory =>
         Path.TrimEndingDirectorySeparator(
             Path.GetFullPath(PackageDirectory.Length > 0 ? PackageDirectory : Path.Combine(EffectiveDataDirectory, "packages"))

@@ -44,6 +44,8 @@ public static class PersistenceServices
         services.TryAddSingleton<SqliteJournal>();
         services.AddSingleton<DatabaseStart>();
         services.AddSingleton<DatabaseBackup>();
+        services.AddSingleton<UpgradeCopy>();
+        services.AddSingleton<EarlierData>();
         services.AddSingleton<AuditStore>();
         services.AddSingleton<IAuditStore>(provider => provider.GetRequiredService<AuditStore>());
         services.AddSingleton<IRepeatedRequests, RepeatedRequests>();
@@ -91,12 +93,31 @@ public static class PersistenceServices
     /// <summary>Replaces the database with a backup. No panel may run meanwhile.</summary>
     /// <exception cref="StartRefusedException">Nothing was restored. The message is for the operator.</exception>
     public static Task RestoreDatabaseAsync(this IServiceProvider services, Stream input, CancellationToken cancellationToken) =>
-        services.GetRequiredService<DatabaseBackup>().RestoreAsync(input, cancellationToken);
+        services
+            .GetRequiredService<DatabaseBackup>()
+            .RestoreAsync(input, Environment.GetEnvironmentVariable(DatabaseBackup.KeyVariable), cancellationToken);
+
+    /// <summary>A line with the fingerprint and the key for each recovery key in the data directory. Needs no database.</summary>
+    /// <exception cref="StartRefusedException">The master key opens none. The message is for the operator.</exception>
+    public static string ListRecoveryKeys(this IServiceProvider services) =>
+        services.GetRequiredService<WrappedKeys>().ReadRecoveryKeys() is [_, ..] keys
+            ? string.Join('\n', keys.Select(key => $"{RecoveryKey.Fingerprint(key)} {key}").Order(StringComparer.Ordinal))
+            : throw new StartRefusedException(
+                "The data directory has no recovery key that the master key opens. The panel keeps one there from its first backup on."
+            );
+
+    /// <summary>If the database is empty where a panel has left keys or backups: the data directory, and the newest backup.</summary>
+    public static Task<(string Directory, string? Backup)?> FindEarlierDataAsync(
+        this IServiceProvider services,
+        CancellationToken cancellationToken
+    ) => services.GetRequiredService<EarlierData>().FindAsync(cancellationToken);
 
     private static IServiceCollection AddSecrets(this IServiceCollection services)
     {
         services.AddSingleton<ServingCertificate>();
         services.AddSingleton<MasterKeyFile>();
+        services.AddSingleton<WrappedKeys>();
+        services.AddSingleton<KeysOfBackups>();
         services.AddSingleton<KnownMasterKeys>();
         services.AddSingleton<MasterKeyXmlEncryptor>();
         services.AddSingleton<KeyRing>();

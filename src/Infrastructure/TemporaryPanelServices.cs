@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Infrastructure.Backups;
 using ClusterPanel.Infrastructure.Builds;
 using ClusterPanel.Infrastructure.Clusters;
 using ClusterPanel.Infrastructure.Deployments;
@@ -27,5 +28,9 @@ public static class TemporaryPanelServices
             .ToList()
             .ForEach(s => services.Remove(s));
         services.Replace(ServiceDescriptor.Singleton(new WorkScope(isLimited: true)));
+        if (changes)
+        {
+            services.AddHostedService<BackupAfterCommand>();
+        }
     }
 }

@@ -65,6 +65,7 @@ try
     await StartMessage.WriteAsync(
         app,
         setupCode,
+        await FindEarlierAsync(app.Services, CancellationToken.None),
         ownCertificate ? ServingCertificate.Fingerprint(app.Services.GetRequiredService<ServingCertificate>().Value) : null
     );
     ServiceManager.NotifyReady(Environment.GetEnvironmentVariable(ServiceManager.SocketVariable));
@@ -123,6 +124,7 @@ static void AddPanel(WebApplicationBuilder builder)
         return new FirstRun(
             code.IsNeededAsync,
             code.CreateAdministratorAsync,
+            cancellationToken => FindEarlierAsync(provider, cancellationToken),
             provider.GetRequiredService<IAccountStore>(),
             provider.GetRequiredService<ITokenStore>(),
             provider.GetRequiredService<TimeProvider>()
@@ -130,10 +132,16 @@ static void AddPanel(WebApplicationBuilder builder)
     });
 }
 
+static async Task<EarlierPanel?> FindEarlierAsync(IServiceProvider services, CancellationToken cancellationToken) =>
+    await services.FindEarlierDataAsync(cancellationToken) is { } found
+        ? new(found.Directory, found.Backup, InstalledSettings.AreUsed)
+        : null;
+
 static PanelData DataOf(IConfiguration settings)
 {
     var panel = new PanelOptions { DataDirectory = settings["Panel:DataDirectory"] ?? "" };
-    return new(panel.EffectiveDataDirectory, File.Exists(panel.SqliteFile), !string.IsNullOrEmpty(settings["Database:ConnectionString"]));
+    var isUsed = Array.Exists([panel.SqliteFile, panel.DefaultMasterKeyFile, panel.BackupDirectory], Path.Exists);
+    return new(panel.EffectiveDataDirectory, isUsed, !string.IsNullOrEmpty(settings["Database:ConnectionString"]));
 }
 
 static async Task<WebApplication> BuildTemporaryAsync(string[] settings, bool changes)
@@ -178,7 +186,8 @@ static async Task<int> RunAsync(PanelCommand command)
             await services.StartDatabaseAsync(cancellationToken);
             var code = await services.GetRequiredService<SetupCode>().EnsureAsync(cancellationToken)
                 ?? throw new StartRefusedException("There is an administrator already. Sign in, or ask them for an account.");
-            await StartMessage.WriteSetupCodeAsync(code, ListenAddresses.Read(builder.Configuration));
+            var earlier = await FindEarlierAsync(services, cancellationToken);
+            await StartMessage.WriteSetupCodeAsync(code, earlier, ListenAddresses.Read(builder.Configuration));
             break;
         case PanelCommand.ResetPassword:
             await services.StartDatabaseAsync(cancellationToken);
@@ -193,12 +202,20 @@ static async Task<int> RunAsync(PanelCommand command)
             await BackupFile.WriteAsync(command.Argument, output => services.BackUpDatabaseAsync(output, cancellationToken));
             break;
         case PanelCommand.Restore:
+            if (TokenFile.Read(services.GetRequiredService<IOptions<PanelOptions>>().Value.EffectiveDataDirectory) is not null)
+            {
+                throw new StartRefusedException("A panel uses the database, so nothing was restored: stop all panels first.");
+            }
+
             await BackupFile.ReadAsync(command.Argument, input => services.RestoreDatabaseAsync(input, cancellationToken));
             await Console.Error.WriteLineAsync(
                 "Warning: the panel again has the recovery key, the accounts and the tokens that it had at the time of this backup. If you "
                     + "have replaced the key since, new backups would need the old one. Test your copy, or replace the key, "
                     + "on the Backups page."
             );
+            break;
+        case PanelCommand.RecoveryKeys:
+            await Console.Out.WriteLineAsync(services.ListRecoveryKeys());
             break;
         case PanelCommand.RotateMasterKey:
             await Console.Out.WriteLineAsync(

@@ -31,7 +31,7 @@ internal sealed class PanelBackups(BackupStore store, BackupVault vault, Databas
             await vault.MarkVerifiedAsync(backup.Id, ReadOnlyDictionary<string, int>.Empty, cancellationToken);
             await store.AdvanceAsync(claimed, due.Next(time.GetUtcNow()), null, cancellationToken);
         }
-        catch (Exception e) when (e is ConflictException or StartRefusedException or IOException)
+        catch (Exception e) when (e is ConflictException or StartRefusedException or IOException or UnauthorizedAccessException)
         {
             var next = due.Next(time.GetUtcNow());
             await store.AdvanceAsync(

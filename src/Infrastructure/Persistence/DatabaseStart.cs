@@ -15,6 +15,9 @@ internal sealed class DatabaseStart(
     SettingStore settings,
     PanelId panelId,
     FingerprintKey fingerprints,
+    UpgradeCopy upgradeCopy,
+    EarlierData earlierData,
+    KeysOfBackups keysOfBackups,
     SqliteJournal journal,
     IOptions<PanelOptions> options,
     TimeProvider time,
@@ -29,9 +32,16 @@ internal sealed class DatabaseStart(
             await using var startLock = await db.Dialect.OpenForStartAsync(db, time, cancellationToken);
             await MigrateAsync(db, cancellationToken);
             await CredentialScopes.FillAsync(db, cancellationToken);
+            if (await settings.FindAsync(MasterKeyCanary.Setting, cancellationToken) is null)
+            {
+                await earlierData.NoteAsync(cancellationToken);
+            }
+
             await canary.CheckAsync(cancellationToken);
             await panelId.LoadAsync(settings, cancellationToken);
             await fingerprints.EnsureAsync(cancellationToken);
+            await keysOfBackups.KeepAllAsync(db, cancellationToken);
+            await PanelSchedule.EnsureAsync(db, time.GetUtcNow(), cancellationToken);
             await MovedPackages.FollowAsync(db, options.Value.EffectiveDataDirectory, cancellationToken);
         }
         catch (OptionsValidationException e)
@@ -60,6 +70,15 @@ internal sealed class DatabaseStart(
             );
         }
 
+        var pending = known.Except(applied).ToList();
+
+        // Without the canary, no panel has finished its first start on this database.
+        var isUsed = applied.Count > 0 && await settings.FindAsync(MasterKeyCanary.Setting, cancellationToken) is not null;
+        if (isUsed)
+        {
+            await upgradeCopy.MakeAsync(known[^1], pending.Count > 0, cancellationToken);
+        }
+
         // Up to this schema, every token could manage accounts. The migration TokenPermission reads and deletes the note, which is stored
         // because the panel can stop between two migrations.
         if (applied is [.., var last] && last.EndsWith("_RepeatedRequests", StringComparison.Ordinal))
@@ -67,7 +86,6 @@ internal sealed class DatabaseStart(
             await settings.SaveAsync("tokens-managed-accounts", "yes", cancellationToken);
         }
 
-        var pending = known.Except(applied).ToList();
         if (applied.Count > 0 && pending is [.., var newest])
         {
             Log.Migrating(logger, newest);
@@ -77,6 +95,11 @@ internal sealed class DatabaseStart(
         if (pending.Count > 0)
         {
             await db.Database.MigrateAsync(cancellationToken);
+        }
+
+        if (!isUsed)
+        {
+            await upgradeCopy.SkipAsync(known[^1], cancellationToken);
         }
     }
 }

@@ -14,4 +14,13 @@ internal static partial class Log
             + "the embedded database is slower there, and only panels on this server may use it; PostgreSQL has neither limit"
     )]
     public static partial void NotOnALocalDisk(ILogger logger, string directory, string fileSystem);
+
+    [LoggerMessage(3, LogLevel.Information, "Before version {Version} uses the database, it was copied to {File}")]
+    public static partial void CopiedBeforeUpgrade(ILogger logger, string version, string file);
+
+    [LoggerMessage(4, LogLevel.Warning, "The database was not copied to {Directory} before the upgrade, which keeps its schema: {Reason}")]
+    public static partial void NotCopiedBeforeUpgrade(ILogger logger, string directory, string reason);
+
+    [LoggerMessage(5, LogLevel.Warning, "The recovery key of a backup has no copy outside the database: {Reason}")]
+    public static partial void KeyNotKept(ILogger logger, string reason);
 }

@@ -4,9 +4,10 @@ namespace ClusterPanel.Infrastructure.Secrets;
 
 /// <summary>
 /// All master keys that this process has read. If none of them decrypts a text, it reads the file again, so a new key needs no restart.
-/// Old keys are kept, because Data Protection decrypts keys long after it has read them.
+/// Old keys are kept, because Data Protection decrypts keys long after it has read them. The keys that the file's keys have replaced
+/// count too, for a restored backup.
 /// </summary>
-internal sealed class KnownMasterKeys(MasterKeyFile file)
+internal sealed class KnownMasterKeys(MasterKeyFile file, WrappedKeys wrapped)
 {
     private readonly Lock _gate = new();
     private List<MasterKey> _known = [];
@@ -49,7 +50,7 @@ internal sealed class KnownMasterKeys(MasterKeyFile file)
 
     private void ReadFile()
     {
-        var read = file.Read();
-        _known = [.. read, .. _known.Where(k => !read.Any(k.IsSameAs))];
+        var read = wrapped.WithEarlier(file.Read());
+        _known = [.. read, .. _known.Where(k => !read.Exists(k.IsSameAs))];
     }
 }

@@ -13,8 +13,7 @@ internal sealed class MasterKeyFile(IOptions<PanelOptions> panel, IOptions<Datab
     private const string HowToMake = "(umask 077; openssl rand -base64 32 > FILE)";
     private const int MaxKeys = 2;
 
-    public string FilePath =>
-        panel.Value.MasterKeyFile.Length > 0 ? panel.Value.MasterKeyFile : Path.Combine(panel.Value.EffectiveDataDirectory, "master.key");
+    public string FilePath => panel.Value.MasterKeyFile.Length > 0 ? panel.Value.MasterKeyFile : panel.Value.DefaultMasterKeyFile;
 
     /// <summary>Creates the file for a new SQLite database. With PostgreSQL, all panel processes need the same file.</summary>
     public void CreateIfMissing()

@@ -5,12 +5,14 @@ namespace ClusterPanel.Web.Accounts;
 /// <summary>The time before there is a user: every page leads to /setup until the first administrator exists.</summary>
 /// <param name="noUserYet">Returns true while there is no user.</param>
 /// <param name="create">Creates the first administrator from code, user name, password and the caller's IP address.</param>
+/// <param name="findEarlier">Returns what an earlier panel has left, while the database is empty.</param>
 /// <param name="accounts">Contains the new administrator.</param>
 /// <param name="tokens">Stores the administrator's first token.</param>
 /// <param name="time">Determines when that token expires.</param>
 internal sealed class FirstRun(
     Func<CancellationToken, Task<bool>> noUserYet,
     Func<string, string, string, string?, CancellationToken, Task> create,
+    Func<CancellationToken, Task<EarlierPanel?>> findEarlier,
     IAccountStore accounts,
     ITokenStore tokens,
     TimeProvider time
@@ -28,6 +30,8 @@ internal sealed class FirstRun(
 
         return !_hasUser;
     }
+
+    public Task<EarlierPanel?> FindEarlierAsync(CancellationToken cancellationToken) => findEarlier(cancellationToken);
 
     public Task CreateAdministratorAsync(
         string code,

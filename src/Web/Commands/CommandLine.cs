@@ -88,7 +88,8 @@ internal static class CommandLine
             With("ACCOUNT", PanelCommand.ResetPassword, "Print a new password for an account, and end its sessions and tokens"),
             With("ADDRESS", PanelCommand.Listen, "Serve the panel at this address: 0.0.0.0, 192.0.2.5:443, http://localhost:8080"),
             With("FILE", PanelCommand.BackUp, "Save the database, without the master key; \"-\" is standard output"),
-            With("FILE", PanelCommand.Restore, "Replace the database with a backup; \"-\" is standard input"),
+            With("FILE", PanelCommand.Restore, "Replace the database with a backup, also a scheduled one; \"-\" is standard input"),
+            Panel(PanelCommand.RecoveryKeys, "Print the recovery keys of stored backups, even if the database is lost", _ => ""),
             rotate,
             Wrapped("move-data", "Move an older installation's data, so that its server can be a node", "Only an installed panel has it."),
             new Command("service", "Run the panel as a systemd service")

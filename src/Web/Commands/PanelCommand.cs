@@ -10,11 +10,12 @@ internal sealed record PanelCommand(string Name, string Argument, string[] Setti
     public const string ResetPassword = "reset-password";
     public const string BackUp = "backup";
     public const string Restore = "restore";
+    public const string RecoveryKeys = "recovery-keys";
     public const string Listen = "listen";
     public const string RotateMasterKey = "rotate-master-key";
 
     /// <summary>The option of <see cref="RotateMasterKey"/> that only prepares the key file.</summary>
     public const string Prepare = "--prepare";
 
-    public static readonly string[] Names = [SetupCode, ResetPassword, BackUp, Restore, Listen, RotateMasterKey];
+    public static readonly string[] Names = [SetupCode, ResetPassword, BackUp, Restore, RecoveryKeys, Listen, RotateMasterKey];
 }

@@ -17,6 +17,9 @@ internal static class InstalledSettings
     private const string Link = "appsettings.Production.json";
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
+    /// <summary>True if this program is the installed one.</summary>
+    public static bool AreUsed => File.Exists(Path.Combine(AppContext.BaseDirectory, Link));
+
     /// <summary>Sets <c>Panel:Listen</c>, which applies from the next start on.</summary>
     /// <param name="address">The new value.</param>
     /// <param name="configuration">All settings, to check the address with.</param>

@@ -1,3 +1,4 @@
+using ClusterPanel.Web.Accounts;
 using Microsoft.AspNetCore.Hosting.Server;
 using Microsoft.AspNetCore.Hosting.Server.Features;
 
@@ -7,7 +8,7 @@ namespace ClusterPanel.Web.Hosting;
 internal static class StartMessage
 {
     /// <summary>Writes the addresses, the SHA-256 of the panel's self-signed certificate, and the setup code if there is no user.</summary>
-    public static async Task WriteAsync(WebApplication app, string? setupCode, string? certificate)
+    public static async Task WriteAsync(WebApplication app, string? setupCode, EarlierPanel? earlier, string? certificate)
     {
         var addresses = app.Services.GetRequiredService<IServer>().Features.Get<IServerAddressesFeature>()?.Addresses ?? [];
         await Console.Out.WriteLineAsync($"ClusterPanel is ready at {string.Join(" and ", addresses)}");
@@ -22,17 +23,17 @@ internal static class StartMessage
 
         if (setupCode is not null)
         {
-            await WriteSetupCodeAsync(setupCode);
+            await WriteSetupCodeAsync(setupCode, earlier);
         }
 
         await Console.Out.FlushAsync();
     }
 
     /// <summary>Writes a new setup code for a panel that runs already.</summary>
-    public static async Task WriteSetupCodeAsync(string setupCode, IReadOnlyList<string> addresses)
+    public static async Task WriteSetupCodeAsync(string setupCode, EarlierPanel? earlier, IReadOnlyList<string> addresses)
     {
         await Console.Out.WriteLineAsync($"Address: {string.Join(" and ", addresses)}");
-        await WriteSetupCodeAsync(setupCode);
+        await WriteSetupCodeAsync(setupCode, earlier);
     }
 
     /// <summary>Writes one sentence to standard error.</summary>
@@ -45,12 +46,16 @@ internal static class StartMessage
         return 1;
     }
 
-    private static async Task WriteSetupCodeAsync(string setupCode)
+    private static async Task WriteSetupCodeAsync(string setupCode, EarlierPanel? earlier)
     {
         await Console.Out.WriteLineAsync($"Setup code: {setupCode}");
         await Console.Out.WriteLineAsync(
             "There are no users yet. Open the address and create the first administrator with this code. "
                 + "It is valid until the panel restarts."
         );
+        foreach (var line in earlier?.Lines() ?? [])
+        {
+            await Console.Out.WriteLineAsync(line);
+        }
     }
 }

@@ -103,7 +103,7 @@ public abstract class BackupTests(IDatabases databases) : DatabaseTests(database
 
         await using (var panel = new TestPanel(restored.ToConfiguration()))
         {
-            await panel.Get<DatabaseBackup>().RestoreAsync(backup, Stop);
+            await panel.Get<DatabaseBackup>().RestoreAsync(backup, null, Stop);
             await panel.StartAsync();
             Assert.Equal(Secret, (await panel.Credentials.OpenAsync(credential, Stop)).Secrets.Password);
             var lease = (await panel.Leases.ClaimAsync("the restored panel", Stop))!;
@@ -119,7 +119,7 @@ public abstract class BackupTests(IDatabases databases) : DatabaseTests(database
         using var backup = await SaveAsync();
         await Panel.AddCredentialAsync();
 
-        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Panel.Get<DatabaseBackup>().RestoreAsync(backup, Stop));
+        var refused = await Assert.ThrowsAsync<StartRefusedException>(() => Panel.Get<DatabaseBackup>().RestoreAsync(backup, null, Stop));
 
         Assert.Contains("nothing was restored", refused.Message, StringComparison.Ordinal);
         Assert.Single(await Panel.Credentials.ListAsync(Stop));
@@ -135,7 +135,9 @@ public abstract class BackupTests(IDatabases databases) : DatabaseTests(database
 
         await using (var panel = new TestPanel(restored.ToConfiguration()))
         {
-            var refused = await Assert.ThrowsAsync<StartRefusedException>(() => panel.Get<DatabaseBackup>().RestoreAsync(backup, Stop));
+            var refused = await Assert.ThrowsAsync<StartRefusedException>(() =>
+                panel.Get<DatabaseBackup>().RestoreAsync(backup, null, Stop)
+            );
 
             Assert.Contains("not a complete backup", refused.Message, StringComparison.Ordinal);
             await using var db = panel.OpenDatabase();

@@ -114,7 +114,7 @@ public sealed class CommandLineTests : IDisposable
         var code = await CommandLine.RunAsync(
             args,
             Record,
-            settings => new(settings, _ => new(_folder, HasSqlite: false, IsPostgres: false), (_, _) => throw new NotSupportedException()),
+            settings => new(settings, _ => new(_folder, IsUsed: false, IsPostgres: false), (_, _) => throw new NotSupportedException()),
             new FakePackageReader(() => throw new NotSupportedException()),
             text,
             text

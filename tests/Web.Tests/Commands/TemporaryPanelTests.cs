@@ -1,6 +1,8 @@
 using System.Diagnostics;
+using System.Text.RegularExpressions;
 using ClusterPanel.Web.Commands;
 using ClusterPanel.Web.Hosting;
+using Microsoft.Data.Sqlite;
 
 namespace ClusterPanel.Web.Tests.Commands;
 
@@ -44,6 +46,29 @@ public sealed class TemporaryPanelTests : IDisposable
         });
         Assert.Equal("[]\n", later.Output);
         Assert.False(File.Exists(Path.Combine(Data, "panel-certificate.pem")), "it has listened at the address of the settings");
+    }
+
+    [Fact]
+    public async Task Command_DatabaseIsDeleted_NamesTheRestoreThatBringsItBack()
+    {
+        var key = (await RunAsync("backups new-key --yes")).Output.Trim();
+        var database = Path.Combine(Data, "clusterpanel.db");
+        await using (var connection = new SqliteConnection($"Data Source={database};Pooling=false"))
+        {
+            await connection.OpenAsync(Xunit.TestContext.Current.CancellationToken);
+            await using var makeDue = new SqliteCommand("UPDATE BackupSchedules SET DueAt = 1", connection);
+            await makeDue.ExecuteNonQueryAsync(Xunit.TestContext.Current.CancellationToken);
+        }
+
+        // A command that may change something ends with the backup that is due.
+        await RunAsync("join --node 127.0.0.2");
+        Array.ForEach(Directory.GetFiles(Data, "clusterpanel.db*"), File.Delete);
+        var advice = Regex.Match((await RunAsync("get clusters")).Error, "The database is empty.*\n.* run: clusterpanel (restore .*)");
+
+        Assert.True(advice.Success);
+        Assert.EndsWith($" {key}\n", (await RunAsync("recovery-keys")).Output, StringComparison.Ordinal);
+        Assert.Equal(0, (await RunAsync(advice.Groups[1].Value)).Code);
+        Assert.DoesNotContain("The database is empty", (await RunAsync("get clusters")).Error, StringComparison.Ordinal);
     }
 
     private async Task<(int Code, string Output, string Error)> RunAsync(string line)

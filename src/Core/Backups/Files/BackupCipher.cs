@@ -8,12 +8,12 @@ using Org.BouncyCastle.Security;
 namespace ClusterPanel.Core.Backups;
 
 /// <summary>What <c>gzip | gpg --symmetric</c> writes: an OpenPGP message with AES-256 and a check of its integrity (RFC 4880).</summary>
-internal static class BackupCipher
+public static class BackupCipher
 {
     private const int PacketSize = 1 << 16;
     private const int HeaderSize = 64;
 
-    public static async Task EncryptAsync(Stream file, string key, Func<Stream, Task> write)
+    internal static async Task EncryptAsync(Stream file, string key, Func<Stream, Task> write)
     {
         var generator = new PgpEncryptedDataGenerator(SymmetricKeyAlgorithmTag.Aes256, withIntegrityPacket: true, new SecureRandom());
         generator.AddMethodUtf8(key.ToCharArray(), HashAlgorithmTag.Sha256);
@@ -52,7 +52,7 @@ internal static class BackupCipher
         });
 
     /// <summary>Parsers throw all kinds of exceptions for damaged input.</summary>
-    public static T Checked<T>(string name, Func<T> parse)
+    internal static T Checked<T>(string name, Func<T> parse)
     {
         try
         {

@@ -13,7 +13,12 @@ internal sealed class ImageUpkeep(ImageFolder folder, IServiceScopeFactory scope
     {
         await using var scope = scopes.CreateAsyncScope();
         var clusters = await scope.ServiceProvider.GetRequiredService<IClusterStore>().ListAsync(cancellationToken);
-        folder.DeleteUnused(clusters.Where(c => c.Status != ClusterStatus.Removed).SelectMany(c => c.Spec.Images ?? []));
+
+        // A database that has never had a cluster may be waiting for its restore, whose clusters need the images.
+        if (clusters.Count > 0)
+        {
+            folder.DeleteUnused(clusters.Where(c => c.Status != ClusterStatus.Removed).SelectMany(c => c.Spec.Images ?? []));
+        }
     }
 
     protected override bool BeginsAtOnce => false;

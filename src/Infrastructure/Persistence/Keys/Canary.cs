@@ -12,6 +12,7 @@ internal sealed class Canary(
     SettingStore settings,
     MasterKeyFile file,
     KnownMasterKeys keys,
+    MasterKeyRotation rotation,
     SecretProtector protector,
     IDbContextFactory<AppDbContext> factory
 )
@@ -33,6 +34,7 @@ internal sealed class Canary(
             try
             {
                 keys.WhichOpens(MasterKeyCanary.Box(stored), MasterKeyCanary.Purpose);
+                await rotation.CatchUpAsync(stored, cancellationToken);
                 return;
             }
             catch (CryptographicException e)

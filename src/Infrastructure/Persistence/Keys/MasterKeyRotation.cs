@@ -15,7 +15,13 @@ namespace ClusterPanel.Infrastructure.Persistence;
 /// Changes the master key while panels run: adds the new key to the file, encrypts the key ring with it in one transaction, and removes
 /// the old key from the file. If it is interrupted, the next run completes it.
 /// </summary>
-internal sealed class MasterKeyRotation(IDbContextFactory<AppDbContext> factory, MasterKeyFile file, KeyRing ring, TimeProvider time)
+internal sealed class MasterKeyRotation(
+    IDbContextFactory<AppDbContext> factory,
+    MasterKeyFile file,
+    KeyRing ring,
+    WrappedKeys wrapped,
+    TimeProvider time
+)
 {
     /// <param name="prepareOnly">Only adds the new key to the file, so that it can be copied to other servers.</param>
     /// <param name="cancellationToken">Cancels the change.</param>
@@ -36,11 +42,13 @@ internal sealed class MasterKeyRotation(IDbContextFactory<AppDbContext> factory,
                     + "copy it over the key file on all other servers that run the panel, then run rotate-master-key on each.";
             }
 
+            // Before the database changes, so that a data directory that cannot be written stops nothing halfway.
+            wrapped.Rewrap(next);
             var count = (await RewrapAsync(next, cancellationToken)).ToString(CultureInfo.InvariantCulture);
             file.Write([next]);
             return $"The master key is changed. Keys of the key ring wrapped with the new one: {count}. "
                 + $"{file.FilePath} now has only the new key: "
-                + "back up the file, and keep the old one as long as you keep older database backups.";
+                + "back up the file. For older database backups, the old key stays in the data directory, wrapped with the new one.";
         }
         catch (OptionsValidationException e)
         {
@@ -49,6 +57,16 @@ internal sealed class MasterKeyRotation(IDbContextFactory<AppDbContext> factory,
         catch (Exception e) when (e is DbException or DbUpdateException or RetryLimitExceededException)
         {
             throw new StartRefusedException($"The database cannot be used: {e.GetBaseException().Message.ReplaceLineEndings(" ")}", e);
+        }
+    }
+
+    /// <summary>Changes a database from an earlier master key to that of the file. A restored backup can have one.</summary>
+    internal async Task CatchUpAsync(string canary, CancellationToken cancellationToken)
+    {
+        var keys = file.Read();
+        if (!keys.Any(k => MasterKeyCanary.IsSealedWith(canary, k)))
+        {
+            await RewrapAsync(keys[^1], cancellationToken);
         }
     }
 

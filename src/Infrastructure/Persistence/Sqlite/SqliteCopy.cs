@@ -40,7 +40,10 @@ internal static class SqliteCopy
         }
 
         await CloseAsync(databaseFile, cancellationToken);
-        File.Move(databaseFile, databaseFile + ".replaced", overwrite: true);
+
+        // A second restore, after one of the wrong file, must not overwrite the original.
+        var names = Enumerable.InfiniteSequence(1, 1).Select(n => n == 1 ? $"{databaseFile}.replaced" : $"{databaseFile}.replaced-{n}");
+        File.Move(databaseFile, names.First(name => !File.Exists(name)));
         File.Move(backup, databaseFile);
         PrivateFiles.FlushDirectory(Path.GetDirectoryName(databaseFile)!);
     }

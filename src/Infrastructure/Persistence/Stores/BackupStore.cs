@@ -17,6 +17,7 @@ internal sealed class BackupStore(
     IDbContextFactory<AppDbContext> factory,
     SettingStore settings,
     SecretProtector protector,
+    KeysOfBackups keys,
     TimeProvider time
 ) : IBackupStore
 {
@@ -95,6 +96,7 @@ internal sealed class BackupStore(
 
     public async Task SaveAsync(Backup backup, string key, AuditEntry? entry, CancellationToken cancellationToken)
     {
+        keys.Keep(key);
         var encrypted = protector.Protect(SecretKind.RecoveryKey, backup.Id, key);
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         var row = await db.Backups.FindAsync([backup.Id], cancellationToken) ?? db.Backups.Add(new() { Id = backup.Id }).Entity;
@@ -102,6 +104,7 @@ internal sealed class BackupStore(
         (row.Backup, row.Key) = (backup, encrypted);
         db.Note(entry, time);
         await db.SaveChangesAsync(cancellationToken);
+        await PanelSchedule.FollowAsync(db, backup, cancellationToken);
     }
 
     public async Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken)

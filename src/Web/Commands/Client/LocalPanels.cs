@@ -48,8 +48,8 @@ internal sealed class LocalPanels(
             throw new CommandException($"{NoPanel} {data.Directory} belongs to another user. Start that panel, or run this as its user.");
         }
 
-        return creates || data.HasSqlite
-            ? new(data.Directory, address => build([.. settings, .. address], changes)) { IsNew = !data.HasSqlite }
+        return creates || data.IsUsed
+            ? new(data.Directory, address => build([.. settings, .. address], changes)) { IsNew = !data.IsUsed }
             : throw new CommandException(
                 $"{NoPanel} There is no data of one in {data.Directory} either. Create a cluster with init or apply, "
                     + $"or use sudo if root has done so. {Elsewhere}"

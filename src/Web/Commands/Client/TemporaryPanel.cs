@@ -75,6 +75,12 @@ internal sealed class TemporaryPanel(string directory, Func<string[], Task<WebAp
         // An installation does not move the directory while this file is locked.
         _use = new(Path.Combine(directory, "commands.lock"), FileMode.OpenOrCreate, FileAccess.Read, FileShare.Read);
         await _app.StartAsync();
+        var earlier = await _app.Services.GetRequiredService<FirstRun>().FindEarlierAsync(CancellationToken.None);
+        foreach (var line in earlier?.Lines() ?? [])
+        {
+            Terminal.Say(line);
+        }
+
         var deployments = await _app.Services.GetRequiredService<IDeploymentStore>().ListAsync(null, 100, CancellationToken.None);
         foreach (var open in deployments.Where(d => NamesUnfinished && !d.IsFinished))
         {

@@ -8,6 +8,7 @@ namespace ClusterPanel.Web.Components.Account;
 public sealed partial class Setup
 {
     private readonly FieldErrors _errors = new();
+    private EarlierPanel? _earlier;
 
     [Inject]
     internal IAccounts Accounts { get; init; } = default!;
@@ -24,7 +25,11 @@ public sealed partial class Setup
     [SupplyParameterFromForm(FormName = "setup")]
     public InputModel? Input { get; set; }
 
-    protected override void OnInitialized() => Input ??= new();
+    protected override async Task OnInitializedAsync()
+    {
+        Input ??= new();
+        _earlier = await FirstRun.FindEarlierAsync(HttpContext!.RequestAborted);
+    }
 
     private async Task CreateAsync()
     {

@@ -58,8 +58,8 @@ public abstract class FrozenRowsTests(IDatabases databases) : IAsyncLifetime
     {
         await db.Database.OpenConnectionAsync(Stop);
         await using var command = db.Database.GetDbConnection().CreateCommand();
-        // The sample role comes before those that a migration adds.
-        command.CommandText = $"SELECT * FROM \"{table}\" ORDER BY 1";
+        // The sample role comes before those that a migration adds, and the sample schedule after that of the panel.
+        command.CommandText = $"SELECT * FROM \"{table}\" ORDER BY 1{(table == "BackupSchedules" ? " DESC" : "")}";
         await using var reader = await command.ExecuteReaderAsync(Stop);
         Assert.True(await reader.ReadAsync(Stop), $"{table} is empty.");
         return Enumerable.Range(0, reader.FieldCount).ToDictionary(reader.GetName, reader.GetValue);

@@ -58,6 +58,7 @@ public sealed class PostgresDatabases : IDatabases, IAsyncDisposable
             settings.ConnectionString,
             "--quiet",
             "--no-psqlrc",
+            "--output=/dev/null",
             "--set=ON_ERROR_STOP=1",
             "--single-transaction",
             $"--file={dump}"

@@ -1,0 +1,3 @@
+namespace ClusterPanel.Infrastructure.Tests.Persistence;
+
+public sealed class LossTestsBehindPgBouncer(PgBouncerDatabases databases) : LossTests(databases), IClassFixture<PgBouncerDatabases>;
