@@ -38,7 +38,6 @@ public static class DeploymentServices
             provider.GetRequiredService<IOptions<CertificateOptions>>().Value.WarnDays
         ));
         services.TryAddSingleton(TimeProvider.System);
-        services.TryAddSingleton(new WorkScope());
         services.AddSingleton<ITryLimits, TryLimits>();
         services.AddSingleton(EarlierPlans.Catalog);
         services.AddSingleton(new RsaKeys());

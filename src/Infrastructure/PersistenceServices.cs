@@ -40,7 +40,15 @@ public static class PersistenceServices
         services.AddSingleton<IPackageSourceStore, PackageSourceStore>();
         services.AddSingleton<PanelId>();
         services.AddSingleton<FingerprintKey>();
-        services.TryAddSingleton(provider => provider.GetRequiredService<PanelId>().ToIdentity(configuration["Panel:Listen"]));
+        services.TryAddSingleton(provider =>
+            provider
+                .GetRequiredService<PanelId>()
+                .ToIdentity(
+                    configuration["Panel:Listen"],
+                    provider.GetRequiredService<IOptions<PanelOptions>>().Value.BackupDirectory,
+                    provider.GetRequiredService<MasterKeyFile>().FilePath
+                )
+        );
         services.TryAddSingleton<SqliteJournal>();
         services.AddSingleton<DatabaseStart>();
         services.AddSingleton<DatabaseBackup>();
@@ -56,6 +64,8 @@ public static class PersistenceServices
         services.AddSingleton<IMuteStore>(provider => provider.GetRequiredService<AlarmStore>());
         services.AddSingleton<BackupStore>();
         services.AddSingleton<IBackupStore>(provider => provider.GetRequiredService<BackupStore>());
+        services.TryAddSingleton(new WorkScope());
+        services.AddSingleton<AutomaticBackups>();
         services.AddSingleton<IApplyStore, ApplyStore>();
         services.AddSingleton<IHostStore, HostStore>();
         services.AddSingleton<ICredentialStore, CredentialStore>();

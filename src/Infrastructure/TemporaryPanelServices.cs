@@ -13,15 +13,15 @@ namespace ClusterPanel.Infrastructure;
 public static class TemporaryPanelServices
 {
     /// <summary>
-    /// Removes the background work that a command has not asked for. A scheduled backup, for example, would stop halfway when it ends.
+    /// Removes the background work that a command has not asked for. It would stop halfway when the command ends.
     /// </summary>
     /// <param name="services">Those of a whole panel.</param>
     /// <param name="changes">False if the command only reads.</param>
     public static void LimitToCommand(this IServiceCollection services, bool changes)
     {
-        Type[] needed = changes
-            ? [typeof(ClusterWatch), typeof(DeploymentWorker), typeof(ApplyWorker), typeof(BuildWorker), typeof(PackageDownloads)]
-            : [typeof(ClusterWatch)];
+        Type[] reading = [typeof(ClusterWatch), typeof(BackupWorker)];
+        Type[] changing = [typeof(DeploymentWorker), typeof(ApplyWorker), typeof(BuildWorker), typeof(PackageDownloads)];
+        var needed = changes ? reading.Concat(changing) : reading;
         services
             .Where(s => s.ServiceType == typeof(IHostedService) && s.ImplementationType?.IsSubclassOf(typeof(BackgroundService)) == true)
             .ExceptBy(needed, s => s.ImplementationType)

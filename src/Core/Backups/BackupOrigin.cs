@@ -24,4 +24,7 @@ public enum BackupOrigin
 
     /// <summary>An extension of the CAs began with it.</summary>
     BeforeExtension,
+
+    /// <summary>A reset began with it.</summary>
+    BeforeReset,
 }

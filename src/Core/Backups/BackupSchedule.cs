@@ -36,6 +36,9 @@ public sealed record BackupSchedule(Guid ClusterId)
     /// <summary>Why the last scheduled backup did not start, or why that of the panel failed. Otherwise null.</summary>
     public Message? Problem { get; init; }
 
+    /// <summary>The schedule of a cluster whose owner has chosen none. A simulated cluster has no etcd to back up.</summary>
+    public static BackupSchedule Default(Guid clusterId, bool isSimulator) => new(clusterId) { Cron = isSimulator ? null : Daily };
+
     /// <summary>The first time after a moment, or null.</summary>
     public DateTimeOffset? Next(DateTimeOffset after) =>
         Cron is null

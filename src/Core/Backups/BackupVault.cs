@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.IO.Pipelines;
+using System.Security.Cryptography;
 using ClusterPanel.Core.Access;
 
 namespace ClusterPanel.Core.Backups;
@@ -97,6 +98,29 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, Time
         var name = backup.FileName;
         var archive = await DecryptAsync(backup, key, content => BackupArchive.ReadAsync(content, name, snapshot), cancellationToken);
         return archive.Manifest.Id == id ? archive : throw new ConflictException(BackupMessages.FileReplaced(name));
+    }
+
+    /// <summary>Writes a small file to a target, reads it back and deletes it.</summary>
+    internal async Task TestAsync(Guid targetId, CancellationToken cancellationToken)
+    {
+        var name = $"clusterpanel-test-{Guid.NewGuid():N}";
+        var sent = RandomNumberGenerator.GetBytes(64 * 1024);
+        using var folder = await OpenFolderAsync(targetId, cancellationToken);
+        await folder.WriteAsync(name, new MemoryStream(sent), cancellationToken);
+        var received = new byte[sent.Length + 1];
+        try
+        {
+            await using var file = await folder.OpenAsync(name, cancellationToken);
+            var count = await file.ReadAtLeastAsync(received, received.Length, throwOnEndOfStream: false, cancellationToken);
+            if (!received.Take(count).SequenceEqual(sent))
+            {
+                throw new ConflictException(BackupMessages.TargetChangesFiles);
+            }
+        }
+        finally
+        {
+            await folder.DeleteAsync(name, CancellationToken.None);
+        }
     }
 
     internal async Task<TimeLimitedFolder> OpenFolderAsync(Guid targetId, CancellationToken cancellationToken)

@@ -231,6 +231,7 @@ public sealed class ClusterChangeService
         var record = await CaughtUpRecord.ReadAsync(_services, cluster, change, planner.Kind, cancellationToken);
         cluster = cluster.With(record.Spec);
         var plan = await planner.PlanAsync(cluster, change, record, cancellationToken);
+        plan = await new BackupBeforeChange(_services).CheckAsync(plan, change, cancellationToken);
         // Outside a change of settings, the difference consists of the kept edits by hand.
         var difference = SettingsDifference.Of(record.Recorded, plan.Spec);
         plan = plan with

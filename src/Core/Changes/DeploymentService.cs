@@ -85,7 +85,7 @@ public sealed class DeploymentService(
     /// <summary>Stores the cluster and its deployment. A panel process starts to run it within two seconds.</summary>
     /// <param name="request">The request for which the plan was shown.</param>
     /// <param name="planHash">Hash of the plan that the user saw.</param>
-    /// <param name="schedule">When the cluster is backed up, or null.</param>
+    /// <param name="schedule">When the cluster is backed up, or null for the default.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">
     /// The plan has changed, another cluster has this name, or a host belongs to another cluster.

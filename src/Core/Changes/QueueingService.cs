@@ -36,7 +36,7 @@ public sealed class QueueingService(IDeploymentStore store, TimeProvider time)
             cluster,
             deployment,
             plan,
-            schedule is null ? null : FirstSchedule.Of(cluster, schedule, actor),
+            schedule is null && plan.Spec.IsSimulator ? null : FirstSchedule.Of(cluster, schedule, actor, cluster.CreatedAt),
             Entry(actor, CreateClusterPlanner.Action, cluster, plan, null),
             cancellationToken
         );

@@ -26,7 +26,9 @@ public sealed class ClusterFileService(
         await access.RequireAsync(Role.Viewer, cancellationToken);
         var cluster = await clusters.RequireAsync(clusterId, cancellationToken);
         cluster.ThrowIfAdopted();
-        return (await NewExportAsync(cancellationToken)).Of(cluster.Spec, await backups.GetScheduleAsync(clusterId, cancellationToken));
+        var schedule = await backups.GetScheduleAsync(clusterId, cancellationToken);
+        var isDefault = schedule.Cron is null && cluster.Spec.IsSimulator;
+        return (await NewExportAsync(cancellationToken)).Of(cluster.Spec, isDefault ? null : schedule);
     }
 
     /// <summary>The file of a cluster that the wizard has not created yet. It only names its secrets.</summary>
@@ -48,7 +50,7 @@ public sealed class ClusterFileService(
         var file = new ClusterFile(text);
         var listed = new FileHosts(file, await hosts.ListAsync(cancellationToken), null).Find();
         var (request, _) = await comparer.RequestAsync(file, listed, Guid.NewGuid(), null, cancellationToken);
-        return (request, comparer.Schedule(file, new(request.ClusterId))?.Schedule, listed);
+        return (request, comparer.FirstSchedule(file, request.ClusterId), listed);
     }
 
     /// <summary>How the cluster differs from a file. Changes nothing, and contacts no host.</summary>

@@ -12,7 +12,7 @@ internal sealed class BackupFolders(IOptions<PanelOptions> options) : IBackupFol
         {
             { S3: { } s3 } => new S3Folder(s3, secrets, Client(s3.Authorities)),
             { Sftp: { } sftp } => new SftpFolder(sftp, secrets, Client("")),
-            _ => new DiskFolder(options.Value.BackupDirectory),
+            _ => new DiskFolder(options.Value.BackupDirectory, isOnNode: Directory.Exists("/var/lib/kubelet")),
         };
 
     public async Task<string> ReadHostKeyAsync(string host, int port, CancellationToken cancellationToken)

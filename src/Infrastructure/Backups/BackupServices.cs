@@ -13,6 +13,7 @@ internal static class BackupServices
             .AddSingleton<PanelBackups>()
             .AddScoped<BackupScheduler>()
             .AddScoped<BackupService>()
+            .AddScoped<PanelNodeService>()
             .AddScoped<BackupTargetService>()
             .AddScoped<BackupImport>();
 }

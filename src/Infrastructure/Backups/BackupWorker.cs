@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -12,6 +13,7 @@ internal sealed class BackupWorker(
     IBackupStore store,
     PanelBackups panel,
     ClusterViews views,
+    WorkScope work,
     TimeProvider time,
     ILogger<BackupWorker> logger
 ) : PeriodicService(Interval, time)
@@ -35,6 +37,12 @@ internal sealed class BackupWorker(
         foreach (var (id, state) in _states.Where(s => s.Key != Backup.OfPanel && s.Value != before.GetValueOrDefault(s.Key)))
         {
             views.Set(id, v => v with { Backups = state });
+        }
+
+        // A command would end in the middle of a backup that it has not asked for.
+        if (work.IsLimited)
+        {
+            return Task.CompletedTask;
         }
 
         var due = _states
@@ -82,13 +90,13 @@ internal sealed class BackupWorker(
         }
     }
 
-    private Task RunAsync(Func<BackupScheduler, Task> work, CancellationToken cancellationToken) =>
+    private Task RunAsync(Func<BackupScheduler, Task> run, CancellationToken cancellationToken) =>
         LoggedAsync(
             async () =>
             {
                 await Task.Yield();
                 await using var scope = scopes.CreateAsyncScope();
-                await work(scope.ServiceProvider.GetRequiredService<BackupScheduler>());
+                await run(scope.ServiceProvider.GetRequiredService<BackupScheduler>());
             },
             cancellationToken
         );

@@ -4,10 +4,14 @@ using ClusterPanel.Infrastructure.Secrets;
 namespace ClusterPanel.Infrastructure.Backups;
 
 /// <summary>A folder on the panel's server.</summary>
-internal sealed class DiskFolder(string folder) : IBackupFolder
+/// <param name="isOnNode">True if a kubelet watches this server's disks.</param>
+internal sealed class DiskFolder(string folder, bool isOnNode) : IBackupFolder
 {
     // The panel's database is usually on the same disk.
     private const long Reserve = 256L << 20;
+
+    // Below 15 % of free space, kubelet deletes images and evicts pods.
+    private const int PercentOnNode = 20;
 
     public async Task WriteAsync(string name, Stream content, CancellationToken cancellationToken)
     {
@@ -23,11 +27,7 @@ internal sealed class DiskFolder(string folder) : IBackupFolder
                     await content.ReadAtLeastAsync(block, block.Length, throwOnEndOfStream: false, cancellationToken) is > 0 and var count
                 )
                 {
-                    if (disk.AvailableFreeSpace - count < Reserve)
-                    {
-                        throw new Core.ConflictException(TargetMessages.DiskFull(folder, Reserve >> 20));
-                    }
-
+                    ThrowUnlessRoom(disk, count);
                     await file.WriteAsync(block.AsMemory(0, count), cancellationToken);
                 }
 
@@ -58,6 +58,20 @@ internal sealed class DiskFolder(string folder) : IBackupFolder
     }
 
     public void Dispose() { }
+
+    private void ThrowUnlessRoom(DriveInfo disk, int bytes)
+    {
+        var left = disk.AvailableFreeSpace - bytes;
+        if (left < Reserve)
+        {
+            throw new Core.ConflictException(TargetMessages.DiskFull(folder, Reserve >> 20));
+        }
+
+        if (isOnNode && left < disk.TotalSize / 100 * PercentOnNode)
+        {
+            throw new Core.ConflictException(TargetMessages.NodeDiskFull(folder, PercentOnNode));
+        }
+    }
 
     private (string Path, string Part) Paths(string name) => (Path.Combine(folder, name), Path.Combine(folder, $".{name}.part"));
 }

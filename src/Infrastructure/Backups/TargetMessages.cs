@@ -7,6 +7,8 @@ internal static class TargetMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(TargetMessages));
 
+    public static Message NodeDiskFull(string folder, int percent) => Texts.Get([folder, percent]);
+
     public static Message DiskFull(string folder, long mebibytes) => Texts.Get([folder, mebibytes]);
 
     public static Message AddressLocal(string server) => Texts.Get([server]);

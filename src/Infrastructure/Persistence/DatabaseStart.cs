@@ -42,6 +42,7 @@ internal sealed class DatabaseStart(
             await fingerprints.EnsureAsync(cancellationToken);
             await keysOfBackups.KeepAllAsync(db, cancellationToken);
             await PanelSchedule.EnsureAsync(db, time.GetUtcNow(), cancellationToken);
+            await db.AddMissingSchedulesAsync(null, time, cancellationToken);
             await MovedPackages.FollowAsync(db, options.Value.EffectiveDataDirectory, cancellationToken);
         }
         catch (OptionsValidationException e)

@@ -16,7 +16,7 @@ public sealed class PanelId
 
     /// <summary>This panel and this process. The random part distinguishes processes with the same ID in different containers.</summary>
     /// <param name="address">The panel's URL, or null.</param>
-    internal PanelIdentity ToIdentity(string? address)
+    internal PanelIdentity ToIdentity(string? address, params IReadOnlyList<string> recoveryPaths)
     {
         var process = $"{Environment.MachineName}/{Environment.ProcessId}/{RandomNumberGenerator.GetHexString(8, lowercase: true)}";
 
@@ -25,7 +25,7 @@ public sealed class PanelId
         var addresses = NetworkInterface.GetAllNetworkInterfaces().SelectMany(i => i.GetIPProperties().UnicastAddresses);
         return new(Value, url.Length > 0 ? $"{process}@{url}" : process)
         {
-            Server = new(Environment.MachineName, [.. addresses.Select(a => a.Address.ToString())]),
+            Server = new(Environment.MachineName, [.. addresses.Select(a => a.Address.ToString())]) { RecoveryPaths = recoveryPaths },
         };
     }
 

@@ -22,7 +22,12 @@ internal sealed class AdoptCommand(ClientCommands commands)
             async session =>
                 await session.ChangeAsync(
                     $"/clusters/{(await session.ClusterAsync()).Id}/take-over",
-                    new { virtualIp = session.Line.GetValue(_virtualIp), podSubnet = session.Line.GetValue(_pods) }
+                    new
+                    {
+                        virtualIp = session.Line.GetValue(_virtualIp),
+                        podSubnet = session.Line.GetValue(_pods),
+                        accept = session.Accepted,
+                    }
                 ),
             "take-over --dry-run"
         );
@@ -106,11 +111,16 @@ internal sealed class AdoptCommand(ClientCommands commands)
 
         if (!session.Yes)
         {
-            Terminal.Confirm($"Adopt it as {name}? No host changes.", "--yes");
+            Terminal.Confirm($"Adopt it as {name}? It is then backed up daily.", "--yes");
         }
 
-        await session.Api.PostAsync<ClusterAnswer>("/adoptions", new AdoptionBody([.. report.Nodes.Select(n => $"{n.HostId}")], name));
+        var cluster = await session.Api.PostAsync<ClusterAnswer>(
+            "/adoptions",
+            new AdoptionBody([.. report.Nodes.Select(n => $"{n.HostId}")], name)
+        );
         Terminal.Print($"Cluster {name} is adopted. To see its health: clusterpanel doctor --cluster {name}");
+        await session.BackUpIfDueAsync(cluster.Id, name);
+        await BackupAdvice.SayAsync(session.Api, cluster.Id);
     }
 
     // The hosts get into the inventory as those of init do. Returns their IDs.

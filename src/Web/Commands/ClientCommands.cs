@@ -126,7 +126,10 @@ internal sealed class ClientCommands(LocalPanels local)
     private TemporaryPanel Temporary(ParseResult line)
     {
         var command = line.CommandResult.Command;
-        var panel = local.Temporary(Creating.Contains(command.Name), changes: command.Options.Contains(Flags.Detach));
+        var panel = local.Temporary(
+            Creating.Contains(command.Name),
+            changes: command.Name == "adopt" || command.Options.Contains(Flags.Detach)
+        );
         panel.NamesUnfinished = command.Name != "resume";
         return line.GetValue(Flags.Detach)
             ? throw new CommandException("--detach: No panel runs here that could continue the work. Leave it out, or start a panel first.")

@@ -12,7 +12,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
     private readonly Flags _flags = commands.Flags;
     private readonly Argument<Guid?> _deployment = new("ID")
     {
-        Description = "The deployment [default: the cluster's newest]",
+        Description = "The deployment [default: the cluster's newest, except automatic backups]",
         Arity = ArgumentArity.ZeroOrOne,
     };
     private readonly Option<bool> _follow = Flags.Switch("--follow", "Follow it to its end; exit with 1 unless it succeeds", "-f");
@@ -74,7 +74,9 @@ internal sealed class ClusterCommands(ClientCommands commands)
     private async Task LogsAsync(Session session)
     {
         var id = session.Line.GetValue(_deployment)
-            ?? (await DeploymentsAsync(session, await session.ClusterAsync())).FirstOrDefault()?.Id
+            ?? (await DeploymentsAsync(session, await session.ClusterAsync()))
+                .Find(d => d.Kind != DeploymentKind.BackUp || d.CreatedBy != Core.Access.Actor.Panel.Name)
+                ?.Id
             ?? throw new CommandException("The cluster has no deployment.");
         var (view, follows) = (new DeploymentView(session.Api, withOutput: true), session.Line.GetValue(_follow));
         await view.PrintLogAsync(id, follows, session.Line.GetValue(_host) is { } host ? Terminal.Hosts.InInventory(host) : null);

@@ -121,6 +121,7 @@ internal sealed class RemedyCommands(ClientCommands commands)
                 certificates,
                 hosts,
                 extendCas = true,
+                accept = session.Accepted,
             }
             : new { certificates, hosts };
     }

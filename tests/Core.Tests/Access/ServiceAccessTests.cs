@@ -132,6 +132,7 @@ public sealed class ServiceAccessTests
         ["UpgradeService.SameVersionAsync"] = Role.Operator,
         ["UpgradeService.MissingAsync"] = Role.Operator,
         ["UpgradeService.CheckAsync"] = Role.Operator,
+        ["PanelNodeService.FindAsync"] = Role.Operator,
         ["BackupService.ShowRecoveryKeyAsync"] = Role.Administrator,
         ["BackupService.ConfirmRecoveryKeyAsync"] = Role.Administrator,
         ["BackupService.CreateRecoveryKeyAsync"] = Role.Administrator,

@@ -63,6 +63,35 @@ public sealed class BackupScheduleTests
         Assert.Equal((2, null), (_bench.Store.Deployments.Count, Stored.Problem));
     }
 
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(2, 1)]
+    public async Task Start_OwnerHasMadeABackupSinceItWasDue_MakesAnotherOnlyIfALaterTimeHasPassed(int days, int started)
+    {
+        var made = Aged(days, isVerified: true);
+        _bench.Backups.Backups[made.Id] = (made, SampleBackup.Key);
+
+        await _bench.Scheduler.StartAsync(Daily, Stop);
+
+        Assert.Equal((started, Daily.Next(Samples.Now)), (_bench.Store.Deployments.Count, Stored.DueAt));
+    }
+
+    [Fact]
+    public async Task Preview_WhileAnAutomaticBackupRuns_IsNotRefused()
+    {
+        await _bench.Scheduler.StartAsync(Daily, Stop);
+
+        Assert.NotEmpty((await _bench.PlanAsync(new ResetCluster(Samples.ClusterId, []))).Stages);
+    }
+
+    [Fact]
+    public async Task SaveSchedule_OtherTimesBeforeTheFirstBackup_LeavesThatBackupDue()
+    {
+        await _bench.BackupService.SaveScheduleAsync(Daily with { Cron = "0 3 * * 0" }, Stop);
+
+        Assert.Equal(Daily.DueAt, Stored.DueAt);
+    }
+
     [Fact]
     public void BackUp_AfterAStoppedDeployment_LeavesItResumable() => Assert.False(DeploymentKind.BackUp.SupersedesStopped());
 

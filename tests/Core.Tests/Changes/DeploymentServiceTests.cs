@@ -66,7 +66,15 @@ public sealed class DeploymentServiceTests
 
         await _service.StartAsync(_request, preview.Hash, daily with { KeepCount = 1 }, Stop);
 
-        Assert.Equal(daily with { DueAt = daily.Next(Samples.Now) }, _store.Schedule);
+        Assert.Equal(daily with { DueAt = Samples.Now }, _store.Schedule);
+    }
+
+    [Fact]
+    public async Task StartAsync_WithoutASchedule_StoresTheDailyOne()
+    {
+        await _service.StartAsync(_request, (await _service.PreviewAsync(_request, Stop)).Hash, null, Stop);
+
+        Assert.Equal(new(_request.ClusterId) { Cron = BackupSchedule.Daily, DueAt = Samples.Now }, _store.Schedule);
     }
 
     [Fact]

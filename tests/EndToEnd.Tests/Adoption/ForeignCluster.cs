@@ -7,11 +7,11 @@ internal sealed class ForeignCluster(Scenario scenario, HttpClient api, int node
 {
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(20);
 
-    // All but logs, and the data of running programs.
+    // All but logs, the data of running programs, and the folder that the first backup uses.
     private const string Files = """
         find / -xdev \( -path /var/log -o -path /var/lib/etcd -o -path /var/lib/containerd -o -path /var/lib/docker \
           -o -path /var/lib/dockershim -o -path /var/lib/cni -o -path /var/lib/kubelet/pods -o -path /var/lib/systemd -o -path /tmp \
-          -o -path /etc/cni \) -prune -o -type f -printf '%p %s %T@\n' | sort
+          -o -path /etc/cni -o -path /var/lib/clusterpanel \) -prune -o -type f -printf '%p %s %T@\n' | sort
         """;
 
     private const string Layout = """
@@ -63,11 +63,8 @@ internal sealed class ForeignCluster(Scenario scenario, HttpClient api, int node
         await Lab.RunAsync("h1", "kubectl --kubeconfig /root/.kube/config get nodes");
     }
 
-    /// <summary>The panel has the cluster, and gets a recovery key.</summary>
-    public async Task IsAdoptedAsync()
-    {
-        User = new(scenario, api, Assert.Single(await scenario.Backend.Clusters.ListAsync(None)).Id);
-    }
+    /// <summary>The panel has the cluster.</summary>
+    public async Task IsAdoptedAsync() => User = new(scenario, api, Assert.Single(await scenario.Backend.Clusters.ListAsync(None)).Id);
 
     /// <summary>The same, and its hosts still have these files.</summary>
     public async Task IsAdoptedAsync(string[] files)
@@ -80,10 +77,10 @@ internal sealed class ForeignCluster(Scenario scenario, HttpClient api, int node
         });
     }
 
-    /// <summary>Deletes the Secret, and restores the only backup.</summary>
+    /// <summary>Deletes the Secret, and restores the newest backup.</summary>
     public async Task IsRestoredAsync()
     {
-        var backup = Assert.Single(await scenario.Backend.Backups.ListAsync(User.Id, None));
+        var backup = (await scenario.Backend.Backups.ListAsync(User.Id, None))[0];
         Assert.NotNull(backup.VerifiedAt);
         await Lab.RunAsync("h1", $"{Life.Kubectl} delete secret kept");
         await SucceedsAsync("backups", "restore", $"{backup.Id}", "--yes");

@@ -109,7 +109,10 @@ public sealed class OldMastersTests
         await browser.Page.GetByText("If that is production").First.WaitForAsync();
         await browser.ShootAsync("switch-off-risk", whole: true);
         Assert.Equal("h1", await shared.HolderAsync("h1", "h2"));
-        Assert.Equal(DeploymentKind.Restore, Assert.Single(await scenario.Backend.Journal.ListAsync(user.Id, 10, None)).Kind);
+        Assert.Equal(
+            DeploymentKind.Restore,
+            Assert.Single(await scenario.Backend.Journal.ListAsync(user.Id, 10, None), d => !d.IsAutomaticBackup).Kind
+        );
 
         await browser.Page.GetByRole(AriaRole.Checkbox).CheckAsync();
         await browser.OffersAsync("Switch off floating IPs");

@@ -44,7 +44,7 @@ public sealed class ClusterFileTests
         await RunAsync(scenario, $"{apply} --detach");
         var following = RunAsync(scenario, "resume");
         var added = await scenario.EndsAsync(
-            (await scenario.Backend.Journal.ListAsync(null, 1, None))[0],
+            (await scenario.Backend.Journal.ListAsync(null, 2, None)).First(d => !d.IsAutomaticBackup),
             DeploymentStatus.Succeeded,
             Limit
         );
@@ -59,7 +59,6 @@ public sealed class ClusterFileTests
         Assert.Equal("Cluster first is already up to date.\n", await RunAsync(scenario, apply));
         Assert.Equal([DeploymentKind.ChangeSettings, DeploymentKind.UpgradeCluster], (await KindsAsync(scenario)).Skip(2));
 
-        await RunAsync(scenario, "backups new-key --yes");
         await RunAsync(scenario, "backups create");
         var backup = (await RunAsync(scenario, "get backups")).Split('\n')[1].Split(' ')[0];
         await RunAsync(scenario, $"backups download {backup} {path}.gpg");
@@ -201,7 +200,7 @@ public sealed class ClusterFileTests
     }
 
     private static async Task<List<DeploymentKind>> KindsAsync(Scenario scenario) =>
-        [.. (await scenario.Backend.Journal.ListAsync(null, 20, None)).Reverse().Select(d => d.Kind)];
+        [.. (await scenario.Backend.Journal.ListAsync(null, 20, None)).Where(d => !d.IsAutomaticBackup).Reverse().Select(d => d.Kind)];
 
     // Without the login and the known hosts of whoever runs the tests.
     private static Task<string> RunAsync(Scenario scenario, string line) =>

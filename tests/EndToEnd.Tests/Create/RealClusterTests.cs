@@ -29,6 +29,7 @@ public sealed partial class RealClusterTests
         await browser.OpenClusterWhenFinishedAsync();
         await browser.ShowsReadyAsync(2);
         await UseAndRevokeKubeconfigAsync(browser, scenario);
+        await SaveRecoveryKeyAsync(browser);
 
         var id = Guid.Parse(new Uri(browser.Page.Url).Segments[^1]);
         await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
@@ -36,7 +37,6 @@ public sealed partial class RealClusterTests
         await OwnersEdits.MakeAsync(scenario, ["h1"], "h2");
         await Hardened.AssertAsync(scenario.Lab, "h1", "h2");
         await LivedIn.PlantAsync(scenario.Lab, "h1");
-        await CreateRecoveryKeyAsync(browser);
         await BackUpAndRestoreAsync(browser, scenario, id);
         await ClusterUse.DnsIsSpreadAsync(scenario.Lab);
         await OwnersEdits.AreThereAsync(scenario, ["h1"], "h2");
@@ -200,21 +200,16 @@ public sealed partial class RealClusterTests
         await OwnersEdits.AreNoneAsync(scenario, id);
     }
 
-    // With it, the upgrade begins with a backup.
-    private static async Task CreateRecoveryKeyAsync(Browser browser)
+    // The first backup has followed the creation by itself.
+    private static async Task SaveRecoveryKeyAsync(Browser browser)
     {
-        await browser.Link("View backups").ClickAsync();
-        await Assertions.Expect(browser.Page.GetByText("Next backup:")).ToBeVisibleAsync();
-        await browser.ShootAsync("backups-without-key", whole: true);
-
-        // A test that runs at 02:00 would meet a scheduled backup.
-        await browser.Page.GetByRole(AriaRole.Combobox, new() { Name = "Schedule" }).SelectOptionAsync("never");
-        await browser.Button("Save schedule").ClickAsync();
-        await Assertions.Expect(browser.Page.GetByText("Saved. No schedule")).ToBeVisibleAsync();
+        await browser.OpenTabAsync("Backups");
+        await Assertions.Expect(browser.Page.GetByText(new Regex("[0-9] objects")).First).ToBeVisibleAsync(new() { Timeout = 300_000 });
+        await browser.ShootAsync("backups-with-unsaved-key", whole: true);
         await browser.Button("Show the recovery key").ClickAsync();
         await browser.Button("I have saved it").ClickAsync();
+        await Assertions.Expect(browser.Page.GetByRole(AriaRole.Region, new() { Name = "Recovery key" })).ToHaveCountAsync(0);
         await browser.OpenTabAsync("Overview");
-        await Assertions.Expect(browser.Link("View backups")).ToHaveCountAsync(0);
     }
 
     private static async Task AssertLossIsShownAsync(Browser browser)

@@ -173,11 +173,11 @@ internal sealed class Scenario : IAsyncDisposable
         };
     }
 
-    /// <summary>Requests the plan and starts it.</summary>
+    /// <summary>Requests the plan and starts it. The cluster gets no schedule, so that no backup meets the faults of a test by chance.</summary>
     public async Task<Deployment> StartAsync(ClusterRequest request)
     {
         var preview = await Backend.Deployments.PreviewAsync(request, None);
-        return await Backend.Deployments.StartAsync(request, preview.Hash, null, None);
+        return await Backend.Deployments.StartAsync(request, preview.Hash, new(request.ClusterId), None);
     }
 
     /// <summary>Requests the plan of a change and starts it.</summary>

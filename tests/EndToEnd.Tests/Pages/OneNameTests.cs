@@ -19,12 +19,12 @@ public sealed partial class OneNameTests
         var (backend, lab) = (scenario.Backend, scenario.Lab);
         string[] init = ["init", "--master", lab.Hosts[0].Address, "--node", lab.Hosts[1].Address, "--pkg-url", package, "--pk", key];
         await new Doctor(scenario, api, Guid.Empty).SucceedsAsync([.. init, "--accept-new-host-keys", "--yes"]);
-        var creation = (await backend.Journal.ListAsync(null, 1, None))[0];
+        var creation = (await backend.Journal.ListAsync(null, 2, None))[^1];
         var user = new Doctor(scenario, api, creation.ClusterId);
         List<string> storedNames = [];
         await RunAsync("backups", "create", "--yes");
         var worker = (await backend.Hosts.ListAsync(None)).Single(h => h.Address == lab.Hosts[1].Address);
-        var routes = PageRoutes.Of(user.Id, worker.Id, creation.Id, (await backend.Backups.ListAsync(user.Id, None)).Single().Id);
+        var routes = PageRoutes.Of(user.Id, worker.Id, creation.Id, (await backend.Backups.ListAsync(user.Id, None))[0].Id);
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
 

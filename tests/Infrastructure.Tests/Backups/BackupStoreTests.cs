@@ -22,7 +22,7 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
     {
         var cluster = await RunningClusterAsync();
         await Store.SaveRecoveryKeyAsync(Key, TestPanel.Seeded, Stop);
-        Assert.DoesNotContain(await Store.ListStatesAsync(Stop), s => s.Schedule.ClusterId == cluster.Id);
+        var schedule = (await StateAsync(cluster.Id)).Schedule;
 
         var failed = await QueueAsync(cluster, DeploymentKind.BackUp);
         await Panel.FinishAsync(DeploymentStatus.Failed);
@@ -36,7 +36,7 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
             Objects = new Dictionary<string, int> { ["pods"] = 3 },
         };
         await Store.SaveAsync(backup, Key, null, Stop);
-        Assert.Equal(new(new(cluster.Id), at, null), await StateAsync(cluster.Id));
+        Assert.Equal(new(schedule, at, null), await StateAsync(cluster.Id));
         var (stored, key) = (await Store.OpenAsync(backup.Id, Stop))!.Value;
         Assert.Equal((3, Key, cluster.Spec.Version), (stored.Objects["pods"], key, stored.Version));
     }
@@ -53,6 +53,81 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
 
         var facts = await Store.DescribeRecoveryKeyAsync(Stop);
         Assert.Equal((RecoveryKey.Fingerprint(Assert.Single(keys.Distinct())), RecoveryKeyState.Unseen), (facts!.Fingerprint, facts.State));
+    }
+
+    [Fact]
+    public async Task Start_ClustersOfAnEarlierVersion_GetTheScheduleUnlessSwitchedOffOrOnlyImported()
+    {
+        var unscheduled = await RunningClusterAsync();
+        var switchedOff = await RunningClusterAsync();
+        var imported = await RunningClusterAsync();
+        await Store.SaveScheduleAsync(new(switchedOff.Id), TestPanel.Seeded, Stop);
+        await using (var db = await Panel.Get<IDbContextFactory<AppDbContext>>().CreateDbContextAsync(Stop))
+        {
+            await db.BackupSchedules.Where(s => s.ClusterId == unscheduled.Id || s.ClusterId == imported.Id).ExecuteDeleteAsync(Stop);
+            await db.Deployments.Where(d => d.ClusterId == imported.Id).ExecuteDeleteAsync(Stop);
+        }
+
+        await Panel.Get<DatabaseStart>().RunAsync(Stop);
+
+        await IsDueDailyAsync(unscheduled);
+        Assert.Null((await Store.GetScheduleAsync(switchedOff.Id, Stop)).Cron);
+        Assert.Null((await Store.GetScheduleAsync(imported.Id, Stop)).Cron);
+
+        await QueueAsync(imported, DeploymentKind.Restore);
+        await Panel.FinishAsync(DeploymentStatus.Succeeded);
+        await IsDueDailyAsync(imported);
+    }
+
+    [Fact]
+    public async Task Change_WhileAnAutomaticBackupRuns_IsQueuedWhenThatHasEnded()
+    {
+        var cluster = await RunningClusterAsync();
+        var backup = await QueueAutomaticBackupAsync(cluster);
+        Assert.Equal(DeploymentKind.CreateCluster, (await Panel.Deployments.FindCurrentAsync(cluster.Id, Stop))!.Kind);
+
+        var joining = QueueAsync(cluster, DeploymentKind.AddNodes);
+        await Panel.FinishAsync(DeploymentStatus.Succeeded);
+
+        Assert.Equal((await joining).Id, (await Panel.Deployments.FindCurrentAsync(cluster.Id, Stop))!.Id);
+        Assert.Empty(await Panel.Deployments.ListRequestsAsync(backup.Id, Stop));
+        await Panel.FinishAsync(DeploymentStatus.Succeeded);
+    }
+
+    [Fact]
+    public async Task Remedy_WhileAnAutomaticBackupRuns_StopsItAndHasItRepeatedWithoutAFinding()
+    {
+        var cluster = await RunningClusterAsync();
+        var backup = await QueueAutomaticBackupAsync(cluster);
+
+        var repairing = QueueAsync(cluster, DeploymentKind.RepairNodes);
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
+        using var limit = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        while (await Panel.Deployments.ListRequestsAsync(backup.Id, Stop) is not [{ Kind: RequestKind.Stop }])
+        {
+            await poll.WaitForNextTickAsync(limit.Token);
+        }
+
+        await Panel.FinishAsync(DeploymentStatus.Canceled);
+        await repairing;
+        await Panel.FinishAsync(DeploymentStatus.Succeeded);
+
+        var state = await StateAsync(cluster.Id);
+        Assert.Null(state.Failure);
+        Assert.True(state.Schedule.DueAt < DateTimeOffset.UtcNow.AddMinutes(1));
+    }
+
+    [Fact]
+    public async Task AutomaticBackup_Fails_IsAFindingAndIsDueAgainWithinAnHour()
+    {
+        var cluster = await RunningClusterAsync();
+        var backup = await QueueAutomaticBackupAsync(cluster);
+
+        await Panel.FinishAsync(DeploymentStatus.Failed);
+
+        var state = await StateAsync(cluster.Id);
+        Assert.Equal(backup.Id, state.Failure?.Id);
+        Assert.InRange(state.Schedule.DueAt!.Value, DateTimeOffset.UtcNow.AddMinutes(30), DateTimeOffset.UtcNow.AddHours(1));
     }
 
     [Fact]
@@ -136,9 +211,22 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
         return cluster;
     }
 
-    private async Task<Deployment> QueueAsync(Cluster cluster, DeploymentKind kind, Guid? id = null)
+    private async Task IsDueDailyAsync(Cluster cluster)
     {
-        var deployment = Deployment.Queued(cluster, kind, "olga", DateTimeOffset.UtcNow, id);
+        var schedule = await Store.GetScheduleAsync(cluster.Id, Stop);
+        Assert.Equal(BackupSchedule.Daily, schedule.Cron);
+        Assert.True(schedule.DueAt <= DateTimeOffset.UtcNow);
+    }
+
+    private async Task<Deployment> QueueAutomaticBackupAsync(Cluster cluster)
+    {
+        await Store.AdvanceAsync(await Store.GetScheduleAsync(cluster.Id, Stop), DateTimeOffset.UtcNow.AddDays(1), null, Stop);
+        return await QueueAsync(cluster, DeploymentKind.BackUp, by: Core.Access.Actor.Panel.Name);
+    }
+
+    private async Task<Deployment> QueueAsync(Cluster cluster, DeploymentKind kind, Guid? id = null, string by = "olga")
+    {
+        var deployment = Deployment.Queued(cluster, kind, by, DateTimeOffset.UtcNow, id);
         var seen = await Panel.Clusters.FindAsync(cluster.Id, Stop);
         await Panel.Deployments.ChangeClusterAsync(deployment, Sample.Plan(cluster), seen!, TestPanel.Seeded, Stop);
         return deployment;

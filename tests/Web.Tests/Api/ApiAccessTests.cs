@@ -160,6 +160,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /backups/recovery-key"] = Role.Administrator,
         ["POST /backups/recovery-key/show"] = Role.Administrator,
         ["POST /backups/recovery-key/confirm"] = Role.Administrator,
+        ["GET /clusters/{id:guid}/backups/panel-node"] = Role.Operator,
         ["GET /backups/recovery-key"] = Role.Viewer,
         ["POST /backups/recovery-key/test"] = Role.Administrator,
         ["GET /clusters/{id:guid}/kubeconfigs"] = Role.Viewer,

@@ -41,6 +41,8 @@ internal static class AdoptionFindings
         {
             yield return (AdoptionMessages.Certificates, AdoptionMessages.CertificatesEnd(leaf.Ends, authority.Ends));
         }
+
+        yield return (AdoptionMessages.Backups, AdoptionMessages.BackupsBegin);
     }
 
     private static Message LoadBalancing(FoundCluster cluster)

@@ -7,6 +7,10 @@ internal static class AdoptionMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(AdoptionMessages));
 
+    public static Message BackupsBegin => Texts.Get();
+
+    public static Message Backups => Texts.Get();
+
     public static Message CertificateEnding(NodeCertificate certificate, DateTimeOffset now) =>
         Texts.Variant(certificate.Ends < now ? "Past" : "Soon", [certificate.HostName, certificate.File, certificate.Ends]);
 

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -14,6 +15,7 @@ public sealed class AdoptionService(
     IHostStore inventory,
     MemberReader reader,
     IClusterStore clusters,
+    IBackupStore backups,
     TimeProvider time
 )
 {
@@ -57,7 +59,7 @@ public sealed class AdoptionService(
         return [.. seen.Where(h => h.SeenKey is not null)];
     }
 
-    /// <summary>Reads a cluster again, and stores it with its administrator's kubeconfig.</summary>
+    /// <summary>Reads a cluster again, and stores it with its administrator's kubeconfig and the default schedule of backups.</summary>
     /// <param name="name">Its name in the panel.</param>
     /// <param name="hostIds">The hosts of its report, so that none that has failed since is left out unnoticed.</param>
     /// <exception cref="InvalidInputException">Field "name" or "hosts" is invalid.</exception>
@@ -86,6 +88,8 @@ public sealed class AdoptionService(
         };
         var entry = actor.Did("cluster.adopt", ChangesMessages.AuditedCluster(cluster), null, string.Join(", ", found.Names));
         await clusters.AddAsync(cluster, found.First.Administrator!, entry, cancellationToken);
+        var first = FirstSchedule.Of(cluster, null, actor, cluster.CreatedAt);
+        await backups.SaveScheduleAsync(first.Schedule, first.Entry, CancellationToken.None);
         return cluster;
     }
 

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Etcd;
@@ -31,7 +32,29 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
         }
     }
 
-    protected override async Task<Plan> PlanAsync(Cluster cluster, BackUpCluster change, CancellationToken cancellationToken)
+    /// <summary>The plan of a backup of a running cluster.</summary>
+    /// <param name="skipped">Hosts that the plan must not use.</param>
+    /// <exception cref="ConflictException">The cluster cannot be read, or no master can give a snapshot.</exception>
+    public static async Task<Plan> BuildAsync(
+        PlannerServices services,
+        Cluster cluster,
+        ClusterChange change,
+        BackupOrigin origin,
+        IReadOnlyCollection<Guid> skipped,
+        CancellationToken cancellationToken
+    )
+    {
+        var spec = await services.Running.ReadAnySpecAsync(cluster, cancellationToken);
+        var reading = services.Health.GlanceAtEtcdAsync(spec, cancellationToken);
+        var edited = await WithEditsAsync(services, change, spec, cancellationToken);
+        var members = await reading;
+        var usable = spec with { Members = [.. spec.Members.ExceptBy(skipped, m => m.HostId)] };
+        var master = WithQuorum(usable, members)
+            ?? throw new ConflictException(BackupChangeMessages.NoHealthyMember(EtcdMemberList.Describe(members)));
+        return BackUpPlan.Build(cluster.Id, new(origin, edited), master);
+    }
+
+    protected override Task<Plan> PlanAsync(Cluster cluster, BackUpCluster change, CancellationToken cancellationToken)
     {
         cluster.ThrowUnlessReady();
         if (cluster.Spec.IsSimulator)
@@ -39,12 +62,6 @@ internal sealed class BackUpClusterPlanner(PlannerServices services) : ChangePla
             throw new ConflictException(BackupChangeMessages.Simulated);
         }
 
-        var spec = await services.Running.ReadAnySpecAsync(cluster, cancellationToken);
-        var reading = services.Health.GlanceAtEtcdAsync(spec, cancellationToken);
-        var edited = await WithEditsAsync(services, change, spec, cancellationToken);
-        var members = await reading;
-        var master = WithQuorum(spec, members)
-            ?? throw new ConflictException(BackupChangeMessages.NoHealthyMember(EtcdMemberList.Describe(members)));
-        return BackUpPlan.Build(cluster.Id, new(change.Origin, edited), master);
+        return BuildAsync(services, cluster, change, change.Origin, [], cancellationToken);
     }
 }

@@ -5,6 +5,14 @@ internal static class BackupChangeMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(BackupChangeMessages));
 
+    public static Message ResetWithoutBackup => Texts.Get();
+
+    public static Message GoesOnWithoutBackup => Texts.Get();
+
+    public static Message LastTryFailed(Message reason) => Texts.Get([reason]);
+
+    public static Message NoBackup(Message why) => Texts.Get([why]);
+
     public static Message KeyNotCurrent => Texts.Get();
 
     public static Message KeyAlreadySaved => Texts.Get();

@@ -15,8 +15,18 @@ public sealed class BackupScheduler(
 )
 {
     /// <summary>Starts a backup that is due. However many times were missed, it runs once. If it cannot start, it stays due.</summary>
-    public async Task StartAsync(BackupSchedule due, CancellationToken cancellationToken)
+    /// <returns>The ID of its deployment, or null if none has started.</returns>
+    public async Task<Guid?> StartAsync(BackupSchedule due, CancellationToken cancellationToken)
     {
+        // Without a running panel, owners make the backups that are due themselves.
+        var now = time.GetUtcNow();
+        var backups = await store.ListAsync(due.ClusterId, cancellationToken);
+        if (backups.Any(b => b.VerifiedAt is not null && b.TakenAt > due.DueAt && b.TakenAt <= now && due.Next(b.TakenAt) > now))
+        {
+            await store.AdvanceAsync(due, due.Next(now), null, cancellationToken);
+            return null;
+        }
+
         // Every panel computes the same ID, so the database accepts the deployment only once, even after a crash.
         var id = new Guid(SHA256.HashData([.. due.ClusterId.ToByteArray(), .. BitConverter.GetBytes(due.DueAt!.Value.UtcTicks)])[..16]);
         Message? problem = null;
@@ -37,6 +47,7 @@ public sealed class BackupScheduler(
         }
 
         await store.AdvanceAsync(due, problem is null ? due.Next(time.GetUtcNow()) : due.DueAt, problem, cancellationToken);
+        return problem is null ? id : null;
     }
 
     /// <summary>Deletes the expired backups of all clusters and of the panel.</summary>

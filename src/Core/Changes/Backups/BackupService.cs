@@ -197,10 +197,9 @@ public sealed class BackupService(
         InvalidInputException.ThrowIfAny(errors);
 
         // A backup that is due stays so, for example if somebody only replaces its target.
-        schedule = schedule with
-        {
-            DueAt = (schedule.Cron, schedule.TimeZone) == (old.Cron, old.TimeZone) ? old.DueAt : schedule.Next(now),
-        };
+        var isUnchanged = (schedule.Cron, schedule.TimeZone) == (old.Cron, old.TimeZone);
+        var isDue = old.DueAt <= now && schedule.Cron is not null;
+        schedule = schedule with { DueAt = isUnchanged || isDue ? old.DueAt : schedule.Next(now) };
         var entry = actor.Did("backup.schedule", BackupMessages.AuditedScheduleOf(name), Audited(old), Audited(schedule));
         await store.SaveScheduleAsync(schedule, entry, cancellationToken);
         return schedule;

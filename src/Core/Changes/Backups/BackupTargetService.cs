@@ -1,4 +1,3 @@
-using System.Security.Cryptography;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Hosts;
@@ -58,24 +57,7 @@ public sealed class BackupTargetService(IAccess access, BackupVault vault, IBack
     public async Task TestAsync(Guid id, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
-        var name = $"clusterpanel-test-{Guid.NewGuid():N}";
-        var sent = RandomNumberGenerator.GetBytes(64 * 1024);
-        using var folder = await vault.OpenFolderAsync(id, cancellationToken);
-        await folder.WriteAsync(name, new MemoryStream(sent), cancellationToken);
-        var received = new byte[sent.Length + 1];
-        try
-        {
-            await using var file = await folder.OpenAsync(name, cancellationToken);
-            var count = await file.ReadAtLeastAsync(received, received.Length, throwOnEndOfStream: false, cancellationToken);
-            if (!received.Take(count).SequenceEqual(sent))
-            {
-                throw new ConflictException(BackupMessages.TargetChangesFiles);
-            }
-        }
-        finally
-        {
-            await folder.DeleteAsync(name, CancellationToken.None);
-        }
+        await vault.TestAsync(id, cancellationToken);
     }
 
     /// <inheritdoc cref="IBackupFolders.ReadHostKeyAsync"/>

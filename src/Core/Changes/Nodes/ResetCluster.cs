@@ -7,5 +7,5 @@ namespace ClusterPanel.Core.Changes;
 /// </param>
 public sealed record ResetCluster(Guid ClusterId, IReadOnlyCollection<Guid> LeaveOut) : ClusterChange(ClusterId)
 {
-    internal override ChangePlanner NewPlanner(PlannerServices services) => new ResetClusterPlanner();
+    internal override ChangePlanner NewPlanner(PlannerServices services) => new ResetClusterPlanner(services);
 }

@@ -71,7 +71,7 @@ public sealed class FilePlanner(
     /// <exception cref="ConflictException">The cluster has changed since the comparison, or has another deployment.</exception>
     internal Task StartAsync(PlannedChange planned, FileComparison comparison, Actor actor, Guid id, CancellationToken cancellationToken)
     {
-        if (planned.Of.Schedule is { } schedule)
+        if (planned.Of is { Joining: null, Schedule: { } schedule })
         {
             return backups.SaveScheduleAsync(schedule, cancellationToken);
         }
@@ -79,7 +79,7 @@ public sealed class FilePlanner(
         var plan = planned.Preview!.Plan.Accepting([.. planned.Preflight?.Warnings ?? []]);
         return planned.Of.Change is { } change
             ? changes.QueueAsync(actor, change, comparison.Cluster!, plan, id, cancellationToken)
-            : queue.CreateAsync(actor, comparison.ClusterId, plan, null, id, cancellationToken);
+            : queue.CreateAsync(actor, comparison.ClusterId, plan, planned.Of.Schedule, id, cancellationToken);
     }
 
     internal Task ConfirmAsync(Actor actor, ClusterChange change, CancellationToken cancellationToken) =>

@@ -19,7 +19,7 @@ public sealed record FileChange(string Key, Message Title, string Difference)
     /// <summary>What its plan is expected to change in the settings, or null.</summary>
     internal string? SettingsDifference { get; init; }
 
-    /// <summary>The only change that needs no deployment.</summary>
+    /// <summary>The schedule of a new cluster. Without <see cref="Joining"/>, it is the only change that needs no deployment.</summary>
     internal BackupSchedule? Schedule { get; init; }
 
     internal static string Lines(IEnumerable<string> removed, IEnumerable<string> added) =>

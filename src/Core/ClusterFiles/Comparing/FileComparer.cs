@@ -46,17 +46,14 @@ public sealed class FileComparer(
         InvalidInputException.ThrowIfAny([.. ImageRules.Unknown(newImages, images.List()).Select(e => file.At("spec.images", e))]);
         try
         {
-            var comparison = cluster is null
-                ? await CreationAsync(file, listed, request, cancellationToken)
-                : await ChangesAsync(
-                    file,
-                    cluster,
-                    new(file, cluster, listed, request),
-                    request,
-                    cluster.Spec.ArchitectureIn(inventory),
-                    cancellationToken
-                );
-            return Schedule(file, await backups.GetScheduleAsync(comparison.ClusterId, cancellationToken)) is { } schedule
+            if (cluster is null)
+            {
+                return await CreationAsync(file, listed, request, cancellationToken);
+            }
+
+            var nodes = new NodeChanges(file, cluster, listed, request);
+            var comparison = await ChangesAsync(file, cluster, nodes, request, cluster.Spec.ArchitectureIn(inventory), cancellationToken);
+            return ScheduleChange(file, await backups.GetScheduleAsync(cluster.Id, cancellationToken)) is { } schedule
                 ? comparison with
                 {
                     Changes = [.. comparison.Changes, schedule],
@@ -94,17 +91,24 @@ public sealed class FileComparer(
         return (FileHosts.Choose(request, listed), choice);
     }
 
-    internal FileChange? Schedule(ClusterFile file, BackupSchedule now)
+    /// <summary>The schedule that a file gives a new cluster, or null for the default.</summary>
+    internal BackupSchedule? FirstSchedule(ClusterFile file, Guid clusterId) =>
+        file.Spec.Backups is null ? null : Schedule(file, BackupSchedule.Default(clusterId, isSimulator: false));
+
+    private BackupSchedule Schedule(ClusterFile file, BackupSchedule now)
     {
         var cron = (file.Spec.Backups?.Cron ?? now.Cron)?.Trim();
         var wanted = now with { Cron = cron == "" ? null : cron, TimeZone = file.Spec.Backups?.TimeZone ?? now.TimeZone };
-        if (Line(wanted).SequenceEqual(Line(now)))
-        {
-            return null;
-        }
-
         InvalidInputException.ThrowIfAny([.. wanted.Check(time.GetUtcNow()).Select(e => file.At($"spec.backups.{e.Field}", e.Message))]);
-        return new("backups", ApplyMessages.ScheduleBackups, FileChange.Lines(Line(now), Line(wanted))) { Schedule = wanted };
+        return wanted;
+    }
+
+    private FileChange? ScheduleChange(ClusterFile file, BackupSchedule now)
+    {
+        var wanted = file.Spec.Backups is null ? now : Schedule(file, now);
+        return Line(wanted).SequenceEqual(Line(now))
+            ? null
+            : new("backups", ApplyMessages.ScheduleBackups, FileChange.Lines(Line(now), Line(wanted))) { Schedule = wanted };
 
         static string[] Line(BackupSchedule schedule) => schedule.Cron is null ? [] : [$"cron: {schedule.Cron} ({schedule.TimeZone})"];
     }
@@ -131,12 +135,12 @@ public sealed class FileComparer(
             Ssh = null,
             Masters = null,
             Workers = null,
-            Backups = null,
         };
         var lines = listed.Select(NodeChanges.Line).Concat(YamlOutput.Write(ClusterFile.Fields(shown)).TrimEnd().Split('\n'));
         var change = new FileChange("create", DeploymentKind.CreateCluster.Text(file.Name), FileChange.Lines([], lines))
         {
             Joining = request,
+            Schedule = FirstSchedule(file, request.ClusterId),
         };
         return new(file, request.ClusterId, null, [change], listed, choice.Builds, []);
     }

@@ -40,7 +40,7 @@ internal sealed class FileExport(IReadOnlyList<Host> inventory, IReadOnlyList<Cr
             CniManifest = request.CniManifest,
             AddOns = FileSettings.Some(request.AddOns),
             Images = FileSettings.Some(request.Images),
-            Backups = backups?.Cron is { } cron ? new(cron, backups.TimeZone) : null,
+            Backups = backups is null ? null : new(backups.Cron ?? "", backups.TimeZone),
         };
         return ClusterFile.Write(request.Name, spec);
 

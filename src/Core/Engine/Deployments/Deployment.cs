@@ -54,17 +54,23 @@ public sealed class Deployment
         };
 
     /// <summary>
-    /// The deployment that determines a cluster's state: the unfinished one, or else the newest that supersedes those before it.
+    /// The deployment that determines a cluster's state: the one that is in the way, or else the newest that supersedes those before it.
     /// </summary>
     /// <param name="deployments">Deployments of the cluster, newest first.</param>
     public static Deployment? Current(IReadOnlyList<Deployment> deployments) =>
-        deployments.FirstOrDefault(d => !d.IsFinished) ?? deployments.FirstOrDefault(d => d.Kind.SupersedesStopped());
+        deployments.FirstOrDefault(d => d.IsInTheWay) ?? deployments.FirstOrDefault(d => d.Kind.SupersedesStopped());
 
     /// <summary>A message that refuses other changes of the cluster until this deployment ends.</summary>
     public Message InTheWay => EngineMessages.DeploymentUnfinished(this);
 
     /// <summary>True if the deployment is neither queued nor running, so that the cluster can have another one.</summary>
     public bool IsFinished => Status is not (DeploymentStatus.Queued or DeploymentStatus.Running);
+
+    /// <summary>True for a backup that no user has asked for.</summary>
+    public bool IsAutomaticBackup => Kind == DeploymentKind.BackUp && CreatedBy == Access.Actor.Panel.Name;
+
+    /// <summary>True if other changes of the cluster are refused. An automatic backup only delays their start.</summary>
+    public bool IsInTheWay => !IsFinished && !IsAutomaticBackup;
 
     /// <summary>True if the deployment does not continue by itself.</summary>
     public bool HasEnded => IsFinished && Status != DeploymentStatus.Waiting;

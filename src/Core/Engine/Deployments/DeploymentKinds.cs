@@ -24,6 +24,23 @@ public static class DeploymentKinds
                 or DeploymentKind.SpreadDns
                 or DeploymentKind.TestCluster;
 
+    /// <summary>False for remedies and a reset, which stop an automatic backup: the fault that they meet can make it hang.</summary>
+    public static bool WaitsForBackup(this DeploymentKind kind) =>
+        kind
+            is not (
+                DeploymentKind.RepairNodes
+                or DeploymentKind.RebuildNode
+                or DeploymentKind.ReplaceMaster
+                or DeploymentKind.RemoveNodes
+                or DeploymentKind.RenewCertificates
+                or DeploymentKind.FreeEtcdSpace
+                or DeploymentKind.ChangeEtcdQuota
+                or DeploymentKind.RecoverEtcd
+                or DeploymentKind.Restore
+                or DeploymentKind.SwitchOffFloatingIps
+                or DeploymentKind.ResetCluster
+            );
+
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>
         kind

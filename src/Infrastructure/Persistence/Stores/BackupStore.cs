@@ -162,6 +162,8 @@ internal sealed class BackupStore(
             .Where(d =>
                 !db.Backups.Any(r => r.ClusterId == d.ClusterId && (r.VerifiedAt > d.EndedAt || (r.Id == d.Id && r.VerifiedAt != null)))
             )
+            // A backup that the panel has stopped for a change is repeated.
+            .Where(d => !db.DeploymentRequests.Any(r => r.DeploymentId == d.Id && r.By == Actor.Panel.Name))
             .OrderByDescending(d => d.EndedAt)
             .Select(d => new
             {

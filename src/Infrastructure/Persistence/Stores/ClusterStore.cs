@@ -14,6 +14,7 @@ internal sealed class ClusterStore(
     IDbContextFactory<AppDbContext> factory,
     SecretProtector protector,
     FingerprintKey fingerprints,
+    AutomaticBackups automatic,
     TimeProvider time
 ) : IClusterStore
 {
@@ -173,11 +174,10 @@ internal sealed class ClusterStore(
     }
 
     public Task GiveUpHostAsync(Guid id, Guid hostId, AuditEntry entry, CancellationToken cancellationToken) =>
-        factory.InTransactionAsync(
+        WriteWhileIdleAsync(
+            id,
             async db =>
             {
-                await db.LockClusterAsync(id, cancellationToken);
-                await db.ThrowIfUnfinishedAsync(id, cancellationToken);
                 await db.ThrowIfWaitingAsync(id, cancellationToken);
                 var cluster = await db.Clusters.SingleAsync(c => c.Id == id, cancellationToken);
                 cluster.GiveUp(hostId);
@@ -189,17 +189,34 @@ internal sealed class ClusterStore(
         );
 
     public Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken) =>
-        factory.InTransactionAsync(
+        WriteWhileIdleAsync(
+            id,
             async db =>
             {
-                await db.LockClusterAsync(id, cancellationToken);
-                await db.ThrowIfUnfinishedAsync(id, cancellationToken);
                 await db.Clusters.Where(c => c.Id == id).ExecuteDeleteAsync(cancellationToken);
+                await db.PauseScheduleAsync(id, cancellationToken);
                 db.Note(entry, time);
                 await db.SaveChangesAsync(cancellationToken);
             },
             cancellationToken
         );
+
+    private Task WriteWhileIdleAsync(Guid id, Func<AppDbContext, Task> write, CancellationToken cancellationToken)
+    {
+        return automatic.WriteAfterAsync(
+            id,
+            waits: false,
+            () => factory.InTransactionAsync(WriteAsync, cancellationToken),
+            cancellationToken
+        );
+
+        async Task WriteAsync(AppDbContext db)
+        {
+            await db.LockClusterAsync(id, cancellationToken);
+            await db.ThrowIfUnfinishedAsync(id, cancellationToken);
+            await write(db);
+        }
+    }
 
     private static IQueryable<HostRecordRow> RecordsOf(AppDbContext db, Guid id, Guid hostId) =>
         db.HostRecords.Where(r => r.HostId == hostId && db.ClusterHosts.Any(h => h.ClusterId == id && h.HostId == hostId));

@@ -182,9 +182,10 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
             await db.ReleaseHostsAsync(lease.ClusterId, cancellationToken);
         }
 
+        var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
+        await db.ScheduleBackupAfterAsync(deployment, time, cancellationToken);
         if (await db.Channels.AnyAsync(cancellationToken))
         {
-            var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
             await db.NotifyAsync(Notification.AboutEnd(deployment), time, cancellationToken);
             await db.SaveChangesAsync(cancellationToken);
         }

@@ -11,8 +11,12 @@ using Microsoft.EntityFrameworkCore;
 
 namespace ClusterPanel.Infrastructure.Persistence;
 
-internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, SecretProtector protector, TimeProvider time)
-    : IDeploymentStore
+internal sealed class DeploymentStore(
+    IDbContextFactory<AppDbContext> factory,
+    SecretProtector protector,
+    AutomaticBackups automatic,
+    TimeProvider time
+) : IDeploymentStore
 {
     public async Task CreateClusterAsync(
         Cluster cluster,
@@ -36,37 +40,14 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         await db.SaveWithClusterAsync(cluster, cancellationToken);
     }
 
-    public Task ChangeClusterAsync(Deployment deployment, Plan plan, Cluster seen, AuditEntry entry, CancellationToken cancellationToken) =>
-        factory.InTransactionAsync(
-            async db =>
-            {
-                await db.LockClusterAsync(seen.Id, cancellationToken);
-                await db.ThrowIfUnfinishedAsync(seen.Id, cancellationToken);
-                var cluster = await db.Clusters.SingleOrDefaultAsync(c => c.Id == seen.Id, cancellationToken);
-                if (cluster is null || cluster.Version != seen.Version)
-                {
-                    throw new ConflictException(StoreMessages.ClusterChanged(seen.Name));
-                }
+    public Task ChangeClusterAsync(Deployment deployment, Plan plan, Cluster seen, AuditEntry entry, CancellationToken cancellationToken)
+    {
+        return deployment.IsAutomaticBackup
+            ? AddAsync()
+            : automatic.WriteAfterAsync(seen.Id, deployment.Kind.WaitsForBackup(), AddAsync, cancellationToken);
 
-                if (plan.NeededPackageId() is { } package && !await db.Packages.AnyAsync(p => p.Id == package, cancellationToken))
-                {
-                    throw new ConflictException(StoreMessages.PlanInputRemoved);
-                }
-
-                // The record itself changes only when the cluster does, but other plans must not count on it any longer.
-                cluster.Version += deployment.Kind.SupersedesStopped() ? 1 : 0;
-                db.Deployments.Add(deployment);
-                await AddPlanAsync(db, deployment, plan, cancellationToken);
-                if (plan.Start is { NeedsApproval: true })
-                {
-                    await db.NotifyAsync(Notification.Of(deployment, EventTypes.AwaitingApproval), time, cancellationToken);
-                }
-
-                db.Note(entry, time);
-                await db.SaveReservingAsync(cluster.Id, plan.Spec, cancellationToken);
-            },
-            cancellationToken
-        );
+        Task AddAsync() => AddChangeAsync(deployment, plan, seen, entry, cancellationToken);
+    }
 
     public async Task<IReadOnlyList<Deployment>> ListAsync(Guid? clusterId, int take, CancellationToken cancellationToken)
     {
@@ -93,7 +74,7 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         var own = db.Deployments.AsNoTracking().Where(d => d.ClusterId == clusterId).OrderByDescending(d => d.CreatedAt).ThenBy(d => d.Id);
-        return await own.WhereUnfinished().FirstOrDefaultAsync(cancellationToken)
+        return await own.WhereInTheWay().FirstOrDefaultAsync(cancellationToken)
             ?? await own.WhereSuperseding().FirstOrDefaultAsync(cancellationToken);
     }
 
@@ -140,20 +121,23 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
         CancellationToken cancellationToken
     )
     {
-        var clusterId = (await FindAsync(id, cancellationToken))?.ClusterId ?? throw new ConflictException(StoreMessages.DeploymentRemoved);
-        await factory.InTransactionAsync(
-            async db =>
-            {
-                await db.LockClusterAsync(clusterId, cancellationToken);
-                await RequeueAsync(db, id, cancellationToken);
-                await db
-                    .DeploymentRequests.Where(r => r.DeploymentId == id && (r.Kind == RequestKind.Cancel || r.Kind == RequestKind.Stop))
-                    .ExecuteDeleteAsync(cancellationToken);
-                db.Note(entry, time);
-                await AddAsync(db, requests, cancellationToken);
-            },
-            cancellationToken
-        );
+        var stopped = await FindAsync(id, cancellationToken) ?? throw new ConflictException(StoreMessages.DeploymentRemoved);
+        await automatic.WriteAfterAsync(stopped.ClusterId, stopped.Kind.WaitsForBackup(), QueueAsync, cancellationToken);
+
+        Task QueueAsync() =>
+            factory.InTransactionAsync(
+                async db =>
+                {
+                    await db.LockClusterAsync(stopped.ClusterId, cancellationToken);
+                    await RequeueAsync(db, id, cancellationToken);
+                    await db
+                        .DeploymentRequests.Where(r => r.DeploymentId == id && (r.Kind == RequestKind.Cancel || r.Kind == RequestKind.Stop))
+                        .ExecuteDeleteAsync(cancellationToken);
+                    db.Note(entry, time);
+                    await AddAsync(db, requests, cancellationToken);
+                },
+                cancellationToken
+            );
     }
 
     public async Task<IReadOnlyList<Deployment>> ListContinuingAsync(CancellationToken cancellationToken)
@@ -241,6 +225,38 @@ internal sealed class DeploymentStore(IDbContextFactory<AppDbContext> factory, S
             .OrderBy(r => r.Id)
             .ToListAsync(cancellationToken);
     }
+
+    private Task AddChangeAsync(Deployment deployment, Plan plan, Cluster seen, AuditEntry entry, CancellationToken cancellationToken) =>
+        factory.InTransactionAsync(
+            async db =>
+            {
+                await db.LockClusterAsync(seen.Id, cancellationToken);
+                await db.ThrowIfUnfinishedAsync(seen.Id, cancellationToken);
+                var cluster = await db.Clusters.SingleOrDefaultAsync(c => c.Id == seen.Id, cancellationToken);
+                if (cluster is null || cluster.Version != seen.Version)
+                {
+                    throw new ConflictException(StoreMessages.ClusterChanged(seen.Name));
+                }
+
+                if (plan.NeededPackageId() is { } package && !await db.Packages.AnyAsync(p => p.Id == package, cancellationToken))
+                {
+                    throw new ConflictException(StoreMessages.PlanInputRemoved);
+                }
+
+                // The record itself changes only when the cluster does, but other plans must not count on it any longer.
+                cluster.Version += deployment.Kind.SupersedesStopped() ? 1 : 0;
+                db.Deployments.Add(deployment);
+                await AddPlanAsync(db, deployment, plan, cancellationToken);
+                if (plan.Start is { NeedsApproval: true })
+                {
+                    await db.NotifyAsync(Notification.Of(deployment, EventTypes.AwaitingApproval), time, cancellationToken);
+                }
+
+                db.Note(entry, time);
+                await db.SaveReservingAsync(cluster.Id, plan.Spec, cancellationToken);
+            },
+            cancellationToken
+        );
 
     private async Task AddPlanAsync(AppDbContext db, Deployment deployment, Plan plan, CancellationToken cancellationToken)
     {

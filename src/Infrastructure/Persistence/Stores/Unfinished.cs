@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Engine;
 using Microsoft.EntityFrameworkCore;
 
@@ -9,6 +10,9 @@ internal static class Unfinished
 {
     public static IQueryable<Deployment> WhereUnfinished(this IQueryable<Deployment> deployments) =>
         deployments.Where(d => d.Status == DeploymentStatus.Queued || d.Status == DeploymentStatus.Running);
+
+    public static IQueryable<Deployment> WhereInTheWay(this IQueryable<Deployment> deployments) =>
+        deployments.WhereUnfinished().Where(d => d.Kind != DeploymentKind.BackUp || d.CreatedBy != Actor.Panel.Name);
 
     public static IQueryable<Deployment> WhereFinished(this IQueryable<Deployment> deployments) =>
         deployments.Where(d => d.Status != DeploymentStatus.Queued && d.Status != DeploymentStatus.Running);

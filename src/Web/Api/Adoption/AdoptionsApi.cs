@@ -10,7 +10,7 @@ internal static class AdoptionsApi
 {
     public static void Map(RouteGroupBuilder group)
     {
-        group.MapPost("", AdoptAsync).WithSummary("Adopt a cluster, which changes no host; with dryRun=true, only report on it");
+        group.MapPost("", AdoptAsync).WithSummary("Adopt a cluster, which is then backed up daily; with dryRun=true, only report on it");
         group.MapPost("/hosts", AddHostsAsync).WithSummary("Add the hosts that a report misses, and read their host keys");
     }
 

@@ -7,12 +7,14 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="PlanHash">hash from the dry run. Required unless dryRun=true.</param>
 /// <param name="VirtualIp">The workers' virtual IP. Default: lvscare's, or one outside the cluster's networks.</param>
 /// <param name="PodSubnet">The range that the pod network uses. Required if kubeadm init ran without a Pod CIDR.</param>
-internal sealed record TakingOver(string? PlanHash, string? VirtualIp, string? PodSubnet = null) : IChangeBody;
+/// <param name="Accept">Names of the risks that you accept, also in the dry run.</param>
+internal sealed record TakingOver(string? PlanHash, string? VirtualIp, string? PodSubnet = null, IReadOnlyList<string>? Accept = null)
+    : IChangeBody;
 
 internal sealed class TakeOverClusterApi() : ChangeApi<TakingOver>("/take-over", "Take over an adopted cluster, so that every change works")
 {
     protected override NeedsRole Needs => new(Core.Access.Role.Administrator);
 
     protected override ClusterChange Change(Cluster cluster, TakingOver body) =>
-        new TakeOverCluster(cluster.Id, body.VirtualIp, body.PodSubnet);
+        new TakeOverCluster(cluster.Id, body.VirtualIp, body.PodSubnet) { Accepted = body.Accept ?? [] };
 }

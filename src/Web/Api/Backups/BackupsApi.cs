@@ -52,6 +52,10 @@ internal static class BackupsApi
         var schedule = api.MapGroup("/clusters/{id:guid}/backups/schedule").WithTags("Backups");
         schedule.MapGet("", GetScheduleAsync).WithSummary("Get the schedule of a cluster's backups");
         schedule.MapPut("", SaveScheduleAsync).WithSummary("Change it; target and retention need an Administrator");
+        api.MapGet("/clusters/{id:guid}/backups/panel-node", FindPanelNodeAsync)
+            .WithTags("Backups")
+            .WithMetadata(new NeedsRole(Core.Access.Role.Operator))
+            .WithSummary("Get the node on which the panel runs, and what to copy from it");
         BackupTargetsApi.Map(backups.MapGroup("/targets"));
     }
 
@@ -122,6 +126,9 @@ internal static class BackupsApi
         var (fingerprint, isCurrent, opened, all) = await backups.TestRecoveryKeyAsync(body.RecoveryKey, cancellationToken);
         return new(fingerprint, isCurrent, opened, all);
     }
+
+    private static async Task<PanelNodeAnswer> FindPanelNodeAsync(Guid id, PanelNodeService service, CancellationToken cancellationToken) =>
+        await service.FindAsync(id, cancellationToken) is var (node, paths) ? new(node, paths) : new(null, []);
 
     private static async Task<ScheduleAnswer> GetScheduleAsync(Guid id, BackupService backups, CancellationToken cancellationToken) =>
         ScheduleAnswer.Of(await backups.GetScheduleAsync(id, cancellationToken));

@@ -8,8 +8,14 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="Certificates">kubeadm's names (apiserver, etcd-server, admin.conf, …), kubelet, or in-memory. Default: all.</param>
 /// <param name="Hosts">IDs or names of the nodes. Default: all.</param>
 /// <param name="ExtendCas">True to first give the CAs the cluster's validity. They keep their keys. Default: false.</param>
-internal sealed record Renewal(string? PlanHash, IReadOnlyList<string>? Certificates, IReadOnlyList<string>? Hosts, bool? ExtendCas = null)
-    : IChangeBody;
+/// <param name="Accept">Names of the risks that you accept, also in the dry run.</param>
+internal sealed record Renewal(
+    string? PlanHash,
+    IReadOnlyList<string>? Certificates,
+    IReadOnlyList<string>? Hosts,
+    bool? ExtendCas = null,
+    IReadOnlyList<string>? Accept = null
+) : IChangeBody;
 
 internal sealed class RenewCertificatesApi() : ChangeApi<Renewal>("/certificates/renew", "Renew certificates, one master at a time")
 {
@@ -17,5 +23,6 @@ internal sealed class RenewCertificatesApi() : ChangeApi<Renewal>("/certificates
         new RenewCertificates(cluster.Id, body.Certificates ?? [], NamedHosts.Members(body.Hosts, cluster, "hosts"))
         {
             ExtendCas = body.ExtendCas == true,
+            Accepted = body.Accept ?? [],
         };
 }

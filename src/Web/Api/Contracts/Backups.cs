@@ -57,6 +57,7 @@ internal enum BackupOrigin
     Imported,
     BeforeTakeOver,
     BeforeExtension,
+    BeforeReset,
 }
 
 /// <summary>A file on a target that is to become one of the panel's backups.</summary>
@@ -83,6 +84,11 @@ internal sealed record RecoveryKeyAnswer(string RecoveryKey)
 /// <param name="Since">Since when the panel has it, if that is known.</param>
 /// <param name="Saved">True if an administrator has confirmed having saved it. Until then, it can be shown.</param>
 internal sealed record RecoveryKeyFacts(string? Fingerprint, DateTimeOffset? Since, bool Saved);
+
+/// <summary>What would be lost with the node on which the panel runs.</summary>
+/// <param name="Node">That node. Null if the panel runs on no node of the cluster.</param>
+/// <param name="Paths">The backups, the master key and the package. Keep a copy of them on another computer.</param>
+internal sealed record PanelNodeAnswer(string? Node, IReadOnlyList<string> Paths);
 
 /// <summary>Your copy of a recovery key.</summary>
 /// <param name="RecoveryKey">The key.</param>

@@ -98,11 +98,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
             if (!diff.Exists && !session.Detaches)
             {
                 Terminal.Say($"To use it: clusterpanel kubeconfig --cluster {diff.Cluster} -o {diff.Cluster}.kubeconfig");
-            }
-
-            if (!diff.Exists && await BackupAdvice.AboutKeyAsync(_api) is { } advice)
-            {
-                Terminal.Say(advice);
+                await BackupAdvice.SayAsync(_api, preview.ClusterId);
             }
         }
     }
@@ -130,6 +126,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
             switch (apply.Status)
             {
                 case ApplyStatus.Succeeded:
+                    await session.BackUpIfDueAsync(apply.ClusterId, apply.Cluster);
                     return;
                 case ApplyStatus.Canceled:
                     throw new CommandException($"{apply.Reason}", CommandException.Failed);

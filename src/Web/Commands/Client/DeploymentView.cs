@@ -11,9 +11,12 @@ internal sealed class DeploymentView(PanelClient api, bool withOutput)
     /// <exception cref="CommandException">It has not succeeded.</exception>
     public async Task FollowAsync(Guid id)
     {
-        await (Terminal.IsLive && !withOutput ? DrawAsync(id) : PrintLogAsync(id, follows: true));
+        await ShowAsync(id);
         await ReportAsync(id);
     }
+
+    /// <summary>Follows a deployment, whatever its outcome.</summary>
+    public Task ShowAsync(Guid id) => Terminal.IsLive && !withOutput ? DrawAsync(id) : PrintLogAsync(id, follows: true);
 
     public async Task PrintLogAsync(Guid id, bool follows, string? host = null)
     {

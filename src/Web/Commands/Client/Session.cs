@@ -49,12 +49,20 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
         }
     }
 
-    public Task FollowAsync(DeploymentAnswer deployment)
+    public async Task FollowAsync(DeploymentAnswer deployment)
     {
         Api.Temporary?.WorkFor(deployment.ClusterId, deployment.Cluster);
         Terminal.Say(Api.Temporary is null ? $"Started: {Api.Url}/deployments/{deployment.Id}" : "Started. Ctrl+C pauses it.");
-        return Detaches ? Task.CompletedTask : View.FollowAsync(deployment.Id);
+        if (!Detaches)
+        {
+            await View.FollowAsync(deployment.Id);
+            await BackUpIfDueAsync(deployment.ClusterId, deployment.Cluster);
+        }
     }
+
+    /// <summary>A running panel follows the schedule by itself.</summary>
+    public Task BackUpIfDueAsync(Guid clusterId, string name) =>
+        Api.Temporary?.BackUpIfDueAsync(clusterId, name, View, Api.Stop) ?? Task.CompletedTask;
 
     /// <summary>Asks for each risk, which --yes does not cover. True if the plan must be requested again.</summary>
     public bool AcceptMore(IEnumerable<RiskAnswer> risks)

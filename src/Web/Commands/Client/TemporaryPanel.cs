@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Backups;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Web.Accounts;
 using Microsoft.Extensions.Hosting;
@@ -48,6 +50,35 @@ internal sealed class TemporaryPanel(string directory, Func<string[], Task<WebAp
         _app!.Services.GetRequiredService<WorkScope>().Allow(clusterId);
     }
 
+    /// <summary>Makes the backup of a cluster if it is due, because no schedule runs after the command. A failure is only a warning.</summary>
+    public async Task BackUpIfDueAsync(Guid clusterId, string name, DeploymentView view, CancellationToken cancellationToken)
+    {
+        await using var scope = _app!.Services.CreateAsyncScope();
+        var store = scope.ServiceProvider.GetRequiredService<IBackupStore>();
+        var scheduler = scope.ServiceProvider.GetRequiredService<BackupScheduler>();
+        var now = scope.ServiceProvider.GetRequiredService<TimeProvider>().GetUtcNow();
+        var states = await store.ListStatesAsync(cancellationToken);
+        if (states.FirstOrDefault(s => s.Schedule.ClusterId == clusterId && s.Schedule.DueAt <= now) is not { Schedule: var due })
+        {
+            return;
+        }
+
+        WorkFor(clusterId, name);
+        if (await scheduler.StartAsync(due, cancellationToken) is { } started)
+        {
+            Terminal.Print($"Back up cluster {name}", "bold");
+            await view.ShowAsync(started);
+        }
+
+        await scheduler.DeleteExpiredAsync(cancellationToken);
+        var after = (await store.ListStatesAsync(cancellationToken)).FirstOrDefault(s => s.Schedule.ClusterId == clusterId);
+        if ((after?.Failure?.Reason ?? after?.Schedule.Problem) is { } reason)
+        {
+            Terminal.Print($"Warning: The backup has failed. {reason.English}", "yellow");
+            Terminal.Say($"To try again: clusterpanel backups create --cluster {name}");
+        }
+    }
+
     /// <summary>Stops the panel. It releases its lease, so that the next one can continue at once.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -82,7 +113,7 @@ internal sealed class TemporaryPanel(string directory, Func<string[], Task<WebAp
         }
 
         var deployments = await _app.Services.GetRequiredService<IDeploymentStore>().ListAsync(null, 100, CancellationToken.None);
-        foreach (var open in deployments.Where(d => NamesUnfinished && !d.IsFinished))
+        foreach (var open in deployments.Where(d => NamesUnfinished && d.IsInTheWay))
         {
             Terminal.Say(
                 $"Note: A deployment of cluster {open.ClusterName} is not finished. Unless another command runs it, it is paused. "

@@ -96,7 +96,12 @@ internal sealed class SealosCommands(ClientCommands commands)
             line.GetValue(_all)
                 ? session.ChangeAsync(
                     $"/clusters/{cluster.Id}/reset",
-                    new { cluster.Name, leaveOut = Members(_flags.PoweredOff) },
+                    new
+                    {
+                        cluster.Name,
+                        leaveOut = Members(_flags.PoweredOff),
+                        accept = session.Accepted,
+                    },
                     cluster.Name
                 )
                 : session.ChangeAsync(

@@ -11,13 +11,14 @@ public sealed class AdoptionServiceTests : IDisposable
     private readonly FakeHostStore _hosts = new(Samples.Host(1), Samples.Host(2));
     private readonly FakeClusterStore _clusters = new();
     private readonly FakeSessions _sessions = new();
+    private readonly FakeBackupStore _backups = new();
     private readonly AdoptionService _service;
 
     public AdoptionServiceTests()
     {
         var (access, time) = (new FakeAccess(), new Microsoft.Extensions.Time.Testing.FakeTimeProvider(Samples.Now));
         var hosts = new HostService(access, _hosts, new FakeCredentialStore(Samples.CredentialId), _sessions, new FakeTryLimits(), time);
-        _service = new(access, hosts, _hosts, new(_hosts, _sessions), _clusters, time);
+        _service = new(access, hosts, _hosts, new(_hosts, _sessions), _clusters, _backups, time);
         _nodes.Serve(_sessions);
     }
 
@@ -45,6 +46,16 @@ public sealed class AdoptionServiceTests : IDisposable
             ($"{spec.Version}", spec.ServiceSubnet, spec.PodSubnet, spec.DnsDomain)
         );
         Assert.NotNull(await _clusters.OpenKubeconfigAsync(cluster.Id, Stop));
+    }
+
+    [Fact]
+    public async Task Adopt_WithTheDefaults_AnnouncesDailyBackupsAndHasTheFirstDue()
+    {
+        Assert.Contains((await ReadAsync()).Facts, f => f.Text.English.Contains("daily", StringComparison.Ordinal));
+
+        var schedule = _backups.Schedules[(await _service.AdoptAsync("old", [Samples.HostId(1)], Stop)).Id];
+
+        Assert.Equal((Core.Backups.BackupSchedule.Daily, Samples.Now), (schedule.Cron, schedule.DueAt));
     }
 
     [Fact]

@@ -81,6 +81,14 @@ internal sealed class Doctor(Scenario scenario, HttpClient api, Guid id)
 
     public async Task<(int Code, string Output)> RunAsync(params string[] arguments)
     {
+        var (code, output) = await RunWithoutLogAsync(arguments);
+        await NoteAsync($"clusterpanel {string.Join(' ', arguments)}: {code}\n{output}");
+        return (code, output);
+    }
+
+    /// <summary>For commands that read or print a secret.</summary>
+    public async Task<(int Code, string Output)> RunWithoutLogAsync(string[] arguments, string input = "")
+    {
         string[] login =
         [
             $"CLUSTERPANEL_URL={scenario.Panel.Address}",
@@ -89,9 +97,9 @@ internal sealed class Doctor(Scenario scenario, HttpClient api, Guid id)
         var (code, output, error) = await Shell.TryAsync(
             "env",
             [.. login, "dotnet", PanelProcess.Program, .. arguments],
-            TimeSpan.FromMinutes(12)
+            TimeSpan.FromMinutes(12),
+            input
         );
-        await NoteAsync($"clusterpanel {string.Join(' ', arguments)}: {code}\n{output}{error}");
         return (code, output + error);
     }
 

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -49,6 +50,8 @@ internal sealed class PanelBackend : IAsyncDisposable
     public ClusterService Clusters => _services.GetRequiredService<ClusterService>();
 
     public BackupService Backups => _services.GetRequiredService<BackupService>();
+
+    public IBackupStore BackupStore => _services.GetRequiredService<IBackupStore>();
 
     public AdminKubeconfigService AdminKubeconfig => _services.GetRequiredService<AdminKubeconfigService>();
 

@@ -48,7 +48,7 @@ public sealed partial class HomePage
                 .OrderBy(c => c.Report.Level.Rank()),
         ];
 
-    private bool IsBusy(Cluster cluster) => _running.Any(d => d.ClusterId == cluster.Id && !d.IsFinished);
+    private bool IsBusy(Cluster cluster) => _running.Any(d => d.ClusterId == cluster.Id && d.IsInTheWay);
 
     private bool IsSimulator(Guid clusterId) => _clusters.FirstOrDefault(c => c.Id == clusterId)?.Spec.IsSimulator == true;
 }

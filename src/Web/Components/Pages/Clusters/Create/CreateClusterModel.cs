@@ -111,7 +111,9 @@ public sealed class CreateClusterModel
     /// <summary>Replaces all values with those of a cluster file or a draft.</summary>
     public void BeginWith(ClusterRequest request, BackupSchedule? schedule)
     {
-        (Request, FileSchedule, BacksUp, Preflight, Preview) = (request, schedule, schedule is not null, null, null);
+        (Request, Preflight, Preview) = (request, null, null);
+        BacksUp = schedule is not { Cron: null };
+        FileSchedule = BacksUp ? schedule : null;
         Errors.Clear();
         (ToBuild, IsProposal, Omitted, Intake) = (null, false, Omitted.None, Eligible.Count == 0 ? new() : null);
         (HasChosenWorkloads, HasChosenHardening) = (true, true);
@@ -126,10 +128,20 @@ public sealed class CreateClusterModel
     public BackupSchedule? FileSchedule { get; private set; }
 
     /// <summary>The schedule that the new cluster gets, or null.</summary>
-    public BackupSchedule? Schedule => BacksUp && !IsSimulator ? FileSchedule ?? ProposedSchedule : null;
+    public BackupSchedule? Schedule =>
+        this switch
+        {
+            { IsSimulator: true } => null,
+            { BacksUp: false } => new(Request.ClusterId),
+            _ => FileSchedule ?? ProposedSchedule,
+        };
 
     /// <summary>A backup in each of the reader's nights.</summary>
-    public BackupSchedule ProposedSchedule => new(Request.ClusterId) { Cron = BackupSchedule.Daily, TimeZone = ReaderZone.ScheduleName };
+    public BackupSchedule ProposedSchedule =>
+        BackupSchedule.Default(Request.ClusterId, IsSimulator) with
+        {
+            TimeZone = ReaderZone.ScheduleName,
+        };
 
     /// <summary>True if the new cluster gets a schedule for backups.</summary>
     public bool BacksUp { get; set; } = true;

@@ -99,7 +99,7 @@ public sealed partial class NodesPage
 
     private async Task LoadAsync(bool soon)
     {
-        _running = (await Deployments.ListAsync(Id, 50, Leaving)).FirstOrDefault(d => !d.IsFinished);
+        _running = (await Deployments.ListAsync(Id, 50, Leaving)).FirstOrDefault(d => d.IsInTheWay);
         _nodes = new(Cluster, await Clusters.ViewAsync(Id, soon, Leaving), _running is not null);
     }
 

@@ -32,7 +32,7 @@ public sealed partial class ClusterPage
     [Inject]
     public required TimeProvider Time { get; init; }
 
-    private bool Busy => _deployments.Any(d => !d.IsFinished);
+    private bool Busy => _deployments.Any(d => d.IsInTheWay);
 
     // The masters are probed more often than the hosts are read.
     private bool AreHostsOld =>
