@@ -7,7 +7,8 @@ within 180 works || { echo "this master's etcd does not respond, or has no quoru
 # less than a thousandth of the disk does not decide that.
 needed=$((2 * $(du -k /var/lib/etcd/member/snap/db | cut -f 1)))
 df -Pk /var/lib/clusterpanel/ | awk -v needed="$needed" 'NR == 2 && needed > $2 / 1000 && $4 - needed < $2 * 0.16 {
-  printf "/var/lib/clusterpanel needs %d MiB more free space, or kubelet would evict pods during the backup\n", ($2 * 0.16 + needed - $4) / 1024 + 1
+  lacking = ($2 * 0.16 + needed - $4) / 1024 + 1
+  printf "/var/lib/clusterpanel needs %d MiB more free space, or kubelet would evict pods during the backup\n", lacking
   exit 1
 }' >&2 || exit 1
 @SNAPSHOT@

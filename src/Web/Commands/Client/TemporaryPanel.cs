@@ -50,7 +50,7 @@ internal sealed class TemporaryPanel(string directory, Func<string[], Task<WebAp
         _app!.Services.GetRequiredService<WorkScope>().Allow(clusterId);
     }
 
-    /// <summary>Makes the backup of a cluster if it is due, because no schedule runs after the command. A failure is only a warning.</summary>
+    /// <summary>Makes a backup that is due, because no schedule runs after the command. A failure is only a warning.</summary>
     public async Task BackUpIfDueAsync(Guid clusterId, string name, DeploymentView view, CancellationToken cancellationToken)
     {
         await using var scope = _app!.Services.CreateAsyncScope();
