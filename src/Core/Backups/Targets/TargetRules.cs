@@ -35,7 +35,7 @@ internal static partial class TargetRules
             }
         );
         given = new(string.IsNullOrEmpty(given.Password) ? null : given.Password, target.Sftp is null ? null : Given(given.PrivateKey));
-        var secrets = given == new TargetSecrets() && stored is { } old && Server(old.Target) == Server(target) ? old.Secrets : given;
+        var secrets = given == new TargetSecrets() && stored is { } old && Server(old.Target).Equals(Server(target)) ? old.Secrets : given;
         if (secrets == new TargetSecrets() || secrets.Password?.Length > LongestText)
         {
             errors.Add(
