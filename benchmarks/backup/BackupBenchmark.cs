@@ -65,14 +65,19 @@ internal static class BackupBenchmark
 
             var ended = await ending;
             var stored = (await backend.Journal.ListAttemptsAsync(ended.Id, none)).Single(a => a.Stage == "save-backup").EndedAt!.Value;
-            var backup = (await backend.Backups.ListAsync(clusterId, none)).Single();
+            var backups = await backend.Backups.ListAsync(clusterId, none);
+            var backup = backups.Single(b => b.Id == ended.Id);
             Console.WriteLine(
                 $"panel {(stored - requested).TotalSeconds:0.0} s "
                     + $"({(ended.StartedAt!.Value - requested).TotalSeconds:0.0} s of plan and queue), "
                     + $"{backup.Size / 1e6:0} MB; verification {(ended.EndedAt!.Value - stored).TotalSeconds:0.0} s; "
                     + $"memory {memory.All} + {peak - memory.All} MiB, without file-backed pages {memory.Own} + {ownPeak - memory.Own} MiB"
             );
-            await backend.Backups.DeleteAsync(backup.Id, none);
+            foreach (var earlier in backups.Where(b => b != backup))
+            {
+                await backend.Backups.DeleteAsync(earlier.Id, none);
+            }
+
             return (stored - requested).TotalSeconds;
         }
 

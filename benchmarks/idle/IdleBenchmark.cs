@@ -5,6 +5,7 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Notifications;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.EndToEnd.Tests.Fixtures;
 
 namespace ClusterPanel.Benchmarks;
@@ -133,19 +134,44 @@ internal static class IdleBenchmark
             var numbers = Enumerable.Range(1, clusters * ClusterSize);
             var hosts = await backend.Hosts.AddAsync([.. numbers.Select(i => new NewHost($"h{i}", Address(i)))], credential.Id, null, none);
             await backend.Hosts.ApproveKnownAsync(await File.ReadAllTextAsync(Path.Combine(folder, "known_hosts")), null, none);
+            var package = await AddPackageAsync(backend);
             foreach (var (number, members) in hosts.Chunk(ClusterSize).Index())
             {
-                await AddAsync(backend, $"c{number + 1}", members);
+                await AddAsync(backend, $"c{number + 1}", members, package.Id);
             }
         }
 
+        // Without a package, clusters are Degraded, and the panel reads them more often. Any file of the right size will do.
+        Task<OfflinePackage> AddPackageAsync(PanelBackend backend)
+        {
+            var file = new FileInfo(Path.Combine(folder, "known_hosts"));
+            var package = new OfflinePackage
+            {
+                FileName = file.Name,
+                Path = file.FullName,
+                Size = file.Length,
+                Sha256 = new('0', 64),
+                Manifest = new()
+                {
+                    Version = KubernetesVersion.Parse(ApiServers.Version),
+                    Architecture = "amd64",
+                    CniManifests = [],
+                    Binaries = [],
+                    Images = [],
+                    Files = new Dictionary<string, long>(),
+                    FileTime = file.LastWriteTimeUtc,
+                },
+            };
+            return backend.PackageStore.AddAsync(package, Actor.Panel.Did("package.register", file.Name), none);
+        }
+
         // A ready cluster, without its creation.
-        async Task AddAsync(PanelBackend backend, string name, Host[] hosts)
+        async Task AddAsync(PanelBackend backend, string name, Host[] hosts, Guid packageId)
         {
             var spec = new ClusterSpec
             {
                 Name = name,
-                PackageId = Guid.NewGuid(),
+                PackageId = packageId,
                 Version = KubernetesVersion.Parse(ApiServers.Version),
                 CniManifest = "conf/net/cni.yaml",
                 Members =

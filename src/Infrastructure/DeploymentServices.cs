@@ -61,6 +61,8 @@ public static class DeploymentServices
         services.AddScoped<CredentialService>();
         services.AddScoped<PublicKeyService>();
         services.AddScoped<PackageService>();
+        services.AddScoped<PackageRemoval>();
+        services.AddSingleton<NeededFiles>();
         services.AddScoped<PreflightService>();
         services.AddScoped<HostFixService>();
         services.AddSingleton<SharedReadings>();

@@ -64,6 +64,7 @@ public abstract class WebTestContext : BunitContext
         Services.AddSingleton<IBackupStore>(Backups).AddSingleton<IBackupFolders>(Folder).AddSingleton<BackupVault>();
         Services.AddScoped<BackupService>().AddScoped<BackupTargetService>().AddScoped<BackupImport>();
         Services.AddScoped<AdoptionService>();
+        Services.AddSingleton<BackupFiles>().AddSingleton<NeededFiles>().AddScoped<PackageRemoval>();
         Services.AddSingleton(new PanelIdentity(Guid.NewGuid(), "panel-1"));
         Services.AddScoped<BuildService>().AddScoped<PackageSourceService>();
         Services.AddScoped<PreflightService>().AddScoped<HostFixService>().AddScoped<ClusterService>().AddScoped<DeploymentService>();

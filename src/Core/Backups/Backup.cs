@@ -29,7 +29,7 @@ public sealed record Backup(Guid Id, Guid ClusterId, string Name, BackupOrigin O
     /// <summary>Size of the file in bytes. Null until it is complete.</summary>
     public long? Size { get; init; }
 
-    /// <summary>When the stored file was read back and restored. Null if this has not succeeded.</summary>
+    /// <summary>When the stored file was read back and restored. Null if this has not succeeded, and while the file is missing.</summary>
     public DateTimeOffset? VerifiedAt { get; init; }
 
     /// <summary>What that restore contained: the number of objects by resource, such as <c>pods</c>.</summary>
@@ -41,4 +41,18 @@ public sealed record Backup(Guid Id, Guid ClusterId, string Name, BackupOrigin O
 
     /// <summary>The cluster's version. Null for the panel.</summary>
     public KubernetesVersion? Version { get; init; }
+
+    /// <summary>The checksums of the archives with the cluster's own images, which the file lacks. Null if none are known.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? ImageArchives { get; init; }
+
+    /// <summary>Null if the panel found the file when it last looked.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MissingFile? Missing { get; init; }
+
+    /// <summary>This backup after the panel has not found its file.</summary>
+    public Backup WithoutFile(DateTimeOffset now) => this with { Missing = Missing ?? new(now, VerifiedAt), VerifiedAt = null };
+
+    /// <summary>This backup after the panel has found its file.</summary>
+    public Backup WithFile() => this with { Missing = null, VerifiedAt = VerifiedAt ?? Missing?.VerifiedAt };
 }

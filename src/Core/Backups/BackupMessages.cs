@@ -11,6 +11,8 @@ internal static class BackupMessages
 
     public static Message Audited(string file) => Texts.Get([file]);
 
+    public static Message AuditedWithoutFile => Texts.Get();
+
     public static Message AuditedKey => Texts.Get();
 
     public static Message AuditedTarget(string name) => Texts.Get([name]);

@@ -61,7 +61,9 @@ public sealed record BackupSchedule(Guid ClusterId)
         // Another panel may still need an imported file. Backups from a clock that was ahead must not displace the newer ones.
         var own = backups.Where(b => b.Origin != BackupOrigin.Imported && b.TakenAt <= now).OrderByDescending(b => b.TakenAt).ToList();
         var verified = own.FindAll(b => b.VerifiedAt is not null);
-        var lastGood = verified.FirstOrDefault() ?? own.Find(b => b.Size is not null);
+
+        // A file can be missing only because its disk is not mounted.
+        var lastGood = verified.FirstOrDefault() ?? own.Find(b => b.Missing?.VerifiedAt is not null) ?? own.Find(b => b.Size is not null);
 
         // Operators choose how often backups run, which must not shorten the history. They choose the time zone too, so days are in UTC.
         var lastOfDays = verified.DistinctBy(b => b.TakenAt.UtcDateTime.Date).Take(KeepCount).ToList();

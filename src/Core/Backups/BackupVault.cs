@@ -88,7 +88,8 @@ public sealed class BackupVault(IBackupStore store, IBackupFolders folders, Time
     {
         using var folder = await OpenFolderAsync(backup.TargetId, cancellationToken);
         await folder.DeleteAsync(backup.FileName, cancellationToken);
-        await store.DeleteAsync(backup.Id, actor.Did("backup.delete", BackupMessages.Audited(backup.FileName)), cancellationToken);
+        var before = backup.Missing is null ? null : BackupMessages.AuditedWithoutFile;
+        await store.DeleteAsync(backup.Id, actor.Did("backup.delete", BackupMessages.Audited(backup.FileName), before), cancellationToken);
     }
 
     /// <inheritdoc cref="ReadAsync"/>

@@ -29,6 +29,9 @@ public interface IBackupStore
     /// <summary>Adds or replaces a backup.</summary>
     Task SaveAsync(Backup backup, string key, AuditEntry? entry, CancellationToken cancellationToken);
 
+    /// <summary>Changes a backup as it is stored now, unless it was deleted.</summary>
+    Task UpdateAsync(Guid id, Func<Backup, Backup> change, CancellationToken cancellationToken);
+
     /// <summary>Forgets a backup.</summary>
     Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken);
 

@@ -26,6 +26,9 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
     /// <summary>Why it has failed, and what to do.</summary>
     public Message? Problem { get; init; }
 
+    /// <summary>ID of the package that it needs until it has ended, or null.</summary>
+    public Guid? BasedOn { get; init; }
+
     /// <summary>ID of the package, once it is registered.</summary>
     public Guid? PackageId { get; init; }
 

@@ -59,7 +59,10 @@ public sealed class BuildService(
             Version = order.Version.Trim(),
             Architecture = architecture ?? await UsualArchitectureAsync(cancellationToken),
         };
-        var build = builds.Add(new(Guid.NewGuid(), order.Version, order.Architecture, actor, time.GetUtcNow()), order);
+        var build = builds.Add(
+            new(Guid.NewGuid(), order.Version, order.Architecture, actor, time.GetUtcNow()) { BasedOn = order.BasedOn },
+            order
+        );
         await audit.AddAsync(actor.Asked(Action, build.Title), CancellationToken.None);
         return build;
     }

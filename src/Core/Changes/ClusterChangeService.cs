@@ -240,6 +240,7 @@ public sealed class ClusterChangeService
             Difference = difference is { Length: > 0 } ? difference : plan.Difference,
             Warning = record.Notices.Count == 0 ? plan.Warning : ChangesMessages.Together([.. record.Notices, plan.Warning]),
         };
+        plan = MissingArchives.Check(plan, planner.Kind, change, _services.Images);
         plan = await LeftBehind.AnnounceAsync(cluster, plan, _clusters, cancellationToken);
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();

@@ -156,6 +156,11 @@ internal static class HostsMessages
 
     public static Message HostRemoved => Texts.Get();
 
+    public static Message EditLocksOut(string host, IEnumerable<string> clusters, Message reason) => Texts.Get([host, clusters, reason]);
+
+    public static Message CredentialLocksOut(string host, IEnumerable<string> clusters, Message reason) =>
+        Texts.Get([host, clusters, reason]);
+
     public static Message FingerprintOutdated(Host host) => Texts.Get([host.Name]);
 
     public static Message OtherKeyApproved(Host host, HostKey approved) => Texts.Get([host.Name, approved.Fingerprint]);

@@ -39,6 +39,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The cluster's last test if that has failed, or null.</summary>
     public FailedTest? FailedTest { get; init; }
 
+    /// <summary>The last findings of <see cref="NeededFiles"/>.</summary>
+    public IReadOnlyList<HealthFinding> MissingFiles { get; init; } = [];
+
     /// <summary>The health that follows from the readings.</summary>
     public HealthReport Report { get; init; } = HealthReport.NotRead;
 

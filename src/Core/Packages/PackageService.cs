@@ -3,13 +3,7 @@ using ClusterPanel.Core.Access;
 namespace ClusterPanel.Core.Packages;
 
 /// <summary>Registers offline packages and checks them before a host uses them.</summary>
-public sealed class PackageService(
-    IAccess access,
-    IPackageStore store,
-    IPackageReader reader,
-    IPackageFolders folders,
-    IPackagePieces pieces
-)
+public sealed class PackageService(IAccess access, IPackageStore store, IPackageReader reader, IPackageFolders folders)
 {
     // PATH_MAX of Linux.
     private const int MaxPathLength = 4096;
@@ -97,23 +91,6 @@ public sealed class PackageService(
             cancellationToken
         );
         return package;
-    }
-
-    /// <summary>Removes a package from the panel. Deletes its file only if the panel has received or built it.</summary>
-    /// <exception cref="ConflictException">The creation of a cluster uses the package.</exception>
-    public async Task DeleteAsync(Guid id, CancellationToken cancellationToken)
-    {
-        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (await store.FindAsync(id, cancellationToken) is { } package)
-        {
-            await store.DeleteAsync(
-                id,
-                actor.Did("package.forget", PackageMessages.AuditedPackage(package.FileName), package.Path),
-                cancellationToken
-            );
-            folders.DeleteOwn(package.Path);
-            pieces.Delete(package);
-        }
     }
 
     private static string FullPath(string path) =>

@@ -60,11 +60,9 @@ internal static class CommonStages
         plan.WriteFiles(hosts);
     }
 
-    /// <summary>
-    /// Optional, because a node works without the owner's images, and a panel that has only restored the cluster lacks their archives.
-    /// </summary>
+    /// <summary>Before a node takes pods, which could not start without the owner's images.</summary>
     public static StageBuilder LoadImages(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
-        plan.Run(new LoadImages()).On(nodes).AtOnce(5).Optional().When(plan.Input.Spec.Images is not null);
+        plan.Run(new LoadImages()).On(nodes).AtOnce(5).When(plan.Input.Spec.Images is not null);
 
     /// <summary>Sends to few hosts at once, because they share the panel's network.</summary>
     public static StageBuilder SendPackageTo(this PlanBuilder plan, IEnumerable<ClusterMember> hosts, bool withPrograms = true) =>

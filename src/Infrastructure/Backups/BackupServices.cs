@@ -10,6 +10,8 @@ internal static class BackupServices
         services
             .AddSingleton<IBackupFolders, BackupFolders>()
             .AddSingleton<BackupVault>()
+            .AddSingleton<BackupFiles>()
+            .AddHostedService<BackupFileCheck>()
             .AddSingleton<PanelBackups>()
             .AddScoped<BackupScheduler>()
             .AddScoped<BackupService>()

@@ -46,6 +46,20 @@ internal sealed class DiskFolder(string folder, bool isOnNode) : IBackupFolder
     public Task<Stream> OpenAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult<Stream>(File.OpenRead(Paths(name).Path));
 
+    public Task<long?> FindSizeAsync(string name, CancellationToken cancellationToken)
+    {
+        try
+        {
+            // Opened, because a copied file can belong to another user.
+            using var file = File.OpenHandle(Paths(name).Path, share: FileShare.ReadWrite);
+            return Task.FromResult<long?>(RandomAccess.GetLength(file));
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return Task.FromResult<long?>(null);
+        }
+    }
+
     public Task DeleteAsync(string name, CancellationToken cancellationToken)
     {
         if (Directory.Exists(folder))

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Net.Http.Headers;
 using System.Security.Authentication;
 using System.Security.Cryptography;
 using Amazon.Runtime;
@@ -17,6 +18,9 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
 {
     // The least that S3 allows.
     private const int PartSize = 5 << 20;
+
+    // A key that may not list the bucket gets AccessDenied for a missing file. The last two are for an archived and an empty one.
+    private static readonly string[] Unreadable = ["NoSuchKey", "NoSuchBucket", "AccessDenied", "InvalidObjectState", "InvalidRange"];
 
     private readonly AmazonS3Client _client = new(
         new BasicAWSCredentials(settings.AccessKey, secrets.Password),
@@ -71,6 +75,26 @@ internal sealed class S3Folder(S3Settings settings, TargetSecrets secrets, Sourc
 
     public async Task<Stream> OpenAsync(string name, CancellationToken cancellationToken) =>
         (await ExplainAsync(_client.GetObjectAsync(settings.Bucket, KeyOf(name), cancellationToken))).ResponseStream;
+
+    // Asks for one byte, because the response to HEAD has no error code that tells a missing file from a wrong secret key.
+    public async Task<long?> FindSizeAsync(string name, CancellationToken cancellationToken)
+    {
+        var request = new GetObjectRequest
+        {
+            BucketName = settings.Bucket,
+            Key = KeyOf(name),
+            ByteRange = new(0, 0),
+        };
+        try
+        {
+            using var response = await ExplainAsync(_client.GetObjectAsync(request, cancellationToken));
+            return ContentRangeHeaderValue.TryParse(response.ContentRange, out var range) ? range.Length : response.ContentLength;
+        }
+        catch (AmazonS3Exception e) when (Unreadable.Contains(e.ErrorCode))
+        {
+            return null;
+        }
+    }
 
     public async Task DeleteAsync(string name, CancellationToken cancellationToken)
     {

@@ -43,6 +43,19 @@ internal sealed class SftpFolder(SftpSettings settings, TargetSecrets secrets, S
     public async Task<Stream> OpenAsync(string name, CancellationToken cancellationToken) =>
         await (await ConnectAsync(cancellationToken)).OpenAsync(Paths(name).Path, FileMode.Open, FileAccess.Read, cancellationToken);
 
+    public async Task<long?> FindSizeAsync(string name, CancellationToken cancellationToken)
+    {
+        var client = await ConnectAsync(cancellationToken);
+        try
+        {
+            return (await client.GetAttributesAsync(Paths(name).Path, cancellationToken)).Size;
+        }
+        catch (Exception e) when (e is SftpPathNotFoundException or SftpPermissionDeniedException)
+        {
+            return null;
+        }
+    }
+
     public async Task DeleteAsync(string name, CancellationToken cancellationToken)
     {
         var (client, (path, part)) = (await ConnectAsync(cancellationToken), Paths(name));

@@ -24,6 +24,8 @@ internal static class StoreMessages
 
     public static Message ClusterChanged(string seen) => Texts.Get([seen]);
 
+    public static Message ClusterHasKubeconfigs(Message owners) => Texts.Get([owners]);
+
     public static Message HostTaken => Texts.Get();
 
     public static Message DeploymentUnknown(Guid id) => Texts.Get([id]);

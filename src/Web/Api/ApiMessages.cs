@@ -95,8 +95,6 @@ internal static class ApiMessages
 
     public static Message BackupUnknown => Texts.Get();
 
-    public static Message RemoveByForce => Texts.Get();
-
     public static Message FileOrApply => Texts.Get();
 
     public static Message KubernetesRoleUnknown(string roles) => Texts.Get([roles]);

@@ -41,7 +41,9 @@ internal static class PackagesApi
             .WithSummary("Set the URL from which hosts download a package, or none to send it over SSH");
         group
             .MapDelete("/{id:guid}", DeleteAsync)
-            .WithSummary("Remove a package; deletes its file if it was built, uploaded or downloaded. If backups need it, only with force");
+            .WithSummary(
+                "Remove a package that no cluster needs, and the file unless it was registered by path. If backups need it, use force"
+            );
     }
 
     public static async Task<FileStreamHttpResult> FileAsync(Guid id, PackageService packages, CancellationToken cancellationToken)
@@ -91,20 +93,9 @@ internal static class PackagesApi
         CancellationToken cancellationToken
     ) => PackageAnswer.Of(await packages.SetHostAddressAsync(id, body.Address, cancellationToken));
 
-    private static async Task<NoContent> DeleteAsync(
-        Guid id,
-        bool? force,
-        PackageService packages,
-        BackupService backups,
-        CancellationToken cancellationToken
-    )
+    private static async Task<NoContent> DeleteAsync(Guid id, bool? force, PackageRemoval removal, CancellationToken cancellationToken)
     {
-        if (force != true && await backups.WhyNeededAsync(id, cancellationToken) is { } warning)
-        {
-            throw new ConflictException(warning + " " + ApiMessages.RemoveByForce);
-        }
-
-        await packages.DeleteAsync(id, cancellationToken);
+        await removal.RemoveAsync(id, force == true, cancellationToken);
         return TypedResults.NoContent();
     }
 }

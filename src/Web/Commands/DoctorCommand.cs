@@ -59,8 +59,11 @@ internal sealed class DoctorCommand(ClientCommands commands)
             {
                 "Health.BackupFailed" or "Health.BackupOverdue" or "Hardening.KeyWithoutBackup" => "backups create",
                 "Health.BackupsOnPanelNode" => null,
+                "NeededFile.NewestBackupMissing" => "backups create",
+                "NeededFile.OlderBackupsMissing" => "get backups",
                 _ => "backups restore ID",
             },
+            Remedy.Images => "images load FILE",
             Remedy.CheckAccess => "get hosts",
             _ => null,
         };
@@ -81,6 +84,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.Replace => "HOST is a free one of: clusterpanel get hosts",
             Remedy.Backups when advice is null => "Choose the target in the browser, on the cluster's Backups tab.",
             Remedy.Backups when advice.EndsWith(" ID", StringComparison.Ordinal) => "ID is one of: clusterpanel get backups",
+            Remedy.Packages => "Register or build the package in the browser, on the Packages page.",
             Remedy.CheckAccess => "If the host runs, correct its address, credential or host key in the browser, on the Hosts page.",
             _ => null,
         };

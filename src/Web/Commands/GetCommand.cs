@@ -99,7 +99,15 @@ internal sealed class GetCommand(ClientCommands commands)
                 // Scripts take the first row as the newest backup of their cluster, so those of the panel come last.
                 var backups = await api.ListAsync<BackupAnswer>("/backups", Filter("clusterId"));
                 Print([.. backups.OrderBy(b => b.ClusterId is null)], "ID CLUSTER TAKEN VERSION KIB VERIFIED KEY", b =>
-                    [b.Id, b.Name, b.TakenAt, b.Version, b.Size >> 10, b.VerifiedAt, b.KeyFingerprint]
+                    [
+                        b.Id,
+                        b.Name,
+                        b.TakenAt,
+                        b.Version,
+                        b.Size >> 10,
+                        b.MissingSince is null ? b.VerifiedAt : "file-missing",
+                        b.KeyFingerprint,
+                    ]
                 );
                 break;
         }

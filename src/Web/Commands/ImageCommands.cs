@@ -70,5 +70,8 @@ internal sealed class ImageCommands(ClientCommands commands)
         );
 
     private async Task RemoveAsync(Session session) =>
-        await session.ChangeAsync(await RouteAsync(session), new { remove = session.Line.GetRequiredValue(_names) });
+        await session.ChangeAsync(
+            await RouteAsync(session),
+            new { remove = session.Line.GetRequiredValue(_names), accept = session.Accepted }
+        );
 }

@@ -13,6 +13,14 @@ public sealed class RetentionTests
         );
 
     [Fact]
+    public void Expired_LastVerifiedBackupLacksItsFileForNow_IsKept()
+    {
+        var verified = Made(Samples.Now.AddDays(-50)).WithoutFile(Samples.Now);
+
+        Assert.Empty(Default.Expired([verified, Made(Samples.Now.AddDays(-1), isVerified: false)], Samples.Now));
+    }
+
+    [Fact]
     public void Expired_OnlyCompleteBackupIsNotVerified_IsKept()
     {
         var (complete, broken) = (Made(Samples.Now.AddDays(-50), isVerified: false), Made(Samples.Now.AddDays(-40), isVerified: false));

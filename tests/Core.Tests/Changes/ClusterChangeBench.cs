@@ -80,7 +80,8 @@ internal sealed class ClusterChangeBench
 
     public BackupScheduler Scheduler => new(Vault, Backups, Store, _service, Time);
 
-    public BackupService BackupService => new(Access, new FakeAudit(), Vault, Backups, Clusters, Store, Packages, Time);
+    public BackupService BackupService =>
+        new(Access, new FakeAudit(), Vault, Backups, Clusters, Store, new(Vault, Backups, Folder, Time), Time);
 
     public UpgradeService Upgrades { get; }
 

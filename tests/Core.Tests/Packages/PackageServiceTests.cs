@@ -7,9 +7,8 @@ public sealed class PackageServiceTests
     private readonly FakePackageStore _store = new();
     private readonly FakePackageReader _reader = new(() => Samples.Package());
     private readonly FakePackageFolders _files = new();
-    private readonly FakePackagePieces _pieces = new();
 
-    private PackageService Service => new(new FakeAccess(), _store, _reader, _files, _pieces);
+    private PackageService Service => new(new FakeAccess(), _store, _reader, _files);
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 
@@ -33,17 +32,6 @@ public sealed class PackageServiceTests
 
         Assert.Equal("path", Assert.Single(e.Errors).Field);
         Assert.Empty(_reader.Read);
-    }
-
-    [Fact]
-    public async Task DeleteAsync_Package_DeletesItsOwnFile()
-    {
-        var package = await Service.RegisterAsync("/srv/kube.tar.gz", Stop);
-
-        await Service.DeleteAsync(package.Id, Stop);
-
-        Assert.Equal([package.Path], _files.Deleted);
-        Assert.Empty(_store.Packages);
     }
 
     [Theory]

@@ -76,6 +76,7 @@ internal static class ShellTexts
             ["found-network-objects"] = Core.Changes.UpdatePodNetworkPlanner.ReadScript(Upgrades.NetworkSamples.Update().Added),
             ["found-panel-files"] = Core.Changes.NewerFlags.Script,
             ["found-registries"] = Core.Changes.SharedRegistries.Script(Samples.Member(4, NodeRole.Worker)),
+            ["found-image-users"] = Core.Changes.ImageUsers.Script,
             ["found-cpu-flags"] = Core.Changes.CalicoUpdateCheck.CpuScript,
             ["found-admin-policies"] = Core.Changes.CalicoUpdateCheck.PoliciesScript,
             ["found-baseline-violations"] = PodSecurity.RefusedScript,

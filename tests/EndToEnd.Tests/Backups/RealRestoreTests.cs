@@ -85,7 +85,7 @@ public sealed class RealRestoreTests
         );
         await scenario.DoAsync(new UpgradeCluster(cluster.Id, [next.Id]), Limit);
         var backup = (await scenario.Backend.Backups.ListAsync(cluster.Id, None)).Single(b => b.Origin == BackupOrigin.BeforeUpgrade);
-        Assert.NotNull(await scenario.Backend.Backups.WhyNeededAsync(old.Id, None));
+        Assert.NotNull((await scenario.Backend.Removal.FindDependentsAsync(old.Id, None)).Loss);
 
         await scenario.DoAsync(new RestoreCluster(cluster.Id, backup.Id), Limit);
 

@@ -71,7 +71,7 @@ public sealed class FirstApplicationTests
         var planned = await UpgradeAsync(owner);
         await DisturbTheHolderAsync(owner, hosts, planned);
 
-        await owner.User.SucceedsAsync("images", "remove", "shop:1.0", "--yes");
+        await owner.User.SucceedsAsync("images", "remove", "shop:1.0", "--accept", "image-in-use", "--yes");
         Assert.False(await lab.TryAsync("h1", $"ctr -n k8s.io images ls -q | grep -x {Image}"));
         Assert.Empty(HostSnapshot.Compare(before, await HostSnapshot.TakeAsync(lab, "h4")));
         Assert.All(planned, figure => Assert.InRange(figure.Value, 0, 1));

@@ -163,7 +163,7 @@ public sealed class NotificationsTests
         var spec = new ClusterSpec
         {
             Name = "blue",
-            PackageId = Guid.NewGuid(),
+            PackageId = Guid.Empty,
             Version = new KubernetesVersion(1, 34, 1),
             CniManifest = "conf/net/cni.yaml",
             Members = [new ClusterMember(host.Id, host.Name, host.Name, host.Address, NodeRole.ControlPlane, null)],

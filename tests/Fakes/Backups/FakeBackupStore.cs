@@ -56,6 +56,9 @@ public sealed class FakeBackupStore : IBackupStore
     public Task SaveAsync(Backup backup, string key, AuditEntry? entry, CancellationToken cancellationToken) =>
         Task.FromResult(Backups[backup.Id] = (backup, key));
 
+    public Task UpdateAsync(Guid id, Func<Backup, Backup> change, CancellationToken cancellationToken) =>
+        Task.FromResult(Backups.TryGetValue(id, out var stored) && Backups.TryUpdate(id, (change(stored.Backup), stored.Key), stored));
+
     public Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken) =>
         Task.FromResult(Backups.TryRemove(id, out _));
 

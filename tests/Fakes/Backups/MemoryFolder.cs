@@ -28,6 +28,9 @@ public sealed class MemoryFolder : IBackupFolders, IBackupFolder
     public Task<Stream> OpenAsync(string name, CancellationToken cancellationToken) =>
         Task.FromResult<Stream>(new MemoryStream(Files.GetValueOrDefault(name) ?? throw new FileNotFoundException("No such file")));
 
+    public Task<long?> FindSizeAsync(string name, CancellationToken cancellationToken) =>
+        Task.FromResult(Files.GetValueOrDefault(name)?.LongLength);
+
     public async Task DeleteAsync(string name, CancellationToken cancellationToken)
     {
         await OnChange();

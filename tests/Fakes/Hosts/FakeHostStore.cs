@@ -12,6 +12,9 @@ public sealed class FakeHostStore(params IEnumerable<Host> hosts) : IHostStore
     /// <summary>The stored hosts. A test sees changes in the hosts it started with, and may change them.</summary>
     public List<Host> Hosts { get; } = [.. hosts];
 
+    /// <summary>The clusters that hold hosts, by the host's ID.</summary>
+    public Dictionary<Guid, string> ClusterNames { get; } = [];
+
     /// <summary>What updates wrote to the audit log.</summary>
     public List<AuditEntry> Entries { get; } = [];
 
@@ -30,6 +33,9 @@ public sealed class FakeHostStore(params IEnumerable<Host> hosts) : IHostStore
             return Task.FromResult(Hosts.FirstOrDefault(h => h.Id == id) is { } host ? Copy(host) : null);
         }
     }
+
+    public Task<IReadOnlyDictionary<Guid, string>> ListClusterNamesAsync(CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyDictionary<Guid, string>>(ClusterNames);
 
     public Task AddAsync(IReadOnlyCollection<Host> hosts, AuditEntry entry, CancellationToken cancellationToken)
     {

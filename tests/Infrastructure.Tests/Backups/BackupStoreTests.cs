@@ -167,6 +167,23 @@ public abstract class BackupStoreTests(IDatabases databases) : DatabaseTests(dat
     }
 
     [Fact]
+    public async Task Update_FileGoesAndReturns_TheClusterHasNoVerifiedBackupInBetween()
+    {
+        var cluster = await RunningClusterAsync();
+        var backup = new Backup(Guid.NewGuid(), cluster.Id, cluster.Name, BackupOrigin.Scheduled) { Size = 1, VerifiedAt = Sample.Noon };
+        await Store.SaveRecoveryKeyAsync(RecoveryKey.Create(), TestPanel.Seeded, Stop);
+        await Store.SaveAsync(backup, RecoveryKey.Create(), null, Stop);
+
+        await Store.UpdateAsync(backup.Id, b => b.WithoutFile(Sample.Noon), Stop);
+        Assert.Null(await VerifiedAtAsync());
+        await Store.UpdateAsync(backup.Id, b => b.WithFile(), Stop);
+        Assert.Equal(Sample.Noon, await VerifiedAtAsync());
+
+        async Task<DateTimeOffset?> VerifiedAtAsync() =>
+            (await Store.ListStatesAsync(Stop)).Single(s => s.Schedule.ClusterId == cluster.Id).VerifiedAt;
+    }
+
+    [Fact]
     public async Task PanelBackup_TwoPanelsAndATargetThatFailsTwice_NotifiesOnceAndRunsOnce()
     {
         var (time, folder) = (new FakeTimeProvider(new DateTimeOffset(2026, 5, 1, 3, 0, 0, TimeSpan.Zero)), new MemoryFolder());

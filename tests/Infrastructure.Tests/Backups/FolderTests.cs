@@ -26,8 +26,10 @@ public abstract class FolderTests : IDisposable
         }
 
         Assert.True(content.AsSpan().SequenceEqual(read.ToArray()));
+        Assert.Equal(content.Length, await folder.FindSizeAsync("a.gpg", Stop));
         await folder.DeleteAsync("a.gpg", Stop);
         await folder.DeleteAsync("a.gpg", Stop);
+        Assert.Null(await folder.FindSizeAsync("a.gpg", Stop));
         Assert.Empty(Leftovers());
     }
 

@@ -1,10 +1,12 @@
 using System.Collections.Concurrent;
+using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Infrastructure.Clusters;
 using Microsoft.Extensions.DependencyInjection;
@@ -41,6 +43,13 @@ internal sealed class WatchBench : IDisposable
             .AddTransient<NodeConnections>()
             .AddSingleton(new PanelIdentity(Guid.Empty, "panel"))
             .AddSingleton(new WorkScope())
+            .AddSingleton<IPackageStore>(Packages)
+            .AddSingleton<IImageStore, FakeImageStore>()
+            .AddSingleton<IBackupStore, FakeBackupStore>()
+            .AddSingleton<IBackupFolders, MemoryFolder>()
+            .AddSingleton<BackupVault>()
+            .AddSingleton<BackupFiles>()
+            .AddSingleton<NeededFiles>()
             .AddSingleton<ClusterWatch>()
             .AddSingleton<HostWatch>()
             .BuildServiceProvider();
@@ -51,6 +60,8 @@ internal sealed class WatchBench : IDisposable
     public FakeClusterStore Clusters { get; } = new();
 
     public FakeHostStore Hosts { get; } = new();
+
+    public FakePackageStore Packages { get; } = new(Persistence.Sample.Package());
 
     public FakeSessions Sessions { get; } = new();
 
@@ -119,8 +130,8 @@ internal sealed class WatchBench : IDisposable
             var spec = new ClusterSpec
             {
                 Name = $"c{i}",
-                PackageId = Guid.NewGuid(),
-                Version = new KubernetesVersion(1, 20, 2),
+                PackageId = Packages.Packages[0].Id,
+                Version = Packages.Packages[0].Manifest.Version,
                 CniManifest = "conf/net/cni.yaml",
                 Members =
                 [

@@ -2,8 +2,12 @@ using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Backups;
+using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Infrastructure.Packages;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using ZstdSharp;
 
@@ -108,11 +112,50 @@ public sealed class ImageFolderTests : IDisposable
         );
         await AddAsync(SavedImages.Docker("amd64", "new:1").Tar());
 
-        _folder.DeleteUnused([old[0]]);
+        _folder.DeleteUnused(new HashSet<string> { old[0].Piece });
 
         Assert.Equal(["docker.io/library/new:1", Shop], _folder.List().Select(i => i.Name));
         Assert.Null(_folder.PathOf(old[1]));
         Assert.True(File.Exists(foreign));
+    }
+
+    [Theory]
+    [InlineData("nothing", false)]
+    [InlineData("a backup", true)]
+    [InlineData("a cluster until now", true)]
+    [InlineData("a database that is still empty", true)]
+    public async Task Upkeep_UploadOfLastMonth_StaysWhileSomethingCanNeedIt(string neededBy, bool stays)
+    {
+        var image = Assert.Single(await AddAsync(SavedImages.Docker("amd64", "shop:1.0").Tar()));
+        Array.ForEach(Directory.GetFiles(Path.Combine(_directory, ".images")), f =>
+            File.SetLastWriteTimeUtc(f, TimeProvider.System.GetUtcNow().AddDays(-30).UtcDateTime)
+        );
+        using var bench = new Clusters.WatchBench();
+        var backups = new FakeBackupStore();
+        await using var services = new ServiceCollection()
+            .AddSingleton<IClusterStore>(bench.Clusters)
+            .AddSingleton<IDeploymentStore>(new FakeDeploymentStore(bench.Time))
+            .AddSingleton<IBackupStore>(backups)
+            .BuildServiceProvider();
+        var scopes = services.GetRequiredService<IServiceScopeFactory>();
+        using var upkeep = new ImageUpkeep(_folder, scopes, TimeProvider.System, NullLogger<ImageUpkeep>.Instance);
+        var cluster = neededBy == "a database that is still empty" ? null : bench.AddClusters(1);
+        if (neededBy == "a backup")
+        {
+            var backup = new Backup(Guid.NewGuid(), cluster!.Id, cluster.Name, BackupOrigin.Scheduled) { ImageArchives = [image.Piece] };
+            await backups.SaveAsync(backup, "key", null, Token);
+        }
+
+        if (neededBy == "a cluster until now")
+        {
+            cluster!.Spec = cluster.Spec with { Images = [image] };
+            await upkeep.DeleteUnusedAsync(Token);
+            cluster.Spec = cluster.Spec with { Images = null };
+        }
+
+        await upkeep.DeleteUnusedAsync(Token);
+
+        Assert.Equal(stays, _folder.PathOf(image) is not null);
     }
 
     private static byte[] Compress(byte[] tar, string compression)

@@ -9,6 +9,9 @@ public interface IBackupFolder : IDisposable
     /// <summary>Opens a file for reading.</summary>
     Task<Stream> OpenAsync(string name, CancellationToken cancellationToken);
 
+    /// <summary>The size of a file. Null if the target responds, but lacks the file or does not let the panel read it.</summary>
+    Task<long?> FindSizeAsync(string name, CancellationToken cancellationToken);
+
     /// <summary>Deletes a file if it exists, and what an interrupted write has left of it.</summary>
     Task DeleteAsync(string name, CancellationToken cancellationToken);
 }

@@ -71,6 +71,9 @@ internal sealed class TimeLimitedFolder(BackupTarget target, TargetSecrets secre
         return new BufferedStream(blocks, BlockSize);
     }
 
+    public Task<long?> FindSizeAsync(string name, CancellationToken cancellationToken) =>
+        RunAsync((_, token) => folder.FindSizeAsync(name, token), cancellationToken);
+
     public Task DeleteAsync(string name, CancellationToken cancellationToken) =>
         RunAsync(
             async (_, token) =>

@@ -82,7 +82,7 @@ public sealed class BackupImport(
 
         // Another copy of a known backup takes its place in the list, but is not this panel's to delete.
         var listed = await vault.FindAsync(id, cancellationToken) ?? new(id, clusterId, spec.Name, BackupOrigin.Imported);
-        var backup = listed with
+        var backup = listed.WithFile() with
         {
             Origin = (listed.TargetId, listed.FileName) == (targetId, file) ? listed.Origin : BackupOrigin.Imported,
             TargetId = targetId,
@@ -91,6 +91,7 @@ public sealed class BackupImport(
             AddedAt = time.GetUtcNow(),
             Size = counted.Position,
             Version = spec.Version,
+            ImageArchives = spec.Images?.Select(i => i.Piece).Distinct().ToList(),
         };
         await store.SaveAsync(backup, key, actor.Did("backup.import", BackupMessages.Audited(file)), cancellationToken);
         return backup;

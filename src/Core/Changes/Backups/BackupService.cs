@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -13,7 +12,7 @@ public sealed class BackupService(
     IBackupStore store,
     IClusterStore clusters,
     IDeploymentStore deployments,
-    IPackageStore packages,
+    BackupFiles files,
     TimeProvider time
 )
 {
@@ -94,7 +93,7 @@ public sealed class BackupService(
     public async Task<IReadOnlyList<Backup>> ListAsync(Guid? clusterId, CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Viewer, cancellationToken);
-        return [.. (await store.ListAsync(clusterId, cancellationToken)).Where(b => b.Size is not null).OrderByDescending(b => b.TakenAt)];
+        return await files.ListAsync(clusterId, cancellationToken);
     }
 
     /// <inheritdoc cref="IBackupStore.ListStatesAsync"/>
@@ -104,60 +103,84 @@ public sealed class BackupService(
         return await store.ListStatesAsync(cancellationToken);
     }
 
+    /// <summary>Looks for the file of a backup now, if the backup exists.</summary>
+    /// <exception cref="ConflictException">The file is missing, or its target has failed.</exception>
+    public async Task CheckAsync(Guid id, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Administrator, cancellationToken);
+        if (
+            await vault.FindAsync(id, cancellationToken) is { } backup
+            && await files.CheckAsync([backup], cancellationToken) is [{ Missing: not null }]
+        )
+        {
+            throw new ConflictException(DependentsMessages.BackupFileMissing(backup.FileName));
+        }
+    }
+
     /// <summary>The encrypted file of a backup. The caller disposes it.</summary>
     /// <exception cref="NotFoundException">The backup does not exist.</exception>
-    /// <exception cref="ConflictException">Its target has failed.</exception>
+    /// <exception cref="ConflictException">The file is missing, or its target has failed.</exception>
     public async Task<(Backup Backup, Stream File)> DownloadAsync(Guid id, CancellationToken cancellationToken)
     {
+        const string Action = "backup.download";
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
         var backup = await vault.FindAsync(id, cancellationToken) ?? throw new NotFoundException(BackupMessages.BackupMissing);
-        await audit.AddAsync(actor.Did("backup.download", BackupMessages.Audited(backup.FileName)), cancellationToken);
-        var folder = await vault.OpenFolderAsync(backup.TargetId, cancellationToken);
+        var audited = BackupMessages.Audited(backup.FileName);
+        Stream? file = null;
         try
         {
-            return (backup, await folder.OpenAsync(backup.FileName, cancellationToken, owns: true));
+            await CheckAsync(id, cancellationToken);
+            file = await files.OpenAsync(backup, cancellationToken);
+            await audit.AddAsync(actor.Did(Action, audited), cancellationToken);
+            return (backup, file);
         }
-        catch
+        catch (ConflictException e) when (file is null)
         {
-            folder.Dispose();
+            await audit.AddAsync(actor.Failed(Action, audited, e.Reason), CancellationToken.None);
+            throw;
+        }
+        catch when (file is not null)
+        {
+            await file.DisposeAsync();
             throw;
         }
     }
 
-    /// <summary>Deletes a backup with its file, if it exists.</summary>
-    /// <exception cref="ConflictException">Its target has failed, or its cluster is being restored.</exception>
+    /// <summary>Deletes a backup with its file, if it exists. Of one that is known to lack its file, it deletes the record.</summary>
+    /// <exception cref="ConflictException">
+    /// A cluster or a deployment needs it, its target has failed, or the panel notices only now that the file is missing.
+    /// </exception>
     public async Task DeleteAsync(Guid id, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
-        if (await vault.FindAsync(id, cancellationToken) is not { } backup)
+        if (await vault.FindAsync(id, cancellationToken) is not { } seen)
         {
             return;
         }
 
-        if (await deployments.IsRestoringAsync(backup.ClusterId, cancellationToken))
+        if (await deployments.IsRestoringAsync(seen.ClusterId, cancellationToken))
         {
-            throw new ConflictException(BackupChangeMessages.NeededByRestore(backup.Name));
+            throw new ConflictException(BackupChangeMessages.NeededByRestore(seen.Name));
+        }
+
+        if (await deployments.FindAsync(id, cancellationToken) is { HasEnded: false } maker)
+        {
+            throw new ConflictException(DependentsMessages.BackupOfDeployment(maker.Kind.Text(maker.ClusterName)));
+        }
+
+        var backup = (await files.CheckAsync([seen], cancellationToken))[0];
+        var own = await files.ListAsync(backup.ClusterId, cancellationToken);
+        if (backup.Missing is not null && seen.Missing is null)
+        {
+            throw new ConflictException(DependentsMessages.FileNotDeleted(backup.FileName));
+        }
+
+        if (LastBackups.LeftWithout(await clusters.ListAsync(cancellationToken), own, b => b.Id == id) is [_, ..] names)
+        {
+            throw new ConflictException(DependentsMessages.LastBackup(names));
         }
 
         await vault.DeleteAsync(backup, actor, cancellationToken);
-    }
-
-    /// <summary>A warning for whoever removes the last package with the version of a backup. Otherwise null.</summary>
-    public async Task<Message?> WhyNeededAsync(Guid packageId, CancellationToken cancellationToken)
-    {
-        var backups = await ListAsync(null, cancellationToken);
-        var all = await packages.ListAsync(cancellationToken);
-        var own = all.FirstOrDefault(p => p.Id == packageId)?.Manifest;
-        if (own is null || all.Any(p => p.Id != packageId && p.Obstacle is null && Fits(p.Manifest)))
-        {
-            return null;
-        }
-
-        var names = backups.Where(b => b.Version == own.Version).Select(b => b.Name).Distinct().ToList();
-        return names.Count == 0 ? null : BackupChangeMessages.PackageNeeded(names, own.Version.ToString());
-
-        bool Fits(PackageManifest other) =>
-            (other.Version, other.Architecture, other.Runtime) == (own.Version, own.Architecture, own.Runtime);
     }
 
     /// <summary>The schedule of a cluster or of <see cref="Backup.OfPanel"/>.</summary>

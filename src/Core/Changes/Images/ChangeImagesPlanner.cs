@@ -50,6 +50,7 @@ internal sealed class ChangeImagesPlanner(PlannerServices services)
             .Select(p => p.Name)
             .ToList();
         var gone = removed.Except(ofPackage).ToList();
+        await ImageUsers.CheckAsync(services, cluster, gone, change, cancellationToken);
         return plan with
         {
             Warning = ChangesMessages.Together(

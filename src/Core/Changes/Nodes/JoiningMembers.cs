@@ -31,28 +31,9 @@ internal sealed class JoiningMembers(RunningCluster running, MemberReader reader
         );
     }
 
-    /// <summary>
-    /// A package of the version that the cluster runs, if possible the one it was created from. Null if none is registered.
-    /// </summary>
-    public async Task<OfflinePackage?> PackageAsync(ClusterSpec spec, CancellationToken cancellationToken)
-    {
-        var matching = (await packages.ListAsync(cancellationToken))
-            .Where(p => p.Manifest.Version == spec.Version && p.Manifest.IsSimulator == spec.IsSimulator)
-            .ToList();
-        var own = matching.Find(p => p.Id == spec.PackageId);
-        if (own is { Obstacle: null })
-        {
-            return own;
-        }
-
-        // If its file was replaced, the new content can be registered as another package. After an upgrade that is incomplete, or one
-        // without the panel, the cluster was created from a package of another version.
-        var architecture = own?.Manifest.Architecture ?? spec.ArchitectureIn(await hosts.ListAsync(cancellationToken));
-        return matching.Find(p => p.Obstacle is null && p.Manifest.Architecture == architecture && p.Manifest.Runtime == spec.Runtime)
-            ?? own
-            ?? matching.Find(p => p.Obstacle is null && p.Manifest.Architecture == architecture)
-            ?? matching.FirstOrDefault();
-    }
+    /// <inheritdoc cref="PackageChoice.ChooseAsync"/>
+    public Task<OfflinePackage?> PackageAsync(ClusterSpec spec, CancellationToken cancellationToken) =>
+        packages.ChooseAsync(spec, hosts, cancellationToken);
 
     /// <summary>The packages from which the cluster's nodes could be installed, its own first.</summary>
     public async Task<IEnumerable<OfflinePackage>> FittingPackagesAsync(ClusterSpec spec, CancellationToken cancellationToken) =>

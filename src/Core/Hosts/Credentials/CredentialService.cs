@@ -3,7 +3,14 @@ using ClusterPanel.Core.Access;
 namespace ClusterPanel.Core.Hosts;
 
 /// <summary>Manages credentials. Callers can write secrets but never read them.</summary>
-public sealed class CredentialService(IAccess access, ICredentialStore store, IPrivateKeys keys, TimeProvider time)
+public sealed class CredentialService(
+    IAccess access,
+    ICredentialStore store,
+    IHostStore hosts,
+    IHostSessions sessions,
+    IPrivateKeys keys,
+    TimeProvider time
+)
 {
     /// <summary>The maximum length of a secret, in characters.</summary>
     public const int MaxSecretLength = 32 * 1024;
@@ -62,7 +69,9 @@ public sealed class CredentialService(IAccess access, ICredentialStore store, IP
 
     /// <summary>Changes name, user and scope. With <paramref name="secrets"/>, replaces all secrets.</summary>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
-    /// <exception cref="ConflictException">Another credential has this name, or somebody else changed this one in the meantime.</exception>
+    /// <exception cref="ConflictException">
+    /// Another credential has this name, somebody else changed this one in the meantime, or a cluster would be cut off.
+    /// </exception>
     public async Task UpdateAsync(Credential credential, CredentialSecrets? secrets, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Operator, cancellationToken);
@@ -86,12 +95,18 @@ public sealed class CredentialService(IAccess access, ICredentialStore store, IP
 
         InvalidInputException.ThrowIfAny(errors);
         (credential.Name, credential.User) = (credential.Name.Trim(), credential.User.Trim());
+        var replacing = secrets is null ? null : ToStore(secrets);
+        if (replacing is not null || credential.User != before?.User)
+        {
+            await new ClusterLogins(hosts, store, sessions).CheckCredentialAsync(credential, replacing, cancellationToken);
+        }
+
         var after = secrets is null
             ? HostsMessages.CredentialSummary(credential)
             : HostsMessages.CredentialSummaryWithNewSecrets(credential);
         await store.UpdateAsync(
             credential,
-            secrets is null ? null : ToStore(secrets),
+            replacing,
             actor.Did(
                 "credential.change",
                 HostsMessages.AuditedCredential(credential),

@@ -81,7 +81,7 @@ public sealed class HostService(
     /// <param name="connection">The new values.</param>
     /// <param name="reenteredSecrets">The credential's secrets, entered again if the host is outside its scope, or null.</param>
     /// <exception cref="InvalidInputException">A field is invalid, or this host may not use the credential.</exception>
-    /// <exception cref="ConflictException">Another host has the same address, or this one was removed.</exception>
+    /// <exception cref="ConflictException">Another host has the address, this one was removed, or a cluster would be cut off.</exception>
     public async Task<Host> ChangeAsync(
         Guid id,
         HostConnection connection,
@@ -113,12 +113,18 @@ public sealed class HostService(
         }
 
         var before = HostsMessages.HostConnection(host, await FindCredentialAsync(host.CredentialId, cancellationToken), inventory);
+        var stored = host.CopyWith(host.AnsweredAt, host.LastError);
         (host.Address, host.Port, host.User) = (target.Address, target.Port, target.User);
         (host.CredentialId, host.BastionId) = (credential.Id, target.BastionId);
         if (moves)
         {
             // The key was seen at the previous address.
             host.SeenKey = host.TrustedKey;
+        }
+
+        if (moves || (host.User, host.CredentialId) != (stored.User, stored.CredentialId))
+        {
+            await new ClusterLogins(store, credentials, sessions).CheckHostAsync(stored, host, cancellationToken);
         }
 
         await store.UpdateAsync(

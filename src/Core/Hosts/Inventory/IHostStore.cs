@@ -11,6 +11,9 @@ public interface IHostStore
     /// <summary>The host with this ID, or null.</summary>
     Task<Host?> FindAsync(Guid id, CancellationToken cancellationToken);
 
+    /// <summary>The name of the cluster that holds a host, by the host's ID. Free hosts are not among the keys.</summary>
+    Task<IReadOnlyDictionary<Guid, string>> ListClusterNamesAsync(CancellationToken cancellationToken);
+
     /// <summary>Adds all hosts or none, together with the audit entry.</summary>
     /// <exception cref="ConflictException">Another host has the same name, or the same address and port.</exception>
     Task AddAsync(IReadOnlyCollection<Host> hosts, AuditEntry entry, CancellationToken cancellationToken);

@@ -42,7 +42,7 @@ public static class HealthJudge
 
         var findings = found
             .OrderBy(f => f.Level.Rank())
-            .Concat([.. UpkeepFindings.Of(cluster.Spec, view, limits, now), .. returned])
+            .Concat([.. UpkeepFindings.Of(cluster.Spec, view, limits, now), .. view.MissingFiles, .. returned])
             .Concat(UpkeepFindings.OfVersion(cluster.Spec.Version, now))
             .OrderBy(f => f.Level == HealthLevel.Healthy)
             .DistinctBy(f => f.Key)

@@ -57,4 +57,10 @@ public enum Remedy
 
     /// <summary>Extend the CAs, and renew all certificates.</summary>
     ExtendCas,
+
+    /// <summary>Register or build the cluster's package.</summary>
+    Packages,
+
+    /// <summary>Load the cluster's own images again.</summary>
+    Images,
 }

@@ -1,6 +1,6 @@
 namespace ClusterPanel.Core.Packages;
 
-/// <summary>The uploaded images on the panel's disk. Those that no cluster has are deleted after a week.</summary>
+/// <summary>The uploaded images on the panel's disk. Those that nothing has needed for a week are deleted.</summary>
 public interface IImageStore
 {
     /// <summary>All images, the newest first. An image for several architectures is listed for each.</summary>

@@ -102,7 +102,12 @@ internal sealed class SaveBackup : IStep<BackupRequest>
         };
         var archive = new BackupArchive(manifest, files);
         await ClusterCa.CheckAsync(context, context.Target, HostAnswer.Read(host, "/etc/kubernetes/pki", () => PkiOf(archive)));
-        var backup = new Backup(manifest.Id, manifest.ClusterId, spec.Name, origin) { TakenAt = takenAt, Version = spec.Version };
+        var backup = new Backup(manifest.Id, manifest.ClusterId, spec.Name, origin)
+        {
+            TakenAt = takenAt,
+            Version = spec.Version,
+            ImageArchives = spec.Images?.Select(i => i.Piece).Distinct().ToList(),
+        };
         await using var snapshot = context.Transfer.Receive(ReadPart, await context.ReadAsync(Size));
         return await context.Backups.SaveAsync(
             backup,

@@ -12,6 +12,7 @@ public sealed class ClusterWatch(
     IClusterStore clusters,
     IDeploymentStore deployments,
     ClusterViews views,
+    NeededFiles files,
     TimeProvider time,
     ILogger<ClusterWatch> logger
 ) : PeriodicService(Tick, time)
@@ -33,6 +34,8 @@ public sealed class ClusterWatch(
     private static readonly TimeSpan Certificates = TimeSpan.FromDays(1);
     private static readonly TimeSpan UnreadCertificates = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan UnwatchedEdits = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan ShownFiles = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan UnwatchedFiles = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan QuietJudgement = TimeSpan.FromSeconds(10);
 
     // A kubelet that starts again registers its Node within a second or two, tainted until its network is ready.
@@ -69,6 +72,7 @@ public sealed class ClusterWatch(
         {
             watched.TakeRequests(now);
             watched.LookForReturns(now, cancellationToken);
+            BeginFiles(watched, now, cancellationToken);
             BeginDeploymentAndJudgement(watched, now, cancellationToken);
         }
 
@@ -147,6 +151,21 @@ public sealed class ClusterWatch(
             }
 
             await watched.FollowAsync(cluster, activity, _keepsWorkers || (keepsShown && watched.IsShown(now)));
+        }
+    }
+
+    private void BeginFiles(WatchedCluster watched, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        if (watched.IsReady && watched.Files.IsDue(now, watched.IsShown(now) ? ShownFiles : UnwatchedFiles))
+        {
+            watched.Files.Begin(now, ReadAsync, cancellationToken);
+        }
+
+        async Task ReadAsync(CancellationToken token)
+        {
+            var missing = await files.FindMissingAsync(watched.Cluster, token);
+            views.Set(watched.Cluster.Id, v => v with { MissingFiles = missing });
+            await watched.JudgeAsync(token);
         }
     }
 

@@ -75,6 +75,8 @@ internal sealed class WatchedCluster(
 
     public PeriodicReading Edits { get; } = new(logger);
 
+    public PeriodicReading Files { get; } = new(logger);
+
     public PeriodicReading Deployment { get; } = new(logger);
 
     public PeriodicReading Judgement { get; } = new(logger);
@@ -129,6 +131,7 @@ internal sealed class WatchedCluster(
             Probes.Outdate();
             Nodes.Request();
             Hosts.Request();
+            Files.Request();
             if (now - Edits.Began >= AskedEdits)
             {
                 Edits.Request();

@@ -21,6 +21,8 @@ internal sealed partial class ImageFolder(IOptions<PanelOptions> options, TimePr
     private readonly string _folder = Path.Combine(options.Value.EffectivePackageDirectory, ".images");
     private readonly Lock _gate = new();
 
+    public bool IsEmpty => Entries().Length == 0;
+
     public IReadOnlyList<OwnImage> List() =>
         [
             .. Entries()
@@ -31,9 +33,13 @@ internal sealed partial class ImageFolder(IOptions<PanelOptions> options, TimePr
                 .ThenBy(i => i.Name, StringComparer.Ordinal),
         ];
 
-    // The checksum can come from a backup's file.
+    // The checksum can come from a backup's file. A shorter file is a copy that was cut off.
     public string? PathOf(OwnImage image) =>
-        image.Piece.All(char.IsAsciiHexDigit) && new FileInfo(ArchivePath(image.Piece)) is { Exists: true } file ? file.FullName : null;
+        image.Piece.All(char.IsAsciiHexDigit)
+        && new FileInfo(ArchivePath(image.Piece)) is { Exists: true } file
+        && file.Length >= image.Size
+            ? file.FullName
+            : null;
 
     // The work gets its own thread, because it keeps a processor busy for minutes.
     public Task<IReadOnlyList<OwnImage>> AddAsync(string path, string? sha256, CancellationToken cancellationToken) =>
@@ -44,15 +50,22 @@ internal sealed partial class ImageFolder(IOptions<PanelOptions> options, TimePr
             TaskScheduler.Default
         );
 
-    /// <summary>Deletes what is old and belongs to none of these images, also the remains of a panel that was killed.</summary>
-    public void DeleteUnused(IEnumerable<OwnImage> used)
+    /// <summary>Deletes what has been unused for a week, also the remains of a panel that was killed.</summary>
+    /// <param name="used">The checksums of the archives that are in use. Their files keep the time of their last use.</param>
+    public void DeleteUnused(IReadOnlySet<string> used)
     {
-        var pieces = used.Select(i => i.Piece).ToHashSet();
+        var now = time.GetUtcNow();
         lock (_gate)
         {
-            foreach (var entry in Entries().Where(e => !pieces.Contains(e.Name.Split('.')[0])))
+            foreach (var entry in Entries())
             {
-                if (time.GetUtcNow() - entry.LastWriteTimeUtc > KeptUnused)
+                var age = now - entry.LastWriteTimeUtc;
+                var isUsed = used.Contains(entry.Name.Split('.')[0]);
+                if (isUsed && age > TimeSpan.FromDays(1))
+                {
+                    entry.LastWriteTimeUtc = now.UtcDateTime;
+                }
+                else if (!isUsed && age > KeptUnused)
                 {
                     Delete(entry);
                 }

@@ -107,6 +107,20 @@ internal sealed class BackupStore(
         await PanelSchedule.FollowAsync(db, backup, cancellationToken);
     }
 
+    public async Task UpdateAsync(Guid id, Func<Backup, Backup> change, CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        var row = db.Backups.Where(r => r.Id == id);
+        if (await row.Select(r => r.Backup).SingleOrDefaultAsync(cancellationToken) is { } stored)
+        {
+            var changed = change(stored);
+            await row.ExecuteUpdateAsync(
+                s => s.SetProperty(r => r.Backup, changed).SetProperty(r => r.VerifiedAt, changed.VerifiedAt),
+                cancellationToken
+            );
+        }
+    }
+
     public async Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

@@ -193,6 +193,7 @@ internal sealed class ClusterStore(
             id,
             async db =>
             {
+                await ThrowIfKubeconfigsAsync(db, id, cancellationToken);
                 await db.Clusters.Where(c => c.Id == id).ExecuteDeleteAsync(cancellationToken);
                 await db.PauseScheduleAsync(id, cancellationToken);
                 db.Note(entry, time);
@@ -220,6 +221,22 @@ internal sealed class ClusterStore(
 
     private static IQueryable<HostRecordRow> RecordsOf(AppDbContext db, Guid id, Guid hostId) =>
         db.HostRecords.Where(r => r.HostId == hostId && db.ClusterHosts.Any(h => h.ClusterId == id && h.HostId == hostId));
+
+    // Without its record, nobody could revoke a personal kubeconfig, not even by blocking its account.
+    private async Task ThrowIfKubeconfigsAsync(AppDbContext db, Guid id, CancellationToken cancellationToken)
+    {
+        var now = time.GetUtcNow();
+        var owners = await db
+            .PersonalKubeconfigs.Where(k => k.ClusterId == id && k.RevokedAt == null && k.ExpiresAt > now)
+            .Where(k => db.Clusters.Any(c => c.Id == id && c.Status != ClusterStatus.Removed))
+            .Select(k => k.UserName)
+            .Distinct()
+            .ToListAsync(cancellationToken);
+        if (owners.Count > 0)
+        {
+            throw new ConflictException(StoreMessages.ClusterHasKubeconfigs(Names.Some([.. owners.Order(Names.Order)])));
+        }
+    }
 
     private byte[] Protect(Guid id, AdminKubeconfig kubeconfig) =>
         protector.Protect(SecretKind.Kubeconfig, id, kubeconfig.Text(AnyServer, AnyPort));

@@ -28,6 +28,14 @@ internal sealed class HostStore(IDbContextFactory<AppDbContext> factory, TimePro
         return await _find(db, id, cancellationToken);
     }
 
+    public async Task<IReadOnlyDictionary<Guid, string>> ListClusterNamesAsync(CancellationToken cancellationToken)
+    {
+        await using var db = await factory.CreateDbContextAsync(cancellationToken);
+        return await db
+            .ClusterHosts.Join(db.Clusters, r => r.ClusterId, c => c.Id, (r, c) => new { r.HostId, c.Name })
+            .ToDictionaryAsync(r => r.HostId, r => r.Name, cancellationToken);
+    }
+
     public async Task AddAsync(IReadOnlyCollection<Host> hosts, AuditEntry entry, CancellationToken cancellationToken)
     {
         await using var db = await factory.CreateDbContextAsync(cancellationToken);

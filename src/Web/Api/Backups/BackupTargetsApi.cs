@@ -13,8 +13,14 @@ internal static class BackupTargetsApi
         var administrator = new NeedsRole(Core.Access.Role.Administrator);
         targets.MapGet("", ListAsync).WithSummary("List targets, without secrets");
         targets.MapPost("", AddAsync).WithMetadata(administrator).WithSummary("Add a target");
-        targets.MapPut("/{id:guid}", ChangeAsync).WithMetadata(administrator).WithSummary("Replace a target; omitted secrets stay");
-        targets.MapDelete("/{id:guid}", DeleteAsync).WithMetadata(administrator).WithSummary("Forget a target and its backups; files stay");
+        targets
+            .MapPut("/{id:guid}", ChangeAsync)
+            .WithMetadata(administrator)
+            .WithSummary("Replace a target, unless that cuts off its backups; omitted secrets stay");
+        targets
+            .MapDelete("/{id:guid}", DeleteAsync)
+            .WithMetadata(administrator)
+            .WithSummary("Forget a target; files stay. If it has backups, only with force");
         targets.MapPost("/{id:guid}/test", TestAsync).WithSummary("Write, read and delete a file; status 409 has the reason of a failure");
         targets.MapPost("/host-key", ReadHostKeyAsync).WithMetadata(administrator).WithSummary("Read the key of an SFTP server");
     }
@@ -55,9 +61,9 @@ internal static class BackupTargetsApi
         return TargetAnswer.Of(target with { Id = id });
     }
 
-    private static async Task<NoContent> DeleteAsync(Guid id, BackupTargetService targets, CancellationToken cancellationToken)
+    private static async Task<NoContent> DeleteAsync(Guid id, bool? force, BackupTargetService targets, CancellationToken cancellationToken)
     {
-        await targets.DeleteAsync(id, cancellationToken);
+        await targets.DeleteAsync(id, force == true, cancellationToken);
         return TypedResults.NoContent();
     }
 

@@ -12,9 +12,10 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="TargetId">The target that has the file.</param>
 /// <param name="File">Name of the file.</param>
 /// <param name="Size">Its size in bytes.</param>
-/// <param name="VerifiedAt">When the stored file was read back and restored, or null.</param>
+/// <param name="VerifiedAt">When the stored file was read back and restored, or null. Null while the file is missing.</param>
 /// <param name="Objects">The number of objects in that restore, by resource.</param>
 /// <param name="KeyFingerprint">The fingerprint of the recovery key that opens it. Only in lists.</param>
+/// <param name="MissingSince">Since when the panel does not find the file on its target, or null.</param>
 internal sealed record BackupAnswer(
     Guid Id,
     Guid? ClusterId,
@@ -27,7 +28,8 @@ internal sealed record BackupAnswer(
     long Size,
     DateTimeOffset? VerifiedAt,
     IReadOnlyDictionary<string, int> Objects,
-    string? KeyFingerprint
+    string? KeyFingerprint,
+    DateTimeOffset? MissingSince
 )
 {
     public static BackupAnswer Of(Backup b) =>
@@ -43,7 +45,8 @@ internal sealed record BackupAnswer(
             b.Size ?? 0,
             b.VerifiedAt,
             b.Objects,
-            b.KeyFingerprint
+            b.KeyFingerprint,
+            b.Missing?.Since
         );
 }
 

@@ -54,4 +54,6 @@ internal enum Remedy
     SwitchOffFloatingIps,
     TestCluster,
     ExtendCas,
+    Packages,
+    Images,
 }

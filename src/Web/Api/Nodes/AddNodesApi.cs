@@ -17,7 +17,7 @@ internal sealed class AddNodesApi : ChangeApi
     /// warningCodes or warnings of preflight to accept. With this list, even an empty one, the panel runs the checks again, and starts
     /// only if none fails and there are no other warnings. Default: it does not run them.
     /// </param>
-    /// <param name="Accept">IDs of the edits by hand whose loss you accept, also in the dry run.</param>
+    /// <param name="Accept">Names of the risks that you accept, and IDs of the edits by hand that may be lost, also in dry runs.</param>
     internal sealed record Add(
         string? PlanHash,
         IReadOnlyList<string>? Masters,

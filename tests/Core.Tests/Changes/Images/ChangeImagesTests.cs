@@ -10,6 +10,8 @@ public sealed class ChangeImagesTests
 {
     private readonly ClusterChangeBench _bench = new();
 
+    private static AddNodes AddWorker => new(Samples.ClusterId, [], [Samples.Host(6).Id]);
+
     [Theory]
     [InlineData("shop:1", "arm64", "is for arm64, but the nodes are amd64")]
     [InlineData("k8s.gcr.io/pause:9", "amd64", "belongs to Kubernetes")]
@@ -108,6 +110,46 @@ public sealed class ChangeImagesTests
 
         Assert.All(plans, p =>
             Assert.Equal(["load-images", "join-worker"], p.Stages.Select(s => s.Step).Where(s => s is "load-images" or "join-worker"))
+        );
+    }
+
+    [Fact]
+    public async Task AddNodes_PanelHasTheArchives_FailsIfTheImagesCannotBeLoaded()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Images = [Image("shop:1")] };
+        _bench.Images.Images.Add(Image("shop:1"));
+
+        var plan = await _bench.PlanAsync(AddWorker);
+
+        Assert.False(plan.Stages.Single(s => s.Step == "load-images").Optional);
+    }
+
+    [Fact]
+    public async Task AddNodes_PanelLacksAnArchive_NeedsThatRiskAccepted()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Images = [Image("shop:1"), Image("cart:1", 2)] };
+        _bench.Images.Images.Add(Image("cart:1", 2));
+
+        var risk = Assert.Single((await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(AddWorker))).Risks);
+        var plan = await _bench.PlanAsync(AddWorker with { Accepted = [risk.Name] });
+
+        Assert.Equal("missing-images", risk.Name);
+        Assert.Contains(" h6 could not start from them: docker.io/library/shop:1. ", risk.What.English, StringComparison.Ordinal);
+        Assert.True(plan.Stages.Single(s => s.Step == "load-images").Optional);
+    }
+
+    [Fact]
+    public async Task Plan_RemovesAnImageThatWorkloadsUse_NamesThemInARisk()
+    {
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { Images = [Image("shop:1"), Image("spare:1", 2)] };
+        _bench.Etcd = "Deployment/shop/web   busybox shop:1\nCronJob/shop/bill  docker.io/library/shop:1\nPod/a/b  shop:10\n";
+
+        var risk = Assert.Single((await Assert.ThrowsAsync<ConflictException>(() => PlanAsync([], "shop:1"))).Risks);
+
+        Assert.EndsWith(": Deployment/shop/web, CronJob/shop/bill.", risk.What.English, StringComparison.Ordinal);
+        Assert.Single((await PlanAsync([], "spare:1")).Spec.Images!);
+        Assert.Single(
+            (await _bench.PlanAsync(new ChangeImages(Samples.ClusterId, [], ["shop:1"]) { Accepted = [risk.Name] })).Spec.Images!
         );
     }
 

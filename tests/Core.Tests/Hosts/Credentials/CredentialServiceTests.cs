@@ -10,7 +10,14 @@ public sealed class CredentialServiceTests
     private readonly CredentialService _service;
 
     public CredentialServiceTests() =>
-        _service = new CredentialService(new FakeAccess(), _store, new FakePrivateKeys(), new FakeTimeProvider(Samples.Now));
+        _service = new CredentialService(
+            new FakeAccess(),
+            _store,
+            new FakeHostStore(),
+            new FakeSessions(),
+            new FakePrivateKeys(),
+            new FakeTimeProvider(Samples.Now)
+        );
 
     private static CancellationToken Stop => TestContext.Current.CancellationToken;
 

@@ -291,5 +291,6 @@ public sealed class CredentialUseTests
 
     private HostService Service(Role role) => new(new FakeAccess(role), _hosts, _credentials, new FakeSessions(), _tries, _time);
 
-    private CredentialService Changing(Role role) => new(new FakeAccess(role), _credentials, new FakePrivateKeys(), _time);
+    private CredentialService Changing(Role role) =>
+        new(new FakeAccess(role), _credentials, _hosts, new FakeSessions(), new FakePrivateKeys(), _time);
 }

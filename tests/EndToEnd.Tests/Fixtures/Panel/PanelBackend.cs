@@ -35,6 +35,10 @@ internal sealed class PanelBackend : IAsyncDisposable
 
     public PackageService Packages => _services.GetRequiredService<PackageService>();
 
+    public IPackageStore PackageStore => _services.GetRequiredService<IPackageStore>();
+
+    public PackageRemoval Removal => _services.GetRequiredService<PackageRemoval>();
+
     public IPackagePieces Pieces => _services.GetRequiredService<IPackagePieces>();
 
     public PreflightService Preflight => _services.GetRequiredService<PreflightService>();

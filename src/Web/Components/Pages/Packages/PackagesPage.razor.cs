@@ -14,7 +14,7 @@ public sealed partial class PackagesPage
     public required PackageService Packages { get; init; }
 
     [Inject]
-    public required BackupService Backups { get; init; }
+    public required PackageRemoval Removal { get; init; }
 
     [Inject]
     public required IDialogService Dialogs { get; init; }
@@ -32,13 +32,12 @@ public sealed partial class PackagesPage
 
     private async Task DeleteAsync(OfflinePackage package)
     {
-        await Dialogs.ConfirmAsync(
-            T("Remove {0}?", package.FileName),
+        await Dialogs.ConfirmRemovalAsync(
+            package.FileName,
             T("Remove package"),
-            () => Packages.DeleteAsync(package.Id, CancellationToken.None),
-            null,
-            T("The panel removes the package from its list. Its file is deleted, unless it was registered by its path."),
-            (await Backups.WhyNeededAsync(package.Id, Leaving) ?? T("Clusters created from it are not affected.")).ToString()
+            await Removal.FindDependentsAsync(package.Id, Leaving),
+            force => Removal.RemoveAsync(package.Id, force, CancellationToken.None),
+            T("The panel removes the package from its list. Its file is deleted, unless it was registered by its path.")
         );
         await LoadAsync();
     }

@@ -41,6 +41,8 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
             Remedy.CheckAccess when host is not null => new(T("Check {0}", host.NodeName), $"/hosts/{host.HostId}", IsChange: false),
             Remedy.CheckAccess => new(T("Check hosts"), $"/hosts?cluster={cluster.Id}", IsChange: false),
             Remedy.Backups => new(T("View backups"), $"{root}/backups", IsChange: false),
+            Remedy.Packages => new(T("View packages"), "/packages", IsChange: false),
+            Remedy.Images => new(T("Load images"), $"{root}/images"),
             Remedy.OpenDeployment => new(T("View deployment"), $"/deployments/{finding.DeploymentId}", IsChange: false),
             _ => null,
         };
