@@ -30,7 +30,7 @@ internal sealed class Scenario : IAsyncDisposable
 
     public PanelBackend Backend { get; private set; }
 
-    public string DataDirectory { get; }
+    public string DataDirectory { get; private set; }
 
     /// <summary>Secrets that must not be found afterwards: in the panel's database, log, files and responses, or on hosts.</summary>
     public Canaries Canaries { get; } = new();
@@ -145,6 +145,19 @@ internal sealed class Scenario : IAsyncDisposable
         Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
         Array.ForEach(Directory.GetFiles(DataDirectory, "*", SearchOption.AllDirectories), File.Delete);
         Panel = new PanelProcess(DataDirectory, null);
+        await Panel.StartAsync(LabUpstream.Setting);
+        Backend = await PanelBackend.OpenAsync(DataDirectory, null);
+    }
+
+    /// <summary>Stops the panel, and starts another one in the data directory that <paramref name="move"/> returns.</summary>
+    public async Task MovePanelAsync(Func<Task<string>> move)
+    {
+        await Backend.DisposeAsync();
+        await Panel.TerminateAsync();
+        await Panel.DisposeAsync();
+        Microsoft.Data.Sqlite.SqliteConnection.ClearAllPools();
+        DataDirectory = await move();
+        Panel = new PanelProcess(DataDirectory, null) { HasUsers = Panel.HasUsers };
         await Panel.StartAsync(LabUpstream.Setting);
         Backend = await PanelBackend.OpenAsync(DataDirectory, null);
     }
