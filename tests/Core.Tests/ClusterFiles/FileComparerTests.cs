@@ -104,6 +104,17 @@ public sealed class FileComparerTests
     }
 
     [Theory]
+    [InlineData("{timeZone: Asia/Shanghai}", "0 2 * * *")]
+    [InlineData("{cron: 0 * * * *}", "0 * * * *")]
+    [InlineData("{cron: ''}", null)]
+    public async Task Compare_NewClusterWithBackups_StoresTheScheduleWithTheCreation(string backups, string? cron)
+    {
+        var creation = Assert.Single((await CompareAsync(new ApplyRequest($"{NewHead}backups: {backups}"))).Changes);
+
+        Assert.Equal(cron, creation.Schedule!.Cron);
+    }
+
+    [Theory]
     [InlineData(false, "workers: []")]
     [InlineData(true, "")]
     public async Task Compare_NoPruneOrNoListOfWorkers_TheyStayAndAreNamed(bool prune, string workers)

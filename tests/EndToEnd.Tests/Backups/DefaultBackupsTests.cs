@@ -20,10 +20,12 @@ public sealed class DefaultBackupsTests
     public async Task Init_NothingButHostsLoginAndVersion_OutlastsTheLossOfItsMasterAndAReset()
     {
         Assert.SkipWhen(Browser.Missing is not null, Browser.Missing ?? "");
-        await using var upstream = await LabUpstream.AsDefaultsAsync(await RealPackage.OfAsync("1.34"));
+        var package = await RealPackage.OfAsync("1.34");
         await using var scenario = await Scenario.BeginAsync(3);
         using var api = await scenario.ApiAsync();
-        await upstream.UseAsSourcesAsync(api);
+
+        // The lab has no Calico from which init could build the package.
+        await scenario.Backend.Packages.RegisterAsync(package, None);
         var user = new Doctor(scenario, api, await InitWithoutPanelAsync(scenario));
         var credential = await scenario.RootPasswordAsync();
         var worker = await scenario.AddHostAsync("h2", credential);
@@ -64,7 +66,7 @@ public sealed class DefaultBackupsTests
 
         async Task<string> RunAsync(string command)
         {
-            var settings = $"--Panel:DataDirectory={scenario.DataDirectory} {LabUpstream.Setting}";
+            var settings = $"--Panel:DataDirectory={scenario.DataDirectory}";
             var output = await Shell.RunAsync("sh", [], Limit, $"dotnet '{PanelProcess.Program}' {command} {settings} 2>&1 < /dev/null");
             await File.AppendAllTextAsync(Path.Combine(Repository.Output, "without-a-panel.log"), output, None);
             return output;
