@@ -115,6 +115,23 @@ public sealed class ApplyTests : IAsyncLifetime
         await SendAsync(request.With("acceptedWarnings", $"[\"{warning["name"]}\"]"), 202);
     }
 
+    [Fact]
+    public async Task Apply_PrunesAWorkerWithData_StartsOnlyWithTheLossAccepted()
+    {
+        _panel.ClusterApi.Placement = new([], [], [], []) { LocalClaims = [new("PersistentVolumeClaim", "shop", "orders", ["worker2"])] };
+        var request = Request("masters: [master1, master2, master3], workers: [worker1]")
+            .With("prune", "true")
+            .With("poweredOff", """["worker2"]""");
+        var preview = await SendAsync(request.At("/applies?dryRun=true"));
+        Assert.Equal("local-volumes", $"{Assert.Single(preview["risks"]!.AsArray())!["name"]}");
+
+        var refusal = await SendAsync(request.WithText("planHash", $"{preview["hash"]}").WithText("clusterId", "{prod}"), 409);
+
+        Assert.Matches("Accept \"local-volumes\" .*--accept.*shop/orders", $"{refusal["detail"]}");
+        await StartAsync(request.With("accept", """["local-volumes"]"""));
+        Assert.Equal(DeploymentKind.RemoveNodes, (await EndAsync()).Kind);
+    }
+
     private static ApiRequest Request(string spec) => ApiRequest.Post("/applies").WithText("file", BadApplies.File(spec));
 
     private async Task<Guid> StartAsync(ApiRequest request)

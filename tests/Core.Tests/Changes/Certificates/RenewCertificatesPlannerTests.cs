@@ -5,7 +5,6 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Plans;
 using ClusterPanel.Core.Steps;
-using ClusterPanel.Core.Tests.Fakes;
 
 namespace ClusterPanel.Core.Tests.Changes;
 
