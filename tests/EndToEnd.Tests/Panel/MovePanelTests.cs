@@ -100,7 +100,7 @@ public sealed class MovePanelTests
         var page = browser.Page;
         await page.GotoAsync("/packages");
         await page.GetByRole(AriaRole.Button, new() { NameRegex = new("^Remove kube") }).ClickAsync();
-        await Assertions.Expect(page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("the nodes of first");
+        await Assertions.Expect(page.GetByRole(AriaRole.Dialog)).ToContainTextAsync("restore nodes: first.");
         await Assertions.Expect(browser.Button("Remove package")).ToBeDisabledAsync();
         await browser.ShootAsync("package-needed");
 

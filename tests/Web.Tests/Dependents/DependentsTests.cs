@@ -17,8 +17,8 @@ public sealed class DependentsTests(DependentsPanel panel) : IClassFixture<Depen
 
     private static readonly Dictionary<string, Row> Table = new()
     {
-        ["the package of a cluster"] = new("DELETE /packages/{package}?force=true", Names: "nodes of prod"),
-        ["the package of a cluster, beside one with other images"] = new("DELETE /packages/{package}", Names: "nodes of prod")
+        ["the package of a cluster"] = new("DELETE /packages/{package}?force=true", Names: "restore nodes: prod."),
+        ["the package of a cluster, beside one with other images"] = new("DELETE /packages/{package}", Names: "restore nodes: prod.")
         {
             Before = p => p.AddPackageAsync("flannel", m => m with { Images = [.. m.Images.Skip(1)] }),
         },
