@@ -22,19 +22,19 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
 
     private const int MaxNamed = 50;
 
+    private Task<(Backup Backup, BackupArchive Archive, long Snapshot)>? _backup;
+
     public override Message? Confirms => BackupChangeMessages.Restoring;
 
     protected override Task ValidateAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken) =>
-        FindBackupAsync(cluster, change, cancellationToken);
+        ReadBackupAsync(cluster, change, cancellationToken);
 
     protected override Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken) =>
         PlanAsync(cluster, change, keepsNodes: true, cancellationToken);
 
     private async Task<Plan> PlanAsync(Cluster cluster, RestoreCluster change, bool keepsNodes, CancellationToken cancellationToken)
     {
-        var backup = await FindBackupAsync(cluster, change, cancellationToken);
-        var snapshot = 0L;
-        var archive = await services.Backups.ReadArchiveAsync(backup.Id, MeasureAsync, cancellationToken);
+        var (backup, archive, snapshot) = await ReadBackupAsync(cluster, change, cancellationToken);
         var then = archive.Manifest.SpecIn(await services.Hosts.ListAsync(cancellationToken));
         var reading = services.Health.ReadAsync(cluster, null, cancellationToken);
         var before = services.Time.GetUtcNow();
@@ -118,15 +118,20 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 unread
             ),
         };
-
-        Task MeasureAsync(Stream content, long length)
-        {
-            snapshot = length;
-            return content.CopyToAsync(Stream.Null, cancellationToken);
-        }
     }
 
-    private async Task<Backup> FindBackupAsync(Cluster cluster, RestoreCluster change, CancellationToken cancellationToken)
+    // A file can be large and far away, so validation and plan read it once.
+    private Task<(Backup Backup, BackupArchive Archive, long Snapshot)> ReadBackupAsync(
+        Cluster cluster,
+        RestoreCluster change,
+        CancellationToken cancellationToken
+    ) => _backup ??= OpenBackupAsync(cluster, change, cancellationToken);
+
+    private async Task<(Backup, BackupArchive, long)> OpenBackupAsync(
+        Cluster cluster,
+        RestoreCluster change,
+        CancellationToken cancellationToken
+    )
     {
         cluster.ThrowUnlessReady();
         var backup = await services.Backups.FindAsync(change.BackupId, cancellationToken)
@@ -136,7 +141,15 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
             throw new InvalidInputException("backup", BackupChangeMessages.OtherCluster(backup.FileName, cluster.Name));
         }
 
-        return backup;
+        var snapshot = 0L;
+        var archive = await services.Backups.ReadArchiveAsync(backup.Id, MeasureAsync, cancellationToken);
+        return (backup, archive, snapshot);
+
+        Task MeasureAsync(Stream content, long length)
+        {
+            snapshot = length;
+            return content.CopyToAsync(Stream.Null, cancellationToken);
+        }
     }
 
     // A host that joins again keeps its files. Earlier backups lack files outside of kubeadm's folders, and all lack sockets.
