@@ -33,7 +33,7 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
 
         var requests = new StoredRequests(services.Deployments, cluster.Id);
         var endInMemory = await requests.FindEndBeforeStoppedExtensionAsync(cancellationToken);
-        var endInFiles = ofCluster.Min(c => c.Ends);
+        var endInFiles = EndOnMasters(spec, ofCluster);
         var oldEnd = endInMemory < endInFiles ? endInMemory.Value : endInFiles;
 
         var mayStopEtcd = endInMemory < now || ExpiredCertificates.StopEtcd(spec, stopping);
@@ -58,6 +58,19 @@ internal sealed class ExtendAuthoritiesPlanner(PlannerServices services)
                 AuthorityMessages.Duties(oldEnd, now)
             ),
         };
+    }
+
+    // Pods get the CA from the masters. An expired one restarts pods on all nodes, so a single odd file must not decide.
+    private static DateTimeOffset EndOnMasters(ClusterSpec spec, List<NodeCertificate> ofCluster)
+    {
+        var ends = ofCluster
+            .Where(c => spec.ControlPlane.Any(m => m.HostId == c.HostId))
+            .GroupBy(c => c.HostId, (_, ofMaster) => ofMaster.Min(c => c.Ends))
+            .Order()
+            .ToList();
+        return ends.Count > 0
+            ? ends[(ends.Count - 1) / 2]
+            : throw new ConflictException(AuthorityMessages.MasterUnread(MonitoringMessages.ReadCertificates));
     }
 
     private static void ThrowIfMastersDiffer(ClusterSpec spec, List<NodeCertificate> authorities)

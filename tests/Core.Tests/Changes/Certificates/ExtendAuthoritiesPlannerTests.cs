@@ -81,6 +81,22 @@ public sealed class ExtendAuthoritiesPlannerTests
         await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(Extension));
     }
 
+    [Theory]
+    [InlineData("h5")]
+    [InlineData("h2")]
+    public async Task Plan_OneNodeHasAnExpiredCa_RestartsNoPods(string host)
+    {
+        var now = _bench.Time.GetUtcNow();
+        var pki = AuthorityExtensionTests.Authorities(now.AddDays(-5));
+        var expired = pki["ca.crt"];
+        pki["ca.crt"] = AuthorityExtension.Update(expired, AuthorityExtension.Sign(pki, now.AddYears(2)));
+        NodesHave(pki, odd: (host, expired));
+
+        var plan = await _bench.PlanAsync(Extension);
+
+        Assert.DoesNotContain(plan.Stages, s => s.Step == "restart-network-pods");
+    }
+
     [Fact]
     public async Task Plan_KeyIsNotOnTheMasters_IsRefusedWithTheFile()
     {
@@ -112,7 +128,7 @@ public sealed class ExtendAuthoritiesPlannerTests
         var pki = AuthorityExtensionTests.Authorities(now.AddDays(-5));
         var old = pki["ca.crt"];
         pki["ca.crt"] = AuthorityExtension.Update(old, AuthorityExtension.Sign(pki, now.AddYears(99)));
-        NodesHave(pki, onLastWorker: old);
+        NodesHave(pki, odd: ("h5", old));
 
         var plan = await _bench.PlanAsync(Extension with { ExtendCas = false });
 
@@ -120,10 +136,10 @@ public sealed class ExtendAuthoritiesPlannerTests
         Assert.All(plan.Stages.Take(2), stage => Assert.Equal("h5", Assert.Single(stage.Hosts).Member.HostName));
     }
 
-    private void NodesHave(FileArchive pki, string? onLastWorker = null) =>
+    private void NodesHave(FileArchive pki, (string Host, string Ca) odd = default) =>
         _bench.Sessions.Respond = (host, command, _) =>
         {
-            var ca = host.Name == "h5" ? onLastWorker ?? pki["ca.crt"] : pki["ca.crt"];
+            var ca = host.Name == odd.Host ? odd.Ca : pki["ca.crt"];
             var text = command.Script == CertificateScript.Text ? $"file {NodeCertificate.ClusterAuthorityFile}\n{ca}" : _bench.Etcd;
             var result = FakeSessions.Ok(text);
             return Task.FromResult(command.Script == ExtendAuthorities.ReadScript ? result with { RawOutput = pki.ToTar() } : result);

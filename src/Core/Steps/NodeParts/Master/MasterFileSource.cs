@@ -12,11 +12,6 @@ internal static class MasterFileSource
     private static readonly ReadCommand ReadFile = new("read-file");
     private static readonly ReadCommand ReadsSecrets = new("reads-secrets");
 
-    private static readonly string[] SharedKeys =
-    [
-        .. ((string[])["sa.key", "sa.pub", "ca.crt", "front-proxy-ca.crt", "etcd/ca.crt"]).Select(name => $"/etc/kubernetes/pki/{name}"),
-    ];
-
     public static PlannedCommand[] Planned { get; } =
     [
         ReadFile
@@ -34,7 +29,7 @@ internal static class MasterFileSource
 
     /// <summary>Another tool can keep the shared keys elsewhere.</summary>
     public static IReadOnlyList<string> Paths(ClusterSpec spec) =>
-        [.. SettingFiles.Paths(spec), .. spec.OtherMaker is null ? SharedKeys : []];
+        [.. SettingFiles.Paths(spec), .. spec.OtherMaker is null ? SharedKeys.Paths : []];
 
     /// <exception cref="CommandFailedException">The right content is uncertain.</exception>
     public static async Task<byte[]> ReadAsync(StepContext context, string path)
@@ -50,7 +45,7 @@ internal static class MasterFileSource
         List<byte[]> proven = [];
         foreach (var master in context.Masters.Where(m => m.HostId != context.Target.HostId))
         {
-            if (await TryReadAsync(context, ReadFile, master, path) is { } copy)
+            if (await TryReadAsync(context, ReadFile, master, path) is { } copy && await SharedKeys.IsTrustedAsync(context, path, copy))
             {
                 copies.Add(copy);
                 if (!encrypts || await TryReadAsync(context, ReadsSecrets, master, path) is not null)
@@ -60,7 +55,11 @@ internal static class MasterFileSource
             }
         }
 
-        if (proven is [var first, ..] && AreAll(proven, first))
+        if (
+            proven is [var first, ..]
+            && AreAll(proven, first)
+            && (encrypts || proven.Count > 1 || await IsConfirmedAsync(context, path, first))
+        )
         {
             return first;
         }
@@ -74,6 +73,20 @@ internal static class MasterFileSource
 
         var why = encrypts ? NodePartMessages.KeysUncertain(path) : NodePartMessages.FileUncertain(path);
         throw context.Failure(NodePartMessages.FileStays, why, FailureKind.Configuration);
+    }
+
+    // What only one master offers must fit the target's other half of the pair. Without that half, no third master may be left to ask.
+    private static async Task<bool> IsConfirmedAsync(StepContext context, string path, byte[] copy)
+    {
+        if (
+            SharedKeys.CounterpartOf(path) is { } counterpart
+            && await TryReadAsync(context, ReadFile, context.Target, counterpart) is { } own
+        )
+        {
+            return SharedKeys.Fit(path, Encoding.UTF8.GetString(copy), Encoding.UTF8.GetString(own));
+        }
+
+        return context.Masters.Count() == 2 || (path == SharedKeys.ClusterAuthority && await context.Kubeconfig.OpenAsync() is not null);
     }
 
     private static bool AreAll(List<byte[]> copies, byte[] content) => copies.TrueForAll(copy => copy.AsSpan().SequenceEqual(content));
