@@ -11,6 +11,9 @@ public sealed record SettingsChange(ClusterSpec Before, ClusterSpec After)
     /// <summary>The masters that must learn to decrypt Secrets before any master encrypts them.</summary>
     public IReadOnlyList<ClusterMember> WithoutKey { get; init; } = [];
 
+    /// <summary>The unchanged settings that no node gets again, because nodes have newer ones.</summary>
+    public IReadOnlyList<PullSetting> LeftAlone { get; init; } = [];
+
     /// <summary>True if an upgrade has stopped before all masters had the new version.</summary>
     public bool IsUpgrading { get; init; }
 

@@ -87,8 +87,9 @@ internal sealed class EditReader(Guid clusterId, MemberReader reader, SettingSec
         );
     }
 
-    /// <summary>The content of a file, if all masters have the same, and if a setting can be as large.</summary>
-    public async Task<byte[]?> ReadContentAsync(string path, CancellationToken cancellationToken)
+    /// <summary>The content of a file, if all masters that respond have the same, and if a setting can be as large.</summary>
+    /// <param name="masters">How many masters the cluster has. Most of them must respond.</param>
+    public async Task<byte[]?> ReadContentAsync(string path, int masters, CancellationToken cancellationToken)
     {
         var answers = await reader.RunAsync(
             _files.Keys.Where(n => n.Role == NodeRole.ControlPlane),
@@ -99,7 +100,8 @@ internal sealed class EditReader(Guid clusterId, MemberReader reader, SettingSec
             cancellationToken
         );
         var contents = answers.SelectMany(a => a.Answer ?? []).DistinctBy(Checksum).ToList();
-        return contents is [{ Length: <= MasterFileRules.MaxKiB * 1024 } content] && answers.All(a => a.Answer is [_]) ? content : null;
+        var isOnAll = answers.Count * 2 > masters && answers.All(a => a.Answer is [_]);
+        return isOnAll && contents is [{ Length: <= MasterFileRules.MaxKiB * 1024 } content] ? content : null;
     }
 
     private static string Checksum(byte[] content) => Convert.ToHexStringLower(SHA256.HashData(content));

@@ -218,6 +218,24 @@ public sealed class EditPlanningTests
     }
 
     [Fact]
+    public async Task Repair_OnlyOneMasterResponds_KeepsItsEditForItAloneAndTakesNoFile()
+    {
+        _hosts.AddEverywhere("--oidc-ca-file=/etc/kubernetes/pki/oidc.pem");
+        _bench.Sessions.OnOpen = host =>
+        {
+            if (host.Name is "h2" or "h3")
+            {
+                throw new Core.Hosts.HostUnreachableException(host.Name, "no route");
+            }
+        };
+
+        var plan = await _bench.PlanAsync(new RepairNodes(Samples.ClusterId, [Samples.HostId(1)]));
+
+        Assert.Equal(["h1"], Assert.Single(plan.Spec.Patches!).Nodes!);
+        Assert.Null(plan.Spec.Files);
+    }
+
+    [Fact]
     public async Task File_OtherContentOnAllMasters_IsKeptOrReverted()
     {
         _hosts.AddEverywhere("--oidc-ca-file=/etc/kubernetes/pki/oidc.pem");

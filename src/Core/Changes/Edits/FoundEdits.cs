@@ -175,10 +175,11 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
             .Union(Kept.Where(d => d.Target == Difference.File).Select(d => d.Key))
             .Where(MasterFileRules.IsAllowed)
             .ToList();
+        var masters = cluster.Spec.ControlPlane.Count();
         foreach (var path in paths)
         {
             var others = (spec.Files ?? []).Where(f => f.Path != path).ToList();
-            if (others.Count < MasterFileRules.MaxFiles && await reader.ReadContentAsync(path, cancellationToken) is { } content)
+            if (others.Count < MasterFileRules.MaxFiles && await reader.ReadContentAsync(path, masters, cancellationToken) is { } content)
             {
                 spec = spec with { Files = [.. others, new(path, ClusterSecret.Of(content))] };
             }

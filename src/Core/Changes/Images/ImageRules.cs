@@ -33,11 +33,7 @@ internal static partial class ImageRules
             .ThenBy(i => i.Architecture != package.Architecture)
             .IntersectBy(names.Select(ImageName.Full), i => i.Name)
             .ToList();
-        var taken = package
-            .Images.Concat(ofPodNetwork)
-            .Concat(spec.AddOns?.SelectMany(a => a.Images) ?? [])
-            .Select(ImageName.Full)
-            .ToHashSet();
+        var needed = ofPodNetwork.Select(ImageName.Full).ToHashSet();
 
         // Nodes import an archive as a whole.
         var arriving = uploaded.Where(i => chosen.Exists(c => (c.Piece, c.Architecture) == (i.Piece, i.Architecture))).ToList();
@@ -47,12 +43,21 @@ internal static partial class ImageRules
             .. chosen
                 .Where(i => i.Architecture != package.Architecture)
                 .Select(i => ImageMessages.OtherArchitecture(i.Name, i.Architecture, package.Architecture)),
-            .. arriving.Where(i => taken.Contains(i.Name) || IsOfKubeadm(i.Name, package)).Select(i => ImageMessages.OfSystem(i.Name)),
+            .. arriving
+                .Where(i => needed.Contains(i.Name) || IsOfSystem(i.Name, spec, package))
+                .Select(i => ImageMessages.OfSystem(i.Name)),
         ];
         InvalidInputException.ThrowIfAny([.. errors.Select(e => new FieldError(field, e))]);
         var replacing = arriving.Where(i => present.Any(p => p.Name == i.Name && p.UploadedAt < i.UploadedAt));
         return With(spec, chosen.Concat(replacing).UnionBy(present, i => i.Name));
     }
+
+    /// <summary>True for an image of Kubernetes, of the cluster's package or of its add-ons.</summary>
+    /// <param name="name">The image's full name.</param>
+    /// <param name="package">Null if the panel lacks the cluster's package.</param>
+    public static bool IsOfSystem(string name, ClusterSpec spec, PackageManifest? package) =>
+        IsOfKubeadm(name, package)
+        || (package?.Images ?? []).Concat(spec.AddOns?.SelectMany(a => a.Images) ?? []).Select(ImageName.Full).Contains(name);
 
     public static ClusterSpec With(ClusterSpec spec, IEnumerable<OwnImage> images)
     {
@@ -65,7 +70,7 @@ internal static partial class ImageRules
     }
 
     // Every tag counts, because an upgrade can need it. etcd, pause and CoreDNS from other repositories can be the owner's.
-    private static bool IsOfKubeadm(string name, PackageManifest package)
+    private static bool IsOfKubeadm(string name, PackageManifest? package)
     {
         var match = KubeadmImage().Match(name);
         if (!match.Success)
@@ -76,7 +81,7 @@ internal static partial class ImageRules
         var repository = name[..match.Index];
         return match.Groups["kube"].Success
             || repository is "registry.k8s.io" or "k8s.gcr.io"
-            || repository == PackageImages.Repository(package);
+            || (package is not null && repository == PackageImages.Repository(package));
     }
 
     [GeneratedRegex("/(?:(?<kube>kube-(?:apiserver|controller-manager|scheduler|proxy))|etcd|pause|coredns(?:/coredns)?)[:@]")]

@@ -1,74 +1,94 @@
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Takes over the floating IPs that nodes have got or given up after the record.</summary>
-internal static class NewerAddresses
+internal sealed class NewerAddresses(StoredRequests requests)
 {
-    public static async Task<CaughtUpRecord> AddAsync(CaughtUpRecord record, StoredRequests requests, CancellationToken cancellationToken)
+    public async Task<CaughtUpRecord> AddAsync(CaughtUpRecord record, CancellationToken cancellationToken)
     {
         foreach (var ip in SharedIp.All)
         {
-            var recorded = ip.AddressIn(record.Spec);
-            if (await FindNewerAsync(ip, record, requests, cancellationToken) is { } address)
-            {
-                record = record.Taking(ip.With(record.Spec, address), InstalledMessages.TakesAddress(ip.Text, address));
-            }
-            else if (recorded is not null && await IsGivenUpAsync(ip, record, requests, cancellationToken))
-            {
-                record = record.Taking(ip.With(record.Spec, null), InstalledMessages.DropsAddress(ip.Text, recorded));
-            }
+            record = await AddAsync(ip, record, cancellationToken);
         }
 
         // Without a worker, a repair would otherwise take the gateway IP from the last nodes that have it.
-        var mastersServe = record.Nodes.Any(n => n.Node.Role == NodeRole.ControlPlane && n.Shares.ContainsKey(SharedIp.Gateway));
-        return mastersServe && record.Spec is { WorkloadsOnMasters: false, GatewayIp: not null }
-            ? record.Taking(record.Spec with { WorkloadsOnMasters = true }, InstalledMessages.TakesWorkloads)
-            : record;
+        var takesWorkloads =
+            record.Spec is { WorkloadsOnMasters: false, GatewayIp: { } gateway }
+            && await MastersServeAsync(record, gateway, cancellationToken);
+        return takesWorkloads ? record.Taking(record.Spec with { WorkloadsOnMasters = true }, InstalledMessages.TakesWorkloads) : record;
     }
 
-    private static async Task<string?> FindNewerAsync(
-        SharedIp ip,
-        CaughtUpRecord record,
-        StoredRequests requests,
-        CancellationToken cancellationToken
-    )
+    private async Task<CaughtUpRecord> AddAsync(SharedIp ip, CaughtUpRecord record, CancellationToken cancellationToken)
     {
-        var suited = record.Nodes.Where(n => ip.IsSharedBy(ip.With(record.Spec, ""), n.Node)).ToList();
-        var shared = suited.ConvertAll(n => n.Shares.GetValueOrDefault(ip));
-        foreach (var address in shared.OfType<string>().Distinct().Where(a => a != ip.AddressIn(record.Spec)))
+        var recorded = ip.AddressIn(record.Spec);
+        var stopped = await requests.FindStoppedAsync(KindOf(ip), cancellationToken);
+        List<string> disputed = [];
+        foreach (
+            var address in record.Nodes.Select(n => n.Shares.GetValueOrDefault(ip)).OfType<string>().Where(a => a != recorded).Distinct()
+        )
         {
-            // A request can have brought back an address that an earlier one had removed.
-            var isEverywhere = shared.Count > 1 && shared.TrueForAll(a => a == address);
-            if (isEverywhere || !await requests.HasRemovedAsync(KindOf(ip), spec => ip.AddressIn(spec) == address, cancellationToken))
+            bool Has(InstalledOnNode node) => node.Shares.GetValueOrDefault(ip) == address;
+
+            var wanted = ip.With(record.Spec, address);
+            var mastersServe = ip == SharedIp.Gateway && await MastersServeAsync(record, address, cancellationToken);
+            var shared = wanted with { WorkloadsOnMasters = wanted.WorkloadsOnMasters || mastersServe };
+            var sharing = record.Among(ip.NodesIn(shared));
+            var isRequested = stopped is not null && ip.AddressIn(stopped) == address && sharing.Responding.Any(Has);
+            if ((isRequested || sharing.Confirm(Has)) && IsValid(ip, shared))
             {
-                return address;
+                return record.Taking(wanted, InstalledMessages.TakesAddress(ip.Text, address));
+            }
+
+            // Nobody can contradict the only node that shares an address, so the record does.
+            var isOdd = sharing.Count <= 1 || !sharing.Responding.Any(Has) || sharing.Refute(Has);
+            if (!isOdd && !await requests.HasRemovedAsync(KindOf(ip), spec => ip.AddressIn(spec) == address, cancellationToken))
+            {
+                disputed.Add(address);
             }
         }
 
-        return null;
+        if (disputed is [var first, ..])
+        {
+            return record.Noting(InstalledMessages.AddressDisputed(ip.Text, first)) with
+            {
+                DisputedAddresses = [.. record.DisputedAddresses, ip],
+            };
+        }
+
+        return recorded is not null && IsGivenUp(ip, record, stopped)
+            ? record.Taking(ip.With(record.Spec, null), InstalledMessages.DropsAddress(ip.Text, recorded))
+            : record;
     }
 
-    // A node also lacks the unit if its installation has failed. Then it has released nothing, and a repair installs it.
-    private static async Task<bool> IsGivenUpAsync(
-        SharedIp ip,
-        CaughtUpRecord record,
-        StoredRequests requests,
-        CancellationToken cancellationToken
-    )
+    private async Task<bool> MastersServeAsync(CaughtUpRecord record, string address, CancellationToken cancellationToken)
     {
-        var address = ip.AddressIn(record.Spec);
-        var suited = record.Nodes.Where(n => ip.IsSharedBy(record.Spec, n.Node)).ToList();
-        if (!suited.Exists(n => n.Released.GetValueOrDefault(ip) == address))
+        bool Has(InstalledOnNode node) => node.Shares.GetValueOrDefault(SharedIp.Gateway) == address;
+
+        return record.Masters.Confirm(Has)
+            || (
+                record.Masters.Responding.Any(Has)
+                && await requests.FindStoppedAsync(DeploymentKind.ChangeSettings, cancellationToken) is { WorkloadsOnMasters: true }
+            );
+    }
+
+    private static bool IsValid(SharedIp ip, ClusterSpec spec) =>
+        !FloatingIpRules.Check(ip, spec).Concat(FloatingIpRules.CheckCluster(ip, spec)).Any();
+
+    // A node also lacks the unit if its installation has failed. Then it has released nothing, and a repair installs it.
+    private static bool IsGivenUp(SharedIp ip, CaughtUpRecord record, ClusterSpec? stopped)
+    {
+        var sharing = record.Among(ip.NodesIn(record.Spec));
+        if (!sharing.Responding.Any(n => n.Released.GetValueOrDefault(ip) == ip.AddressIn(record.Spec)))
         {
             return false;
         }
 
-        var stopped = await requests.FindStoppedAsync(KindOf(ip), cancellationToken);
-        return stopped is null ? suited.TrueForAll(n => !n.Shares.ContainsKey(ip)) : ip.AddressIn(stopped) is null;
+        return stopped is null ? sharing.Confirm(n => !n.Shares.ContainsKey(ip)) : ip.AddressIn(stopped) is null;
     }
 
     private static DeploymentKind KindOf(SharedIp ip) =>

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text;
+using System.Text.RegularExpressions;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Engine;
@@ -13,7 +14,7 @@ namespace ClusterPanel.Core.Changes;
 /// Takes over the hardening, the audit log and the encryption key of masters. A change writes kubeadm's ConfigMap last, so it is complete
 /// if that agrees with all masters.
 /// </summary>
-internal sealed class NewerFlags(PlannerServices services, Guid clusterId, StoredRequests requests)
+internal sealed partial class NewerFlags(PlannerServices services, Guid clusterId, StoredRequests requests)
 {
     public static string Script { get; } =
         ShellScript.Text("read-panel-files", ("FOLDER", SettingFiles.Folder), ("KUBECTL", KubeadmText.Kubectl));
@@ -32,38 +33,85 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
     public async Task<CaughtUpRecord> AddAsync(CaughtUpRecord record, bool storesSettings, CancellationToken cancellationToken)
     {
         var spec = record.Spec;
-        var masters = record.Nodes.Where(n => n.Server is not null).ToList();
-        var differing = masters.FindAll(m => m.HasOtherFlags(spec));
+        var masters = record.Masters.Hearing(m => m.Server is not null);
+        var differing = masters.Responding.Where(m => m.HasOtherFlags(spec)).ToList();
         if (differing.Count == 0)
         {
             return record;
         }
 
+        var found = await ReadAsync(spec, differing, cancellationToken);
+        if (found.Count == 0)
+        {
+            // A master that uses a key which the panel cannot read must keep its flags, or Secrets could be lost.
+            var keepsKeys = differing.TrueForAll(m =>
+                PanelFlags.On(m.Server!, spec).KeysFile is var file && (file is null || spec.EncryptionKey is not null)
+            );
+            return keepsKeys && masters.Refute(differing.Contains) ? record with { Unfinished = spec } : record;
+        }
+
         // In a change that has stopped, the first masters have got furthest.
-        var newest = differing.MaxBy(m => Progress(PanelFlags.On(m.Server!, spec)))!;
-        var flags = PanelFlags.On(newest.Server!, spec);
-        var read = await services.Members.RunAsync([newest.Node], InstalledMessages.Read, _ => Script, Parse, cancellationToken);
-        if (read[0].Answer is not { } files)
+        var newest = found.Values.MaxBy(f => Progress(PanelFlags.Of(f.Settings)))!;
+        masters = masters.Hearing(m => found.ContainsKey(m.Node) || !differing.Contains(m));
+        ClusterSpec SettingsOn(InstalledOnNode master) => found.GetValueOrDefault(master.Node)?.Settings ?? spec;
+
+        if ((newest.IsStored ?? storesSettings) && masters.Confirm(m => AreAlike(SettingsOn(m), newest.Settings)))
         {
-            return record;
+            return record.Taking(newest.Settings, InstalledMessages.TakesFlags);
         }
 
-        var found = await SettingsOfAsync(newest.Server!, spec, files, cancellationToken);
-        if (found is null)
-        {
-            return record;
-        }
-
-        var isStored = files.Stored is null ? storesSettings : PanelFlags.On(files.Stored, spec) == flags;
-        if (isStored && masters.TrueForAll(m => PanelFlags.On(m.Server!, spec) == flags))
-        {
-            return record.Taking(found, InstalledMessages.TakesFlags);
-        }
-
-        var stopped = await requests.FindStoppedAsync(DeploymentKind.ChangeSettings, cancellationToken);
         // A request that has reached no master does not explain the difference.
-        var hasBegun = stopped is not null && differing.Exists(m => !m.HasOtherFlags(With(spec, stopped)));
-        return record with { Unfinished = hasBegun ? With(spec, stopped!) : WithMore(spec, found) };
+        var stopped = await requests.FindStoppedAsync(DeploymentKind.ChangeSettings, cancellationToken);
+        if (stopped is not null && differing.Exists(m => !m.HasOtherFlags(With(spec, stopped))))
+        {
+            return record with { Unfinished = With(spec, stopped) };
+        }
+
+        var more = WithMore(spec, newest.Settings);
+        bool HasMore(InstalledOnNode master) => AreAlike(WithMore(spec, SettingsOn(master)), more);
+
+        if (AreAlike(more, spec) || masters.Confirm(HasMore))
+        {
+            return record with { Unfinished = more };
+        }
+
+        // The record's settings stay. Only the key comes from a single master, because that master can have encrypted Secrets with it.
+        record = record with { Unfinished = spec with { EncryptionKey = more.EncryptionKey } };
+        return masters.Refute(HasMore) ? record : record.Noting(InstalledMessages.FlagsDisputed) with { HasDisputedFlags = true };
+    }
+
+    private static bool AreAlike(ClusterSpec one, ClusterSpec other) =>
+        PanelFlags.Of(one) == PanelFlags.Of(other)
+        && one.AuditLog == other.AuditLog
+        && (one.EncryptionKey?.Content ?? []).SequenceEqual(other.EncryptionKey?.Content ?? []);
+
+    // The masters whose flags and files are those of valid settings.
+    private async Task<Dictionary<ClusterMember, FoundSettings>> ReadAsync(
+        ClusterSpec spec,
+        List<InstalledOnNode> masters,
+        CancellationToken cancellationToken
+    )
+    {
+        var read = await services.Members.RunAsync(
+            masters.Select(m => m.Node),
+            InstalledMessages.Read,
+            _ => Script,
+            Parse,
+            cancellationToken
+        );
+        Dictionary<ClusterMember, FoundSettings> found = [];
+        foreach (var (master, files) in masters.Zip(read.Select(r => r.Answer)))
+        {
+            if (files is not null && await SettingsOfAsync(master.Server!, spec, files, cancellationToken) is { } settings)
+            {
+                found[master.Node] = new(
+                    settings,
+                    files.Stored is null ? null : PanelFlags.On(files.Stored, spec) == PanelFlags.On(master.Server!, spec)
+                );
+            }
+        }
+
+        return found;
     }
 
     private static (HardeningLevel, bool, bool, bool) Progress(PanelFlags flags) =>
@@ -102,7 +150,7 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
         int? Number(string flag) => int.TryParse(server.Flag(flag), CultureInfo.InvariantCulture, out var number) ? number : null;
     }
 
-    // Null if no settings give these flags, as after an edit of the panel's files.
+    // Null if no valid settings give these flags, as after an edit of the panel's files.
     private async Task<ClusterSpec?> SettingsOfAsync(
         PodPaths server,
         ClusterSpec spec,
@@ -125,7 +173,7 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
             spec = spec with { AuditLog = AuditLogOf(server, files.Text(flags.AuditPolicy)) };
         }
 
-        if (spec.EncryptionKey is null && EncryptionSettings.KeyIn(files.Text(flags.KeysFile)) is { } key)
+        if (spec.EncryptionKey is null && EncryptionSettings.KeyIn(files.Text(flags.KeysFile)) is { } key && KeyPattern().IsMatch(key))
         {
             spec = spec with
             {
@@ -140,8 +188,16 @@ internal sealed class NewerFlags(PlannerServices services, Guid clusterId, Store
         }
 
         spec = spec with { EncryptsSecrets = spec.EncryptionKey is not null && flags.KeysFile == EncryptionSettings.Encrypting };
-        return PanelFlags.Of(spec) == flags ? spec : null;
+        return PanelFlags.Of(spec) == flags && !AuditSettings.Check(spec.AuditLog, spec.AuditLog).Any() ? spec : null;
     }
+
+    // The panel makes keys of 32 bytes. With an invalid one, no API server would start.
+    [GeneratedRegex(@"^[A-Za-z0-9+/]{43}=\z", RegexOptions.CultureInvariant)]
+    private static partial Regex KeyPattern();
+
+    /// <param name="Settings">The record with a master's hardening, audit log and encryption.</param>
+    /// <param name="IsStored">True if kubeadm's ConfigMap has the same. Null if the API does not respond.</param>
+    private sealed record FoundSettings(ClusterSpec Settings, bool? IsStored);
 
     /// <param name="Texts">The panel's files by their paths.</param>
     /// <param name="Stored">The API server's flags in kubeadm's ConfigMap, or null if the API does not respond.</param>

@@ -1,74 +1,96 @@
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Plans;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Takes over the images that nodes have got or lost after the record.</summary>
-internal static class NewerImages
+internal sealed class NewerImages(PlannerServices services, StoredRequests requests)
 {
-    public static async Task<CaughtUpRecord> AddAsync(
-        CaughtUpRecord record,
-        StoredRequests requests,
-        PlannerServices services,
-        CancellationToken cancellationToken
-    )
+    private const int ChecksumLength = 64;
+
+    public async Task<CaughtUpRecord> AddAsync(CaughtUpRecord record, CancellationToken cancellationToken)
     {
-        var store = services.Images;
-        var present = record.Spec.Images ?? [];
-        var onNodes = record.Nodes.SelectMany(n => n.Images).ToList();
-        var onMasters = record.Nodes.Where(n => n.Node.Role == NodeRole.ControlPlane).Select(n => n.Images).ToList();
-        List<OwnImage> newer = [];
-        foreach (var image in onNodes.Except(InstalledOnNode.ImagesOf(record.Spec)))
+        // No change succeeds without the masters, so they cannot all have missed one. Workers decide only if all masters are lost.
+        var witnesses =
+            record.Masters.Responding.Count > 0 ? record.Masters : record.Among(CaughtUpRecord.FirstNodes(record.Spec).Workers());
+        var unknown = record.Nodes.SelectMany(n => n.Images).Except(InstalledOnNode.ImagesOf(record.Spec)).ToList();
+        var stopped = unknown.Count > 0 ? await requests.FindStoppedAsync(DeploymentKind.ChangeImages, cancellationToken) : null;
+        var requested = (stopped?.Images ?? []).IntersectBy(unknown, i => (i.Name, i.Piece)).ToList();
+        List<(string Name, string Piece)> confirmed = [];
+        List<string> disputed = [];
+        foreach (var image in unknown.Except(requested.Select(i => (i.Name, i.Piece))))
         {
-            // No change succeeds without the masters, so they cannot all have missed a removal.
-            var isOnMasters = onMasters.Count > 0 && onMasters.TrueForAll(images => images.Contains(image));
-            if (isOnMasters || !await WasRemovedAsync(image))
+            bool Has(InstalledOnNode node) => node.Images.Contains(image);
+
+            if (witnesses.Confirm(Has))
             {
-                newer.Add(store.List().FirstOrDefault(i => (i.Name, i.Piece) == image) ?? await WithoutArchiveAsync(image));
+                confirmed.Add(image);
+            }
+            else if (!witnesses.Refute(Has) && !await WasRemovedAsync(image, cancellationToken))
+            {
+                disputed.Add(image.Name);
             }
         }
 
-        // An image is also missing if its first load has failed, or if a restore did not have its archive.
-        var hasList = record.Nodes.Any(n => n is { Node.Role: NodeRole.ControlPlane, HasImageList: true });
-        var gone = present.Where(i => hasList && onNodes.TrueForAll(n => n.Name != i.Name) && store.PathOf(i) is not null).ToList();
-        gone.AddRange(await FindHalfRemovedAsync(record, requests, cancellationToken));
+        if (disputed.Count > 0)
+        {
+            record = record.Noting(InstalledMessages.ImagesDisputed(disputed)) with { HasDisputedImages = true };
+        }
+
+        List<OwnImage> newer = [.. requested, .. await KeepValidAsync(record.Spec, confirmed, cancellationToken)];
+        List<OwnImage> gone = [.. FindGone(record), .. await FindHalfRemovedAsync(record, cancellationToken)];
         if (newer.Count + gone.Count == 0)
         {
             return record;
         }
 
-        var images = newer.OrderByDescending(i => i.UploadedAt).UnionBy(present.Except(gone), i => i.Name);
+        var images = newer.OrderByDescending(i => i.UploadedAt).UnionBy((record.Spec.Images ?? []).Except(gone), i => i.Name);
         return record.Taking(
             ImageRules.With(record.Spec, images),
             InstalledMessages.TakesImages(newer.Concat(gone).Select(i => i.Name).Distinct())
         );
-
-        Task<bool> WasRemovedAsync((string Name, string Piece) image) =>
-            requests.HasRemovedAsync(
-                DeploymentKind.ChangeImages,
-                spec => InstalledOnNode.ImagesOf(spec).Contains(image),
-                cancellationToken
-            );
-
-        // The panel cannot load such an image, but its entry in the record keeps nodes from removing it.
-        async Task<OwnImage> WithoutArchiveAsync((string Name, string Piece) image)
-        {
-            var architecture = record.Spec.ArchitectureIn(await services.Hosts.ListAsync(cancellationToken));
-            return new(image.Name, architecture ?? "amd64", image.Piece, 0, DateTimeOffset.UnixEpoch);
-        }
     }
 
-    // A removal counts once it has reached a master. Before that, the record would take the image over from the masters again.
-    private static async Task<IEnumerable<OwnImage>> FindHalfRemovedAsync(
-        CaughtUpRecord record,
-        StoredRequests requests,
+    private Task<bool> WasRemovedAsync((string Name, string Piece) image, CancellationToken cancellationToken) =>
+        requests.HasRemovedAsync(DeploymentKind.ChangeImages, spec => InstalledOnNode.ImagesOf(spec).Contains(image), cancellationToken);
+
+    // The images that a request could have added.
+    private async Task<IEnumerable<OwnImage>> KeepValidAsync(
+        ClusterSpec spec,
+        List<(string Name, string Piece)> images,
         CancellationToken cancellationToken
     )
     {
-        var masters = record.Nodes.Where(n => n is { Node.Role: NodeRole.ControlPlane, HasImageList: true }).ToList();
-        var lacking = (record.Spec.Images ?? []).Where(i => masters.Exists(m => m.Images.All(n => n.Name != i.Name))).ToList();
+        if (images.Count == 0)
+        {
+            return [];
+        }
+
+        var package = (await services.Joining.PackageAsync(spec, cancellationToken))?.Manifest;
+        var architecture = spec.ArchitectureIn(await services.Hosts.ListAsync(cancellationToken)) ?? "amd64";
+        var uploaded = services.Images.List().Where(i => i.Architecture == architecture).ToList();
+
+        // The panel cannot load an image without its archive, but the entry in the record keeps nodes from removing it.
+        return images
+            .Where(image => image.Piece.Length == ChecksumLength && !ImageRules.IsOfSystem(image.Name, spec, package))
+            .Select(image =>
+                uploaded.Find(i => (i.Name, i.Piece) == image) ?? new(image.Name, architecture, image.Piece, 0, DateTimeOffset.UnixEpoch)
+            );
+    }
+
+    // An image is also missing if its first load has failed, or if a restore did not have its archive.
+    private IEnumerable<OwnImage> FindGone(CaughtUpRecord record) =>
+        record.Masters.Confirm(master => master.HasImageList)
+            ? (record.Spec.Images ?? []).Where(i => record.Nodes.All(n => Lacks(n, i)) && services.Images.PathOf(i) is not null)
+            : [];
+
+    // A removal counts once it has reached a master. Before that, the record would take the image over from the masters again.
+    private async Task<IEnumerable<OwnImage>> FindHalfRemovedAsync(CaughtUpRecord record, CancellationToken cancellationToken)
+    {
+        var lacking = (record.Spec.Images ?? []).Where(i => record.Masters.Responding.Any(m => m.HasImageList && Lacks(m, i))).ToList();
         if (lacking.Count == 0)
         {
             return [];
@@ -77,4 +99,6 @@ internal static class NewerImages
         var removed = await requests.FindStoppedRemovalAsync(cancellationToken);
         return lacking.IntersectBy(removed.Select(i => (i.Name, i.Piece)), i => (i.Name, i.Piece));
     }
+
+    private static bool Lacks(InstalledOnNode node, OwnImage image) => node.Images.All(i => i.Name != image.Name);
 }

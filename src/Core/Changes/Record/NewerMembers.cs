@@ -3,6 +3,7 @@ using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -19,8 +20,9 @@ internal sealed class NewerMembers(PlannerServices services, Guid clusterId, Sto
         var candidates =
             from node in unknown
             from host in inventory.Where(h => !spec.Holds(h.Id) && IsHostOf(node, h)).Take(1)
+            where CouldJoin(spec, node, host, inventory)
             select new ClusterMember(host.Id, host.Name, node.Name, node.Address, node.Role);
-        var added = await FindMarkedAsync(spec, candidates, cancellationToken);
+        var added = await FindMarkedAsync(spec, candidates.DistinctBy(m => m.Address), cancellationToken);
         if (added.Count == 0)
         {
             return record;
@@ -44,6 +46,17 @@ internal sealed class NewerMembers(PlannerServices services, Guid clusterId, Sto
         host.Facts is { } facts
         && ClusterMember.NodeNameOf(facts) == node.Name
         && ClusterMember.AddressesOf(facts).Any(a => a.Address == node.Address);
+
+    // A host reports its own name and address, for which the CA signs certificates, and firewalls open.
+    private static bool CouldJoin(ClusterSpec spec, NodeState node, Host host, IReadOnlyList<Host> inventory)
+    {
+        var request = new ClusterRequest(spec) { Addresses = new() { [host.Id] = node.Address } };
+        List<FieldError> errors = [];
+        var chosen = MemberRules.Choose(request, [host.Id], inventory, "hosts", errors);
+        MemberRules.CheckAgainstMembers(request, spec, chosen, "hosts", inventory, errors);
+        MemberRules.CheckClaims(request, chosen, node.Role, errors);
+        return errors.Count == 0 && SharedIp.All.All(ip => ip.AddressIn(spec) != node.Address);
+    }
 
     private async Task<List<ClusterMember>> FindMarkedAsync(
         ClusterSpec spec,

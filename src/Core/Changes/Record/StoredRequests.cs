@@ -45,6 +45,14 @@ internal sealed class StoredRequests(IDeploymentStore store, Guid clusterId)
         return last is { CanRetry: true } ? await SpecAsync(last, cancellationToken) : null;
     }
 
+    /// <summary>What a stopped change of the runtime was to reach, unless a change of settings has come after it. Otherwise null.</summary>
+    public async Task<ClusterSpec?> FindStoppedRuntimeChangeAsync(CancellationToken cancellationToken)
+    {
+        var started = (await ListAsync(cancellationToken)).Where(d => d.StartedAt is not null);
+        var last = started.FirstOrDefault(d => d.Kind is DeploymentKind.ChangeRuntime or DeploymentKind.ChangeSettings);
+        return last is { Kind: DeploymentKind.ChangeRuntime, CanRetry: true } ? await SpecAsync(last, cancellationToken) : null;
+    }
+
     /// <summary>The images that the last change of images was to remove, if it has stopped.</summary>
     public async Task<IEnumerable<OwnImage>> FindStoppedRemovalAsync(CancellationToken cancellationToken)
     {

@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -46,6 +47,15 @@ internal static class UnfinishedSettings
                 .. kubelets.Select(node => (node, "kubelet")),
             ],
         };
+    }
+
+    /// <summary>What a repair does about the unfinished settings.</summary>
+    public static Message AboutUnfinished(this CaughtUpRecord record)
+    {
+        var (spec, after) = (record.Spec, record.Unfinished!);
+        return (spec.Hardening, spec.AuditLog, spec.EncryptsSecrets) == (after.Hardening, after.AuditLog, after.EncryptsSecrets)
+            ? InstalledMessages.RestoresFlags(record.Nodes.Where(n => n.HasOtherFlags(spec)).Select(n => n.Node.NodeName))
+            : InstalledMessages.CompletesSettings;
     }
 
     /// <summary>The change with which a repair completes the unfinished settings. Null if the masters cannot safely restart now.</summary>

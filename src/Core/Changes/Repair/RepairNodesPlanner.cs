@@ -57,7 +57,8 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         }
 
         var edits = await services.KeepEditsAsync(change, cluster.Spec, cluster.Spec.Members, cancellationToken);
-        var settings = record.Unfinished is null
+        var unfinished = record.HasDisputedFlags ? null : record.Unfinished;
+        var settings = unfinished is null
             ? null
             : await UnfinishedSettings.ForRepairAsync(services, cluster, record, edits, nodes, cancellationToken);
         var spec = settings?.After ?? edits.Spec;
@@ -66,9 +67,11 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         {
             Settings = settings,
             WithoutSettings = [.. installed.Where(n => n.HasMissedSettings(edits.Spec)).Select(n => n.Node)],
-            WithIntactRegistries = await SharedRegistries.FindNodesAsync(services, spec, record.Nodes, nodes, cancellationToken),
+            LeftAlone = [.. record.Ahead.Keys],
+            LeavesImages = record.HasDisputedImages,
+            LeftAddresses = record.DisputedAddresses,
             WithOtherImages = [.. installed.Where(n => OtherImages(n).Any()).Select(n => n.Node)],
-            StrayAddresses = [.. installed.SelectMany(n => n.StrayAddresses(spec), (n, ip) => (n.Node, ip))],
+            StrayAddresses = [.. installed.SelectMany(StrayAddresses, (n, ip) => (n.Node, ip))],
         };
         return RepairNodesPlan.Build(new PlanInput(cluster.Id, spec, package), nodes, edits, needs) with
         {
@@ -79,13 +82,20 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
                 .. reached.Select(r => r.Answer!.Drift).Where(d => d.Faults.HasFlag(NodeFaults.Kernel)).Select(HealthMessages.NodeDrifted),
                 .. installed.Where(n => OtherImages(n).Any()).Select(n => InstalledMessages.RemovesImages(n.Node.NodeName, OtherImages(n))),
                 needs.WithoutSettings.Count > 0 ? InstalledMessages.KubeletRewritten(needs.WithoutSettings.Select(n => n.NodeName)) : null,
-                settings is not null ? InstalledMessages.CompletesSettings : null,
-                settings is null && record.Unfinished is not null ? InstalledMessages.CannotComplete : null,
+                .. installed.SelectMany(StrayAddresses, (n, ip) =>
+                    InstalledMessages.RemovesAddress(n.Node.NodeName, ip.Text, n.Shares[ip])
+                ),
+                settings is not null ? record.AboutUnfinished() : null,
+                settings is null && unfinished is not null ? InstalledMessages.CannotComplete : null,
+                PullGuard.Notice(record, needs.LeftAlone),
                 edits.Notice,
             ]),
         };
 
-        IEnumerable<string> OtherImages(InstalledOnNode node) => node.Images.Except(InstalledOnNode.ImagesOf(spec)).Select(i => i.Name);
+        IEnumerable<string> OtherImages(InstalledOnNode node) =>
+            record.HasDisputedImages ? [] : node.Images.Except(InstalledOnNode.ImagesOf(spec)).Select(i => i.Name);
+
+        IEnumerable<SharedIp> StrayAddresses(InstalledOnNode node) => node.StrayAddresses(spec).Except(record.DisputedAddresses);
 
         Message? Naming(NodeFaults fault, Func<IEnumerable<string>, Message> text) =>
             needs.With(fault) is [_, ..] some ? text(some.Select(n => n.NodeName)) : null;

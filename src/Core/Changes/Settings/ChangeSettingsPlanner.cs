@@ -41,6 +41,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             c => services.Encryption.CompleteAsync(cluster.Id, record.Complete(c), cancellationToken),
             cancellationToken
         );
+        settings = PullGuard.Complete(record, change, settings);
         await NewPaths.CheckAsync(settings, services.Members, cancellationToken);
         var etcd = await services.Health.ReadEtcdStateAsync(stored, cancellationToken);
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
@@ -57,7 +58,10 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var upgrade = UpgradePath.IsIncomplete(stored.Members, stored, state.Nodes)
             ? ChangeSettingsMessages.UpgradeRemains(stored.Version.ToString())
             : null;
-        return plan with { Warning = ChangesMessages.Together(upgrade, plan.Warning, hardening, ignored) };
+        return plan with
+        {
+            Warning = ChangesMessages.Together(upgrade, plan.Warning, hardening, ignored, PullGuard.Notice(record, settings.LeftAlone)),
+        };
     }
 
     private async Task<(ClusterSpec Stored, ClusterSpec Wanted)> ResolveAsync(
@@ -69,6 +73,7 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
     {
         var stored = await services.Running.ReadSpecAsync(cluster, cancellationToken);
         var wanted = record.Rebase(Wanted(stored, change.Settings));
+        wanted = PullGuard.Rebase(record, change, wanted);
         InvalidInputException.ThrowIfAny(SettingsRules.Check(wanted, stored));
         return (stored, await services.Secrets.IdentifyAsync(cluster.Id, wanted, cancellationToken));
     }

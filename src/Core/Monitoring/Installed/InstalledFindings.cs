@@ -19,9 +19,10 @@ internal static class InstalledFindings
         var spec = readings.Spec;
         var nodes = (readings.View.Health?.Installed ?? []).IntersectBy(spec.Members.Select(m => m.HostId), n => n.Node.HostId).ToList();
         var anywhere = nodes.SelectMany(n => n.Images).ToHashSet();
+        var usual = PullSettings.All.ToDictionary(setting => setting, setting => OfMost(nodes, setting));
         var differing = nodes
             .Where(n => !failed.Contains(n.Node.NodeName))
-            .Select(n => (n.Node, n.SeenAt, What: Differences(n, spec, anywhere).ToList()))
+            .Select(n => (n.Node, n.SeenAt, What: Differences(n, spec, anywhere).Concat(OddPullSettings(n, usual)).ToList()))
             .Where(n => n.What.Count > 0);
         foreach (var same in differing.GroupBy(n => Message.Join(" ", n.What).English))
         {
@@ -34,6 +35,18 @@ internal static class InstalledFindings
             }
         }
     }
+
+    // Health has no passwords to compare, so the checksum that most nodes have stands for the record.
+    private static string? OfMost(List<InstalledOnNode> nodes, PullSetting setting)
+    {
+        var sums = nodes.Select(n => n.PullsWith.GetValueOrDefault(setting)).OfType<string>().ToList();
+        return sums.CountBy(sum => sum).FirstOrDefault(same => same.Value * 2 > sums.Count).Key;
+    }
+
+    private static IEnumerable<Message> OddPullSettings(InstalledOnNode node, Dictionary<PullSetting, string?> usual) =>
+        node
+            .PullsWith.Where(own => own.Value is not null && usual[own.Key] is { } sum && own.Value != sum)
+            .Select(own => InstalledMessages.PullSettingDiffers(own.Key));
 
     // After a restore by another panel, no node has the images, and a repair could not bring them.
     private static IEnumerable<Message> Differences(InstalledOnNode node, ClusterSpec spec, HashSet<(string Name, string Piece)> anywhere)

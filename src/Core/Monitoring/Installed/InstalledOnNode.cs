@@ -35,6 +35,9 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>The addresses whose unit a deployment has deleted.</summary>
     public Dictionary<SharedIp, string> Released { get; init; } = [];
 
+    /// <summary>The settings of which it has files, with a checksum of the proxy or of the logins, or null without logins.</summary>
+    public Dictionary<PullSetting, string?> PullsWith { get; init; } = [];
+
     /// <summary>Selected flags of the node's API server, or null if it has none.</summary>
     public PodPaths? Server { get; init; }
 
@@ -60,6 +63,7 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
             HasImageList = lines["image-list"].Any(),
             Shares = Addresses(lines, "shares"),
             Released = Addresses(lines, "released"),
+            PullsWith = Checksums(lines["pulls-with"]),
             Server = hasServer ? new([.. flags.Select(parts => (parts[0], parts[1]))], []) : null,
             KubeletFields = spec.IsSimulator ? [] : [.. lines["kubelet-has"]],
         };
@@ -95,6 +99,14 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
         SharedIp
             .All.SelectMany(ip => lines[$"{word}-{ip.Name}"].Where(Ipv4Networks.IsIPv4).Take(1), (ip, address) => (ip, address))
             .ToDictionary();
+
+    // cksum prints the checksum, and then the length.
+    private static Dictionary<PullSetting, string?> Checksums(IEnumerable<string> lines) =>
+        (
+            from setting in PullSettings.All
+            from words in lines.Select(line => line.Split(' ')).Where(words => words[0] == $"{setting}").Take(1)
+            select (setting, words is [_, { Length: <= 10 } sum, not "0"] ? sum : null)
+        ).ToDictionary();
 
     // Scripts for other nodes can contain both.
     [GeneratedRegex(@"^[0-9a-f]{1,64} [A-Za-z0-9][\w.:/@-]{0,254}\z", RegexOptions.ECMAScript)]

@@ -17,23 +17,29 @@ public sealed record RepairNeeds(
     /// <summary>The nodes that get the package's images again.</summary>
     public IReadOnlyList<ClusterMember> WithoutImages { get; init; } = [];
 
-    /// <summary>The nodes that have missed the removal or replacement of an image.</summary>
+    /// <summary>The nodes with an image that the record lacks.</summary>
     public IReadOnlyList<ClusterMember> WithOtherImages { get; init; } = [];
 
     /// <summary>The nodes that a change of settings has not reached.</summary>
     public IReadOnlyList<ClusterMember> WithoutSettings { get; init; } = [];
 
-    /// <summary>The nodes whose registries and proxy need no repair, and can be newer than the record.</summary>
-    public IReadOnlyList<ClusterMember> WithIntactRegistries { get; init; } = [];
+    /// <summary>The settings that no node gets, because nodes have newer ones than the record.</summary>
+    public IReadOnlyList<PullSetting> LeftAlone { get; init; } = [];
+
+    /// <summary>True if the nodes keep their images, because they can be newer than the record.</summary>
+    public bool LeavesImages { get; init; }
 
     /// <summary>A change of settings that has stopped halfway, which the repair completes on all nodes. Null if there is none.</summary>
     public SettingsChange? Settings { get; init; }
 
-    /// <summary>The addresses that nodes share, although the cluster has given them up.</summary>
+    /// <summary>The addresses that nodes share, although the record has another or none.</summary>
     internal IReadOnlyList<(ClusterMember Node, SharedIp Ip)> StrayAddresses { get; init; } = [];
 
     /// <summary>The objects of add-ons that the repair may bring back.</summary>
     internal IReadOnlyList<LackingObject> LackingObjects { get; init; } = [];
+
+    /// <summary>The addresses whose units stay as they are, because they can be newer than the record.</summary>
+    internal IReadOnlyList<SharedIp> LeftAddresses { get; init; } = [];
 
     /// <summary>The nodes with a fault.</summary>
     public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];

@@ -56,14 +56,21 @@ public static class RepairNodesPlan
         plan.RepairRegistries(nodes, needs);
         plan.Harden(nodes);
         plan.Run(new ConfigureKubelet(), new EarlierSettings(null)).On(needs.WithoutSettings).OneByOne().Suffixed("-missed");
-        plan.Run(new LoadImages()).On(input.Spec.Images is not null ? nodes : needs.WithOtherImages).AtOnce(5).Optional();
+        plan.Run(new LoadImages())
+            .On(input.Spec.Images is not null ? nodes : needs.WithOtherImages)
+            .AtOnce(5)
+            .Optional()
+            .When(!needs.LeavesImages);
         plan.Repair<KubeProxyPart>(nodes);
         plan.Repair<PodNetworkPart>(nodes);
         plan.Repair<DnsPart>(nodes);
         plan.Repair(new AddOnsPart { Lacking = needs.LackingObjects }, nodes);
         plan.Repair<KeepalivedPart>(nodes);
-        plan.Share(SharedIp.Api, nodes).Optional(false);
-        plan.Share(SharedIp.Gateway, nodes).Optional(false);
+        foreach (var ip in SharedIp.All.Except(needs.LeftAddresses))
+        {
+            plan.Share(ip, nodes).Optional(false);
+        }
+
         plan.Repair<AddressPart>(nodes);
         plan.StoreEdits(edits, nodes[0]);
         if (needs.Settings is { } unfinished)
@@ -88,12 +95,11 @@ public static class RepairNodesPlan
 
     private static void RepairRegistries(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes, RepairNeeds needs)
     {
-        // The file that replaces containerd's settings has no logins.
-        var intact = needs.WithIntactRegistries.Except(needs.With(NodeFaults.Containerd)).ToList();
-        var forRegistries = ConfigureRegistries.IsNeeded(plan.Input.Spec) ? nodes : needs.WithoutSettings;
-        var forProxy = plan.Input.Spec.ImageProxy is not null ? nodes : needs.WithoutSettings;
-        plan.Run(new ConfigureRegistries()).On(forRegistries.Except(intact)).OneByOne();
-        plan.Run(new ConfigureImageProxy()).On(forProxy.Except(intact)).OneByOne();
+        plan.Run(new ConfigureRegistries()).On(Needing(PullSetting.Registries)).OneByOne();
+        plan.Run(new ConfigureImageProxy()).On(Needing(PullSetting.Proxy)).OneByOne();
+
+        IEnumerable<ClusterMember> Needing(PullSetting setting) =>
+            (setting.IsIn(plan.Input.Spec) ? nodes : needs.WithoutSettings).Where(_ => !needs.LeftAlone.Contains(setting));
     }
 
     // The input has a package only if a node needs it.

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
@@ -15,31 +14,32 @@ internal static class RegistryStages
         plan.Run(new ConfigureImageProxy()).On(nodes).When(plan.Input.Spec.ImageProxy is not null);
 
     /// <summary>
-    /// Workers come first. Unchanged registries are compared too, because a stopped change can have left others, but that stage is
-    /// optional.
+    /// Workers come first. Unchanged registries are compared too, because a node can have lost them, but that stage is optional.
     /// </summary>
     public static void ChangeRegistries(this PlanBuilder plan, SettingsChange change)
     {
         var (before, after) = change;
-        var differ = JsonSerializer.Serialize(before.Registries ?? []) != JsonSerializer.Serialize(after.Registries ?? []);
+        var differ = PullSetting.Registries.Differs(before, after);
         List<ClusterMember> nodes = [.. after.Workers, .. after.ControlPlane];
         plan.Then()
             .Run(new ConfigureRegistries())
             .On(nodes)
             .OneByOne()
             .Optional(!differ)
-            .When(differ || ConfigureRegistries.IsNeeded(after));
+            .When(differ || IsCompared(PullSetting.Registries));
         if (differ)
         {
             plan.Restarts(ContainerRuntimes.Of(after).Registries.Restarts);
         }
 
-        var proxyDiffers = JsonSerializer.Serialize(before.ImageProxy) != JsonSerializer.Serialize(after.ImageProxy);
+        var proxyDiffers = PullSetting.Proxy.Differs(before, after);
         var proxy = plan.Then().Run(new ConfigureImageProxy()).On(nodes).OneByOne();
-        proxy.Optional(!proxyDiffers).When(proxyDiffers || after.ImageProxy is not null);
+        proxy.Optional(!proxyDiffers).When(proxyDiffers || IsCompared(PullSetting.Proxy));
         if (proxyDiffers)
         {
             plan.Restarts(RegistryMessages.ProxyRestarts(ContainerRuntimes.Of(after).Name));
         }
+
+        bool IsCompared(PullSetting setting) => setting.IsIn(after) && !change.LeftAlone.Contains(setting);
     }
 }

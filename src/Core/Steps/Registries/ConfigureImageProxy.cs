@@ -22,29 +22,12 @@ internal sealed class ConfigureImageProxy : IStep
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
-        var (spec, runtime) = (input.Spec, ContainerRuntimes.Of(input.Spec));
-
-        // CNI plugins inherit the runtime's environment, and some call the API server. Registries can run in the cluster.
-        string[] direct =
-        [
-            "localhost",
-            "127.0.0.0/8",
-            spec.PodSubnet,
-            spec.ServiceSubnet,
-            spec.VirtualIp,
-            spec.ApiServerName,
-            ".svc",
-            $".{spec.DnsDomain}",
-            target.Address,
-            .. spec.ImageProxy?.NoProxy ?? [],
-        ];
-        (string, object)[] arguments = [("RUNTIME", runtime.Unit), ("ADDRESS", target.Address), ("NO_PROXY", string.Join(',', direct))];
         return
         [
-            State.Plan(RegistryMessages.CompareProxy, ShellScript.Text("proxy-state", arguments), input: RegistryMessages.ProxyInput),
+            State.Plan(RegistryMessages.CompareProxy, StateScript(input.Spec, target), input: RegistryMessages.ProxyInput),
             Write.Plan(
-                RegistryMessages.WriteProxy(runtime.Name),
-                ShellScript.Text("write-proxy", arguments),
+                RegistryMessages.WriteProxy(ContainerRuntimes.Of(input.Spec).Name),
+                ShellScript.Text("write-proxy", Arguments(input.Spec, target)),
                 minutes: 3,
                 input: RegistryMessages.ProxyInput
             ),
@@ -53,7 +36,7 @@ internal sealed class ConfigureImageProxy : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        var url = Encoding.UTF8.GetBytes(await UrlAsync(context) + "\n");
+        var url = await InputAsync(context.Spec, context.OpenAsync);
         switch (await context.ReadAsync(State, input: url))
         {
             case null:
@@ -70,14 +53,39 @@ internal sealed class ConfigureImageProxy : IStep
         }
     }
 
-    private static async Task<string> UrlAsync(StepContext context)
+    /// <summary>Prints "right", "differs" or "stops containers". Its input is <see cref="InputAsync"/>.</summary>
+    public static string StateScript(ClusterSpec spec, ClusterMember target) => ShellScript.Text("proxy-state", Arguments(spec, target));
+
+    public static async Task<byte[]> InputAsync(ClusterSpec spec, Func<ClusterSecret, Task<byte[]>> open) =>
+        Encoding.UTF8.GetBytes(await UrlAsync(spec, open) + "\n");
+
+    private static (string, object)[] Arguments(ClusterSpec spec, ClusterMember target)
     {
-        if (context.Spec.ImageProxy is not { User: { } user, Password: { } secret } proxy)
+        // CNI plugins inherit the runtime's environment, and some call the API server. Registries can run in the cluster.
+        string[] direct =
+        [
+            "localhost",
+            "127.0.0.0/8",
+            spec.PodSubnet,
+            spec.ServiceSubnet,
+            spec.VirtualIp,
+            spec.ApiServerName,
+            ".svc",
+            $".{spec.DnsDomain}",
+            target.Address,
+            .. spec.ImageProxy?.NoProxy ?? [],
+        ];
+        return [("RUNTIME", ContainerRuntimes.Of(spec).Unit), ("ADDRESS", target.Address), ("NO_PROXY", string.Join(',', direct))];
+    }
+
+    private static async Task<string> UrlAsync(ClusterSpec spec, Func<ClusterSecret, Task<byte[]>> open)
+    {
+        if (spec.ImageProxy is not { User: { } user, Password: { } secret } proxy)
         {
-            return context.Spec.ImageProxy?.Url ?? "";
+            return spec.ImageProxy?.Url ?? "";
         }
 
-        var password = Uri.EscapeDataString(Encoding.UTF8.GetString(await context.OpenAsync(secret)));
+        var password = Uri.EscapeDataString(Encoding.UTF8.GetString(await open(secret)));
         return proxy.Url.Replace("://", $"://{Uri.EscapeDataString(user)}:{password}@", StringComparison.Ordinal);
     }
 }

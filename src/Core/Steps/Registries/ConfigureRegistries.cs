@@ -24,13 +24,12 @@ internal sealed class ConfigureRegistries : IStep
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {
-        var functions = ("FUNCTIONS", ContainerRuntimes.Of(input.Spec).Registries.Functions(input.Spec.Registries ?? []));
         return
         [
-            State.Plan(RegistryMessages.Compare, ShellScript.Text("registries-state", functions), input: RegistryMessages.LoginsInput),
+            State.Plan(RegistryMessages.Compare, StateScript(input.Spec), input: RegistryMessages.LoginsInput),
             Write.Plan(
                 RegistryMessages.Write,
-                ShellScript.Text("write-registries", functions),
+                ShellScript.Text("write-registries", Functions(input.Spec)),
                 minutes: 6,
                 input: RegistryMessages.LoginsInput
             ),
@@ -39,7 +38,7 @@ internal sealed class ConfigureRegistries : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        var logins = await LoginsAsync(context);
+        var logins = await LoginsAsync(context.Spec, context.OpenAsync);
         if (await context.ReadAsync(State, input: logins) is not { } found)
         {
             await context.SayAsync(HostStepMessages.AlreadyUpToDate);
@@ -58,19 +57,23 @@ internal sealed class ConfigureRegistries : IStep
         }
     }
 
-    private static async Task<byte[]> LoginsAsync(StepContext context)
+    /// <summary>Prints "right", "differs" or a <see cref="RegistryConflict"/>. Its input is <see cref="LoginsAsync"/>.</summary>
+    public static string StateScript(ClusterSpec spec) => ShellScript.Text("registries-state", Functions(spec));
+
+    public static async Task<byte[]> LoginsAsync(ClusterSpec spec, Func<ClusterSecret, Task<byte[]>> open)
     {
         var lines = new StringBuilder();
         // Sorted, so that another order restarts nothing.
-        foreach (
-            var registry in (context.Spec.Registries ?? []).Where(r => r.Password is not null).OrderBy(r => r.Host, StringComparer.Ordinal)
-        )
+        foreach (var registry in (spec.Registries ?? []).Where(r => r.Password is not null).OrderBy(r => r.Host, StringComparer.Ordinal))
         {
-            var password = await context.OpenAsync(registry.Password!);
+            var password = await open(registry.Password!);
             var login = Convert.ToBase64String([.. Encoding.UTF8.GetBytes(registry.User + ":"), .. password]);
-            lines.Append(ContainerRuntimes.Of(context.Spec).Registries.Server(registry)).Append(' ').Append(login).Append('\n');
+            lines.Append(ContainerRuntimes.Of(spec).Registries.Server(registry)).Append(' ').Append(login).Append('\n');
         }
 
         return Encoding.UTF8.GetBytes(lines.ToString());
     }
+
+    private static (string, object) Functions(ClusterSpec spec) =>
+        ("FUNCTIONS", ContainerRuntimes.Of(spec).Registries.Functions(spec.Registries ?? []));
 }

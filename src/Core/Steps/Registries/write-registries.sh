@@ -10,4 +10,7 @@ trap note_sums EXIT
 will_edit "$file"
 ## For remove-logins-function.sh.
 printf '%s\n' "$logins" | while read -r _ auth; do [ -z "$auth" ] || printf %s "$auth" | sha256sum; done >> "$state/auths"
+## For registries-as-left.sh.
+: > "$state/writing"
 configure
+rm "$state/writing"

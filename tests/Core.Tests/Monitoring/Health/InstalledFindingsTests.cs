@@ -28,6 +28,18 @@ public sealed class InstalledFindingsTests
         Assert.Contains(text, finding.Text.English, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("Registries", "22 9", true)]
+    [InlineData("Proxy", "22 9", true)]
+    [InlineData("Registries", "11 9", false)]
+    [InlineData("Registries", "4294967295 0", false)]
+    public void Judge_NodeHasAnotherLoginThanMost_LeadsToItsRepair(string setting, string checksum, bool isOdd)
+    {
+        Have((1, $"pulls-with {setting} {checksum}"), (4, $"pulls-with {setting} 11 9"), (5, $"pulls-with {setting} 11 9"));
+
+        Assert.Equal(isOdd ? [(Remedy.Repair, _cluster[1].HostId)] : [], Judge().Select(f => (f.Remedy, f.HostId!.Value)));
+    }
+
     [Fact]
     public void Judge_OwnerHasTheFlagsOfAGuide_IsNoFinding()
     {

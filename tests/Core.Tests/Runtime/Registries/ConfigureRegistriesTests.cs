@@ -1,6 +1,5 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Runtime;
 using ClusterPanel.Core.Steps;
@@ -197,47 +196,58 @@ public sealed class ConfigureRegistriesTests : IDisposable
         Assert.Empty(bench.Changes);
     }
 
-    [Fact]
-    public async Task Checksum_FollowsTheSettings_AndIsMissingAfterDamage()
+    [Theory]
+    [InlineData(":", "differs")]
+    [InlineData($"echo '# by the owner' >> {Settings}", "differs")]
+    [InlineData($"sed -i s/dTpw/dTpx/ {Settings}", "damaged")]
+    [InlineData($"echo 'version = 2' > {Settings}", "damaged")]
+    [InlineData($"rm {HostsToml}", "damaged")]
+    [InlineData("touch var/lib/clusterpanel/registries/writing", "damaged")]
+    public async Task Comparison_NodeHasOtherRegistries_TellsAChangeOfThePanelFromDamage(string edit, string answer)
     {
-        _box.Folder.Write("var/lib/clusterpanel/before/sums", "");
-        await WriteAsync(Hub);
-        var ofMirror = await ChecksumAsync();
+        Assert.Equal("damaged", await CompareAsync(PullSetting.Registries, Samples.Spec() with { Registries = [Hub] }));
         await WriteAsync(Hub, Own);
-        var ofLogin = await ChecksumAsync();
-        await WriteAsync(Hub);
+        await _box.RunAsync($"{edit}; touch -d '2 minutes ago' var/lib/clusterpanel/registries");
 
-        Assert.StartsWith("registries ", ofLogin);
-        Assert.NotEqual(ofMirror, ofLogin);
-        Assert.Equal(ofMirror, await ChecksumAsync());
-
-        File.Delete(_box.Folder[HostsToml]);
-        Assert.Equal("", await ChecksumAsync());
-
-        await WriteAsync(Hub);
-        _box.Folder.Write(Settings, "version = 2\n");
-        Assert.Equal("", await ChecksumAsync());
+        Assert.Equal(answer, await CompareAsync(PullSetting.Registries, Samples.Spec() with { Registries = [Hub] }));
     }
 
     [Fact]
-    public async Task Checksum_ProxyOfTwoNodes_DiffersOnlyByItsSettings()
+    public async Task Comparison_ChangeHasRemovedTheLastLogin_IsNoDamage()
     {
-        var ofFirst = await WithProxyAsync(1, "old");
+        await WriteAsync(Hub, Own);
+        await WriteAsync(Hub);
 
-        Assert.Equal(ofFirst, await WithProxyAsync(2, "old"));
-        Assert.NotEqual(ofFirst, await WithProxyAsync(2, "new"));
-
-        Task<string> WithProxyAsync(int host, string password)
-        {
-            var address = Samples.Member(host, NodeRole.ControlPlane).Address;
-            var variables = $"HTTP_PROXY=http://me:{password}@proxy.example\nNO_PROXY=localhost,{address},.example.org\n";
-            _box.Folder.Write("etc/systemd/system/containerd.service.d/clusterpanel-proxy.env", variables);
-            return ChecksumAsync(host);
-        }
+        Assert.Equal("right", await CompareAsync(PullSetting.Registries, Samples.Spec() with { Registries = [Hub] }));
+        Assert.Equal(
+            "differs",
+            await CompareAsync(PullSetting.Registries, Samples.Spec() with { Registries = [Hub, Own] }, $"{Own.Host} dTpw\n")
+        );
     }
 
-    private async Task<string> ChecksumAsync(int host = 1) =>
-        (await _box.RunAsync("set -eu\n" + Core.Changes.SharedRegistries.Script(Samples.Member(host, NodeRole.ControlPlane)))).Output;
+    [Theory]
+    [InlineData(":", "differs")]
+    [InlineData("echo A=b >> $own.env", "damaged")]
+    [InlineData("rm $own.conf", "damaged")]
+    public async Task Comparison_NodeHasAnotherProxy_TellsAChangeOfThePanelFromDamage(string edit, string answer)
+    {
+        const string Old = "http://old.example\n";
+        var spec = Samples.Spec() with { ImageProxy = new("http://old.example") };
+        var write = new ConfigureImageProxy().Commands(new(Samples.ClusterId, spec, null), spec.Members[0])[1].Script;
+        _box.Folder.Program("ip", ":");
+        _box.Folder.Program("systemctl", "[ $1 != is-active ]");
+        Assert.Equal("damaged", await CompareAsync(PullSetting.Proxy, spec, Old));
+        await _box.RunAsync("set -eu\n" + write, Old);
+        Assert.Equal("right", await CompareAsync(PullSetting.Proxy, spec, Old));
+
+        await _box.RunAsync("set -eu\n" + write, "http://new.example\n");
+        await _box.RunAsync($"own=etc/systemd/system/containerd.service.d/clusterpanel-proxy; {edit}");
+
+        Assert.Equal(answer, await CompareAsync(PullSetting.Proxy, spec, Old));
+    }
+
+    private async Task<string> CompareAsync(PullSetting setting, ClusterSpec spec, string input = "") =>
+        (await _box.RunAsync("set -eu\n" + Core.Changes.PullComparison.Script(setting, spec, spec.Members[0]), input)).Output.Trim();
 
     private async Task WriteAsync(params Registry[] registries)
     {

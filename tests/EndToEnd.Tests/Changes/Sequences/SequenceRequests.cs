@@ -9,7 +9,7 @@ namespace ClusterPanel.EndToEnd.Tests;
 /// <param name="hosts">Three masters, two workers, and a host that joins and leaves.</param>
 internal sealed class SequenceRequests(Scenario scenario, Doctor doctor, IReadOnlyList<Host> hosts)
 {
-    private const string Image = "example.org/shop:1.0";
+    public const string Image = "example.org/shop:1.0";
 
     private static readonly CancellationToken None = CancellationToken.None;
 
@@ -33,6 +33,22 @@ internal sealed class SequenceRequests(Scenario scenario, Doctor doctor, IReadOn
             _ => new RestoreCluster(id, (await scenario.Backend.Backups.ListAsync(id, None)).MinBy(b => b.TakenAt)!.Id),
         };
     }
+
+    /// <summary>Makes an archive with <see cref="Image"/>, and returns its path.</summary>
+    public static async Task<string> ExportAsync(Scenario scenario)
+    {
+        const string Ctr = "ctr -n k8s.io images";
+        const string Export = $"{Ctr} tag {ClusterUse.LabImage} {Image} >&2; {Ctr} export - {Image}; {Ctr} rm {Image} >&2";
+        var tool = Path.Combine(Repository.Root, "lab", "hosts");
+        await Shell.RunAsync(
+            "sh",
+            ["-c", "\"$0\" exec h1 sh -ec \"$1\" > \"$2\"", tool, Export, ArchiveIn(scenario)],
+            TimeSpan.FromMinutes(2)
+        );
+        return ArchiveIn(scenario);
+    }
+
+    private static string ArchiveIn(Scenario scenario) => Path.Combine(scenario.DataDirectory, "shop.tar");
 
     // h1 runs the test's kubectl, and h5 is the worker that is switched off.
     private static ClusterMember Node(ClusterSpec spec, int choice)
@@ -65,14 +81,9 @@ internal sealed class SequenceRequests(Scenario scenario, Doctor doctor, IReadOn
 
     private async Task<string> UploadAsync()
     {
-        const string Ctr = "ctr -n k8s.io images";
-        const string Export = $"{Ctr} tag {ClusterUse.LabImage} {Image} >&2; {Ctr} export - {Image}; {Ctr} rm {Image} >&2";
-        var archive = Path.Combine(scenario.DataDirectory, "shop.tar");
-        if (!File.Exists(archive))
+        if (!File.Exists(ArchiveIn(scenario)))
         {
-            var tool = Path.Combine(Repository.Root, "lab", "hosts");
-            await Shell.RunAsync("sh", ["-c", "\"$0\" exec h1 sh -ec \"$1\" > \"$2\"", tool, Export, archive], TimeSpan.FromMinutes(2));
-            await doctor.SucceedsAsync("images", "upload", archive);
+            await doctor.SucceedsAsync("images", "upload", await ExportAsync(scenario));
         }
 
         return Image;
