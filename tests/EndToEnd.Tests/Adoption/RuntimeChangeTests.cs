@@ -104,11 +104,15 @@ public sealed class RuntimeChangeTests
     {
         var lab = scenario.Lab;
         await Task.WhenAll(lab.Hosts.Select(h => lab.RunAsync(h.Name, "docker tag lab.local/hostgw:1.0 built-here:1")));
-        await lab.RunAsync("h2", $"install -D /dev/stdin /etc/docker/certs.d/{mirror.Host}/ca.crt", mirror.Ca!);
-        await lab.RunAsync(
-            "h2",
-            $$"""sed -i 's#^{#{ "registry-mirrors": ["https://{{mirror.Host}}"],#' /etc/docker/daemon.json && pkill -HUP dockerd"""
-        );
+        foreach (var (name, _) in lab.Hosts)
+        {
+            await lab.RunAsync(name, $"install -D /dev/stdin /etc/docker/certs.d/{mirror.Host}/ca.crt", mirror.Ca!);
+            await lab.RunAsync(
+                name,
+                $$"""sed -i 's#^{#{\n  "registry-mirrors": ["https://{{mirror.Host}}"],#' /etc/docker/daemon.json && pkill -HUP dockerd"""
+            );
+        }
+
         await lab.RunAsync("h1", $"{Life.Kubectl} create secret generic kept --from-literal=a=b");
         await lab.ApplyAsync("h1", Life.Deployment("shop", 2, "") + "---\n" + Agent);
         await lab.RunAsync("h1", $"{Life.Kubectl} rollout status daemonset/agent --timeout 3m");

@@ -33,8 +33,10 @@ internal sealed class ChangeRuntimePlanner(PlannerServices services)
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         RunningCluster.ThrowIfUpgrading(cluster, spec, [], state);
         var nodes = await ReadNodesAsync(spec, cancellationToken);
-        var (registries, lost) = DockerRisks.Merge(spec, nodes.SelectMany(n => n.Found.Registries));
-        AcceptedRisks.Require(DockerRisks.Of(spec, nodes, lost), change);
+        var stopped = await new StoredRequests(services.Deployments, cluster.Id).FindStoppedRuntimeChangeAsync(cancellationToken);
+        var (shared, odd) = DockerRisks.Sort(spec, nodes, stopped);
+        var (registries, lost) = DockerRisks.Merge(spec, shared);
+        AcceptedRisks.Require(DockerRisks.Of(spec, nodes, lost, odd), change);
         spec = spec with { PackageId = package.Id, Registries = registries.Count > 0 ? registries : spec.Registries };
         var wave = WorkerWaves.Plan(spec.Members, state.Nodes, 1, null);
         return ChangeRuntimePlan.Build(new(cluster.Id, spec, package), WorkerWaves.Order(spec.Workers, state.Nodes), wave, drain) with

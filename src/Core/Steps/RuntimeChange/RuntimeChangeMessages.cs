@@ -51,6 +51,8 @@ internal static class RuntimeChangeMessages
 
     public static Message RegistryLost(string registry) => Texts.Get([registry]);
 
+    public static Message RegistryOfSomeNodes(string host, IEnumerable<string> nodes) => Texts.Get([host, nodes]);
+
     public static Message DiskTooSmall(string node, long neededMiB, long roomMiB) => Texts.Get([node, neededMiB, roomMiB]);
 
     public static Message AllPodsRestart => Texts.Get();

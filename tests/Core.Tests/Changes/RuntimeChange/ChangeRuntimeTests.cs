@@ -11,14 +11,18 @@ public sealed class ChangeRuntimeTests
     private const string Old = "v1.19.16";
 
     private readonly ClusterChangeBench _bench = new();
+    private string[] _withMirror = [];
     private string _docker = "images 500\nroom 9000\n";
 
     public ChangeRuntimeTests()
     {
         _bench.Cluster.Spec = Samples.Spec(Old);
         _bench.Api.Running = _bench.Api.Running! with { Version = KubernetesVersion.Parse(Old) };
-        _bench.Sessions.Respond = (_, command, _) =>
-            Task.FromResult(FakeSessions.Ok(command.Summary.Code == RuntimeChangeMessages.ReadDocker.Code ? _docker : ""));
+        _bench.Sessions.Respond = (host, command, _) =>
+        {
+            var own = _withMirror.Contains(host.Name) ? "mirror https://own.example/\n" : "";
+            return Task.FromResult(FakeSessions.Ok(command.Summary.Code == RuntimeChangeMessages.ReadDocker.Code ? _docker + own : ""));
+        };
     }
 
     [Fact]
@@ -48,6 +52,30 @@ public sealed class ChangeRuntimeTests
             ["docker.io https://a.example https://b.example", "10.0.0.5:5000 http://10.0.0.5:5000"],
             (await PlanAsync()).Spec.Registries!.Select(r => string.Join(' ', [r.Host, .. r.Mirrors]))
         );
+    }
+
+    [Theory]
+    [InlineData("h4", false)]
+    [InlineData("h1 h2 h4", false)]
+    [InlineData("h4 h5", true)]
+    [InlineData("h1 h2 h3", true)]
+    public async Task Plan_SomeNodesHaveAMirror_TakesItFromAllMastersOrAllWorkers(string nodes, bool isTaken)
+    {
+        _withMirror = nodes.Split(' ');
+
+        Assert.Equal(isTaken, await Record.ExceptionAsync(() => PlanAsync()) is null);
+        Assert.Equal(isTaken, (await PlanAsync("docker-registry:docker.io")).Spec.Registries is [_]);
+    }
+
+    [Fact]
+    public async Task Plan_StoppedChangeHasCarriedAMirrorOver_KeepsIt()
+    {
+        _withMirror = ["h4", "h5"];
+        var stopped = await _bench.StartAsync(new ChangeRuntime(Samples.ClusterId), (await PlanAsync()).Hash());
+        _bench.Store.Set(stopped.Id, DeploymentStatus.Canceled);
+        _withMirror = ["h5"];
+
+        Assert.Equal(["https://own.example"], Assert.Single((await PlanAsync()).Spec.Registries!).Mirrors);
     }
 
     [Theory]
