@@ -32,7 +32,7 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
     [InlineData("repair 10.0.0.21 --cluster prod --dry-run", 0, "Plan: Repair worker worker1")]
     [InlineData("rebuild worker1 --cluster prod --dry-run", 0, "Plan: Rebuild worker1")]
     [InlineData("rebuild worker1 --cluster prod", 2, "Without worker1:\n  etcd's quorum is not affected(.|\n)*Confirm with --yes")]
-    [InlineData("doctor --cluster prod --what-if 10.0.0.11", 1, "If master1 is lost:\n  etcd keeps .*\n  It is unknown whether DNS")]
+    [InlineData("doctor --cluster prod --what-if 10.0.0.11", 1, "If master1 is lost:\n  etcd keeps .*\n  DNS has no ready pod even now")]
     [InlineData("doctor --cluster prod --what-if ..", 2, "--what-if: Cluster prod has no node")]
     [InlineData("doctor --cluster prod --what-if worker1 --bundle a", 2, "--what-if saves no bundle")]
     [InlineData("rebuild stranger --cluster prod", 2, "stranger")]
