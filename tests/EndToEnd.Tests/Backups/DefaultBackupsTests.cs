@@ -149,7 +149,7 @@ public sealed class DefaultBackupsTests
 
     private static Task ResetWithoutBackupAsync(Scenario scenario, Doctor user) => WithFullTargetAsync(scenario, async () =>
         {
-            string[] reset = ["clean", "--all", "--powered-off", scenario.Lab.Hosts[0].Address, "--yes"];
+            string[] reset = ["clean", "--all", "--yes"];
             Assert.Contains("--accept 'no-backup'", (await user.RunAsync(reset)).Output, StringComparison.Ordinal);
             await scenario.Lab.RunAsync("h3", HasSecret);
 
