@@ -23,7 +23,8 @@ internal static class PullGuard
             return wanted;
         }
 
-        var (seen, newer) = (record.Recorded, record.Spec);
+        var seen = record.Recorded;
+        var newer = record.Spec;
         if (!PullSetting.Proxy.Differs(wanted, seen))
         {
             wanted = PullSetting.Proxy.With(wanted, newer);

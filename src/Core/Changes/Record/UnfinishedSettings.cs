@@ -52,7 +52,8 @@ internal static class UnfinishedSettings
     /// <summary>What a repair does about the unfinished settings.</summary>
     public static Message AboutUnfinished(this CaughtUpRecord record)
     {
-        var (spec, after) = (record.Spec, record.Unfinished!);
+        var spec = record.Spec;
+        var after = record.Unfinished!;
         return (spec.Hardening, spec.AuditLog, spec.EncryptsSecrets) == (after.Hardening, after.AuditLog, after.EncryptsSecrets)
             ? InstalledMessages.RestoresFlags(record.Nodes.Where(n => n.HasOtherFlags(spec)).Select(n => n.Node.NodeName))
             : InstalledMessages.CompletesSettings;

@@ -8,7 +8,7 @@ public sealed class AwaitReadyPodsTests
     [InlineData("shop/broken", 90, 110)]
     public void RunAsync_PodsAfterKubeletsRestart_WaitsOnlyWhileTheyMayReturn(string answers, int least, int most)
     {
-        var bench = new StepBench("await-ready-pods", "h4").On("h1", "api-ready", "").On("h1", "unready", answers.Split(','));
+        var bench = new StepBench("await-ready-pods", "h1").On("h2", "api-ready", "").On("h2", "unready", answers.Split(','));
 
         bench.Run();
 

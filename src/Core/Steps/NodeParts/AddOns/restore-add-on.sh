@@ -7,7 +7,9 @@ read -r replaces_pods
 manifest=$(manifest_of "$name")
 workloads=$(objects_of "$manifest" | awk '$1 == "apps/v1" { print $2, $3, ($4 == "" ? "default" : $4) }')
 each_workload() {
-  printf '%s\n' "$workloads" | while read -r kind workload namespace; do [ -z "$kind" ] || "$1"; done
+  while read -r kind workload namespace; do [ -z "$kind" ] || "$1"; done << WORKLOADS
+$workloads
+WORKLOADS
 }
 is_panels() { case $name in @GATEWAY@ | metrics-server | local-path) ;; *) return 1 ;; esac; }
 ## Prints "NAMESPACE POD replace|keep" for each pod of the workload that is not Ready.
@@ -44,10 +46,10 @@ printf '%s\n' "$objects" | {
   if "$has_new_account" && is_panels; then each_workload restart; fi
 }
 [ "$name" != @GATEWAY@ ] || publish_gateway_ip @ADDRESS@
-printf '%s\n' "$failing" | while read -r namespace pod verdict; do
+printf '%s\n' "$failing" | while read -r space pod verdict; do
   case $verdict in
-    replace) k -n "$namespace" delete pod "$pod" --wait=false --ignore-not-found ;;
-    keep) echo "Pod $namespace/$pod is not Ready, but it stays, because it would lose the data in its emptyDir." ;;
+    replace) k -n "$space" delete pod "$pod" --wait=false --ignore-not-found ;;
+    keep) echo "Pod $space/$pod is not Ready, but it stays, because it would lose the data in its emptyDir." ;;
   esac
 done
 each_workload await
