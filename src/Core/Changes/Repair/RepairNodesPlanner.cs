@@ -81,7 +81,9 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
                 Naming(NodeFaults.Swap, RepairMessages.FstabEdited),
                 .. reached.Select(r => r.Answer!.Drift).Where(d => d.Faults.HasFlag(NodeFaults.Kernel)).Select(HealthMessages.NodeDrifted),
                 .. installed.Where(n => OtherImages(n).Any()).Select(n => InstalledMessages.RemovesImages(n.Node.NodeName, OtherImages(n))),
-                needs.WithoutSettings.Count > 0 ? InstalledMessages.KubeletRewritten(needs.WithoutSettings.Select(n => n.NodeName)) : null,
+                needs.WithoutSettings.Count > 0
+                    ? InstalledMessages.KubeletRewritten(needs.WithoutSettings.Select(n => n.NodeName), ConfigureKubelet.Copy)
+                    : null,
                 .. installed.SelectMany(StrayAddresses, (n, ip) =>
                     InstalledMessages.RemovesAddress(n.Node.NodeName, ip.Text, n.Shares[ip])
                 ),

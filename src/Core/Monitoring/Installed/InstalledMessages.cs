@@ -36,7 +36,7 @@ internal static class InstalledMessages
 
     public static Message CannotComplete => Texts.Get();
 
-    public static Message KubeletRewritten(IEnumerable<string> nodes) => Texts.Get([nodes]);
+    public static Message KubeletRewritten(IEnumerable<string> nodes, string copy) => Texts.Get([nodes, copy]);
 
     public static Message RemovesImages(string node, IEnumerable<string> images) => Texts.Get([node, images.Take(MaxImages)]);
 

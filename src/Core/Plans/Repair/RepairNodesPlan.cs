@@ -55,7 +55,10 @@ public static class RepairNodesPlan
         plan.Run(new IssueKubeletCertificates()).On(nodes);
         plan.RepairRegistries(nodes, needs);
         plan.Harden(nodes);
-        plan.Run(new ConfigureKubelet(), new EarlierSettings(null)).On(needs.WithoutSettings).OneByOne().Suffixed("-missed");
+        plan.Run(new ConfigureKubelet(), new EarlierSettings(null) { KeepsCopy = true })
+            .On(needs.WithoutSettings)
+            .OneByOne()
+            .Suffixed("-missed");
         plan.Run(new LoadImages())
             .On(input.Spec.Images is not null ? nodes : needs.WithOtherImages)
             .AtOnce(5)

@@ -96,6 +96,8 @@ public sealed class CaughtUpRecordTests : RecordTests
         var plan = await RepairAsync(4);
 
         Assert.Equal("h4", On(plan, "configure-kubelet"));
+        var commands = plan.Stages.Single(s => s.Step == "configure-kubelet").Hosts[0].Commands;
+        Assert.Contains(commands, c => c.Script.Contains("kubelet-config-before-repair", StringComparison.Ordinal));
         Assert.False(plan.LeavesWithoutSettings(Plain.Members[3], isSkipped: false, _ => true));
         Assert.True(plan.LeavesWithoutSettings(Plain.Members[3], isSkipped: true, _ => false));
     }
