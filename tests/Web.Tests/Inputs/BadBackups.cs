@@ -63,7 +63,12 @@ internal static class BadBackups
             .. Each(ApiRequest.Post("/adoptions"), "name", "''", "'Old cluster'"),
             .. Each(ApiRequest.Post("/adoptions?dryRun=true"), "hosts", "null", "[]", "[null]", "['nowhere']"),
             .. Each(ApiRequest.Post("/adoptions/hosts"), "hostId", "null", "'{package}'"),
-            .. Each(ApiRequest.Post("/backups/recovery-key/confirm"), "recoveryKey", "'not a key'", "'0123-4567-89AB-CDEF-0123-4567-89AB-CDEF'"),
+            .. Each(
+                ApiRequest.Post("/backups/recovery-key/confirm"),
+                "recoveryKey",
+                "'not a key'",
+                "'0123-4567-89AB-CDEF-0123-4567-89AB-CDEF'"
+            ),
             .. Each(ApiRequest.Post("/backups/recovery-key/test"), "recoveryKey", "''", "'a canary'"),
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "role", "'admin'", "''"),
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "days", "0", "3651"),
