@@ -50,7 +50,7 @@ list_scripts() {
   if is_selected container; then echo container; fi
   if is_selected contract; then echo contract; fi
   [ "$mode" = full ] || return 0
-  if is_selected package; then printf '%s\n' upgrade upgrade-hardened purge; fi
+  if is_selected package; then printf '%s\n' upgrade upgrade-hardened purge first-backups; fi
   if is_selected container; then printf '%s\n' compose dockerfile; fi
 }
 
@@ -117,6 +117,11 @@ part_upgrade() {
 part_upgrade-hardened() { # 1.1.0 brought the hardening, the floating IPs and the owner's images.
   use_micromamba || { count_skipped "upgrade of a hardened cluster by apt: install micromamba"; return; }
   run_with_earlier_packages 0c102f6c "apt from 0c102f6c" tests/package/upgrade-hardened "$(lab/real/make-package 1.34)"
+}
+
+part_first-backups() {
+  has_real_package || { count_skipped "first backups of the one file: install micromamba"; return; }
+  run_as_test "first backups of the one file" tests/package/first-backups "${CLUSTERPANEL_KUBE_PACKAGE:-$(lab/real/make-package 1.34)}"
 }
 
 part_purge() { # 1.2.0 is the last release that made no backups by default.

@@ -41,7 +41,7 @@ internal sealed class BackupCommands(ClientCommands commands)
                 "Print the recovery key, until an administrator confirms having saved it",
                 [],
                 async session => Terminal.Print((await session.Api.PostAsync<RecoveryKeyAnswer>("/backups/recovery-key/show")).RecoveryKey),
-                "backups show-key > recovery-key.txt"
+                "backups show-key"
             ),
             commands.New(
                 "confirm-key",
