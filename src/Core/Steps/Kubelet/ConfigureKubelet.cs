@@ -16,8 +16,6 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
     /// <summary>The beginning of the name of the copy that <see cref="EarlierSettings.KeepsCopy"/> asks for.</summary>
     public const string Copy = $"{Packages.HostDirectories.Root}/kubelet-config-before-repair";
 
-    private const string KeepCopy = $"cp -p /var/lib/kubelet/config.yaml \"{Copy}-$(date -u +%Y%m%d-%H%M%S).yaml\" || :\n";
-
     public static readonly ChangeCommand GoBack = new("go-back");
     private static readonly ReadCommand ReadConfiguration = new("configuration");
     private static readonly BackgroundCommand Configure = new("configure");
@@ -50,6 +48,7 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
                 ("REJECTED", RejectedConfiguration.ExitCode),
             ]
         );
+        var copy = arguments.KeepsCopy ? ShellScript.Text("copy-kubelet-configuration", ("COPY", Copy)) + "\n" : "";
         var map = SettingsMap.Kubelet.NameIn(spec.Version);
         var read = $"{KubeadmText.Kubectl} -n kube-system get configmap {map} -o 'jsonpath={{.data.kubelet}}'";
         return
@@ -58,7 +57,7 @@ internal sealed class ConfigureKubelet : IStep<EarlierSettings>
             ReadConfiguration.Plan(SettingsStepMessages.ReadMap(map), read).OnAnyMaster(),
             Configure.Plan(
                 KubeletStepMessages.Configure,
-                (arguments.KeepsCopy ? KeepCopy : "") + KubeadmPatches.Function(spec, target) + configure,
+                copy + KubeadmPatches.Function(spec, target) + configure,
                 minutes: 30,
                 input: KubeletStepMessages.Configuration
             ),

@@ -1,0 +1,1 @@
+cp -p /var/lib/kubelet/config.yaml "@COPY@-$(date -u +%Y%m%d-%H%M%S).yaml" || :
