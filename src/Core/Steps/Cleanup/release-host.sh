@@ -12,7 +12,7 @@ empty_own() {
     data-directory lease.taken-over lease lock; do
     for own in "$1/$name"*; do case ${own##*/} in "$name" | "$name.new") is_mount "$own" || delete "$own" ;; esac; done
   done
-  delete "$1"/added-for-*
+  delete "$1"/added-for-* "$1"/kubelet-config-before-repair-*
 }
 # A part of the record must not pass for all of it.
 rm -f "$before/done"
