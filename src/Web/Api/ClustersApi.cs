@@ -51,10 +51,12 @@ internal static class ClustersApi
     /// <param name="ImageProxy">The HTTP proxy through which nodes pull images.</param>
     /// <param name="AuditLog">The audit log of the API servers.</param>
     /// <param name="EncryptsSecrets">True to encrypt Secrets in etcd with a key that the panel makes.</param>
-    /// <param name="Hardening">None, Standard or Strict. It switches on auditLog and encryptsSecrets unless the request has them.</param>
+    /// <param name="Hardening">
+    /// None, Standard or Strict. Default: Standard. It switches on auditLog and encryptsSecrets unless the request has them.
+    /// </param>
     /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
     /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
-    /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
+    /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods. Default: for one or three masters without workers.</param>
     /// <param name="Files">Files that every master gets. They are stored encrypted.</param>
     /// <param name="Patches">Patches for what kubeadm writes, in order. They also give single nodes other settings of kubelet.</param>
     /// <param name="Addresses">
@@ -107,6 +109,9 @@ internal static class ClustersApi
         IReadOnlyList<string>? AcceptedWarnings
     ) : IClusterDefinition, ISettingsBody
     {
+        public ClusterSettings ApplyTo(ClusterDefaults defaults) =>
+            (this with { Hardening = Hardening ?? defaults.Hardening.ToContract() }).ApplyTo(defaults.Settings);
+
         public ClusterSettings ApplyTo(ClusterSettings settings) =>
             SettingsBody.Apply(this, settings) with
             {

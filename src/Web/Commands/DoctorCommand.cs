@@ -49,6 +49,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.Clean => $"clean-host {node}",
             Remedy.SwitchOffFloatingIps => $"switch-off-ips {node}",
             Remedy.RevertEdits => $"revert {string.Join(' ', edits.Select(e => e.Id).DefaultIfEmpty("ID"))}",
+            Remedy.Harden => "harden",
             Remedy.SpreadDns => "spread-dns",
             Remedy.TestCluster => "doctor --test",
             Remedy.RecoverEtcd => "recover-etcd",

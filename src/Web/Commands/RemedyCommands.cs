@@ -85,6 +85,13 @@ internal sealed class RemedyCommands(ClientCommands commands)
                 (s, c) => new { hosts = Hosts(c, s.Line.GetValue(_nodes)), accept = s.Accepted },
                 "switch-off-ips master1"
             ),
+            commands.New(
+                "harden",
+                "Give a cluster the hardening Standard, and encrypt its Secrets",
+                [_flags.Cluster, .. _flags.OfChanges],
+                HardenAsync,
+                "harden"
+            ),
             New("spread-dns", "Let the cluster's DNS survive the loss of a node", "dns/spread", [], (_, _) => new { }, "spread-dns"),
             New("free-etcd", "Free space in etcd's database, and disarm its alarm", "etcd/free-space", [], (_, _) => new { }, "free-etcd"),
             commands.New(
@@ -103,6 +110,14 @@ internal sealed class RemedyCommands(ClientCommands commands)
                 cluster.Members.FirstOrDefault(m => n == m.NodeName || n == m.Address)?.HostId.ToString() ?? Terminal.Hosts.InInventory(n)
             ),
         ];
+
+    private static async Task HardenAsync(Session session)
+    {
+        var route = $"/clusters/{(await session.ClusterAsync()).Id}/settings";
+        var level = (await session.Api.GetAsync<ClusterSettingsAnswer>(route)).Hardening;
+        var hardening = level == HardeningLevel.None ? HardeningLevel.Standard : level;
+        await session.ChangeAsync(route, new { hardening, encryptsSecrets = true, accept = session.Accepted });
+    }
 
     private static async Task RecoverAsync(Session session)
     {

@@ -3,7 +3,6 @@ using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
-using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Preflight;
 
 namespace ClusterPanel.Core.Changes;
@@ -11,10 +10,6 @@ namespace ClusterPanel.Core.Changes;
 /// <summary>Completes requests: finds hosts and packages by name, and adds the defaults. The services that it calls check roles.</summary>
 public sealed class ClusterResolver(HostService hosts, PackageService packages, ClusterChangeService changes, PreflightService preflight)
 {
-    /// <summary>The default settings of a new cluster with this package and pod network.</summary>
-    public static ClusterSettings Defaults(OfflinePackage? package, string? cniManifest) =>
-        new() { PodSubnet = PodNetworkRules.PodSubnet(package?.Manifest, cniManifest) };
-
     /// <summary>The first package with this ID, file name or version, or null.</summary>
     public static OfflinePackage? FindPackage(string? name, IEnumerable<OfflinePackage> packages) =>
         packages.FirstOrDefault(p => p.Id.ToString() == name || p.FileName == name || p.Manifest.Version.ToString() == name);
@@ -46,9 +41,9 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
             CniManifest = definition.CniManifest,
             AddOns = definition.AddOns ?? [],
             Images = definition.Images ?? [],
-            Settings = definition.ApplyTo(Defaults(package, definition.CniManifest)),
         };
         NamedHosts.Choose(request, definition, await hosts.ListAsync(cancellationToken));
+        request.Settings = definition.ApplyTo(ClusterDefaults.For(request, package));
         return request;
     }
 

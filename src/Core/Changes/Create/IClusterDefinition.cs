@@ -20,6 +20,6 @@ public interface IClusterDefinition : INodesDefinition
     /// <inheritdoc cref="ClusterRequest.Images"/>
     IReadOnlyList<string>? Images { get; }
 
-    /// <summary>A copy of the settings that has the values that the user has given.</summary>
-    ClusterSettings ApplyTo(ClusterSettings settings);
+    /// <summary>The defaults with the values that the user has given.</summary>
+    ClusterSettings ApplyTo(ClusterDefaults defaults);
 }

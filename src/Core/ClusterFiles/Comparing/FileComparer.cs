@@ -78,6 +78,8 @@ public sealed class FileComparer(
         var architecture = listed.Select(h => h.Host?.Facts?.Architecture).FirstOrDefault(a => a is not null);
         var choice = new FilePackages(file, await packages.ListAsync(cancellationToken), architecture);
         var package = choice.ForCreation();
+        var masters = listed.Count(h => h.Role == NodeRole.ControlPlane);
+        var defaults = ClusterDefaults.For(package, file.Spec.CniManifest, masters, listed.Count - masters);
         var request = new ClusterRequest
         {
             ClusterId = id,
@@ -86,7 +88,7 @@ public sealed class FileComparer(
             CniManifest = file.Spec.CniManifest,
             AddOns = file.Spec.AddOns ?? [],
             Images = file.Spec.Images ?? [],
-            Settings = FileSettings.Read(file, ClusterResolver.Defaults(package, file.Spec.CniManifest), secrets),
+            Settings = FileSettings.Read(file, defaults.Settings, secrets, defaults.Hardening),
         };
         return (FileHosts.Choose(request, listed), choice);
     }

@@ -28,7 +28,7 @@ internal static class FileSettings
             FloatingIp = settings.FloatingIp,
             GatewayIp = settings.GatewayIp,
             EtcdQuotaGiB = settings.EtcdQuotaGiB ?? EtcdQuota.DefaultGiB,
-            Hardening = settings.Hardening?.Level,
+            Hardening = settings.Hardening?.Level ?? HardeningLevel.None,
             EncryptsSecrets = settings.EncryptsSecrets,
             WithoutKubeProxy = settings.WithoutKubeProxy ? true : null,
             WithoutCoreDns = settings.WithoutCoreDns ? true : null,
@@ -55,9 +55,15 @@ internal static class FileSettings
     /// <summary>A copy of <paramref name="basis"/> with the file's fields.</summary>
     /// <param name="basis">What stays if the file leaves it out.</param>
     /// <param name="secrets">The contents of the secrets that it names. Null if the user enters them later, as in the wizard.</param>
-    public static ClusterSettings Read(ClusterFile file, ClusterSettings basis, IReadOnlyDictionary<string, byte[]>? secrets)
+    /// <param name="hardening">The level of a new cluster whose file has none.</param>
+    public static ClusterSettings Read(
+        ClusterFile file,
+        ClusterSettings basis,
+        IReadOnlyDictionary<string, byte[]>? secrets,
+        HardeningLevel? hardening = null
+    )
     {
-        var spec = file.Spec;
+        var spec = file.Spec with { Hardening = file.Spec.Hardening ?? hardening };
         var settings = Changeable(spec, name => name is null ? null : secrets?.GetValueOrDefault(name)).ApplyTo(basis);
         if (secrets is not null)
         {

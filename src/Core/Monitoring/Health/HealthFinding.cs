@@ -17,6 +17,9 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
     /// <summary>The key of the note about a version of Kubernetes that gets no more patches.</summary>
     public const string VersionKey = "version";
 
+    /// <summary>The key of the note about Secrets that etcd has in plain text.</summary>
+    public const string PlainSecretsKey = "secrets/plain";
+
     /// <summary>The key of the note about nodes that a deployment restarts.</summary>
     public const string WorkKey = "work";
 
@@ -27,9 +30,9 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
     public static bool IsPlannedOutage(HealthLevel? level, IEnumerable<HealthFinding> findings) =>
         level == HealthLevel.Healthy && findings.Any(f => f.Key == PlannedOutageKey);
 
-    /// <summary>False for the notes that only inform: of a deployment's restarts, and of the version's age.</summary>
+    /// <summary>False for the notes that only inform: of a deployment's restarts, of the version's age, and of plain Secrets.</summary>
     [JsonIgnore]
-    public bool IsProblem => Key is not (WorkKey or VersionKey);
+    public bool IsProblem => Key is not (WorkKey or VersionKey or PlainSecretsKey);
 
     /// <summary>The action that helps, or null if the panel has none.</summary>
     public Remedy? Remedy { get; init; }

@@ -44,6 +44,7 @@ public static class HealthJudge
             .OrderBy(f => f.Level.Rank())
             .Concat([.. UpkeepFindings.Of(cluster.Spec, view, limits, now), .. view.MissingFiles, .. returned])
             .Concat(UpkeepFindings.OfVersion(cluster.Spec.Version, now))
+            .Concat(UpkeepFindings.OfSecrets(cluster.Spec, view))
             .OrderBy(f => f.Level == HealthLevel.Healthy)
             .DistinctBy(f => f.Key)
             .ToList();

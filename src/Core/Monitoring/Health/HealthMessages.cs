@@ -10,6 +10,8 @@ internal static class HealthMessages
 
     private static readonly MessageCatalog Texts = new(nameof(HealthMessages));
 
+    public static Message SecretsPlain => Texts.Get();
+
     public static Message ReadingsOld => Texts.Get([HealthJudge.MaxAge.TotalMinutes]);
 
     public static Message NoAccess(IEnumerable<ClusterMember> masters, bool serves, Message reason) =>

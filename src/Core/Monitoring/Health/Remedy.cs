@@ -63,4 +63,7 @@ public enum Remedy
 
     /// <summary>Load the cluster's own images again.</summary>
     Images,
+
+    /// <summary>Harden the cluster, and encrypt its Secrets.</summary>
+    Harden,
 }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Pki;
 
@@ -83,6 +84,16 @@ internal static class UpkeepFindings
         version.Release.SupportEnds is { } end && end < DateOnly.FromDateTime(now.UtcDateTime)
             ? [new(HealthFinding.VersionKey, HealthLevel.Healthy, KubernetesMessages.WithoutPatches(version.Minor, end))]
             : [];
+
+    /// <summary>The note about Secrets in plain text, or nothing. The owner's own flag counts, also as an edit by hand.</summary>
+    public static IEnumerable<HealthFinding> OfSecrets(ClusterSpec spec, ClusterView view)
+    {
+        var servers = (view.Health?.Installed ?? []).Select(node => node.Server).OfType<PodPaths>().ToList();
+        if (!spec.EncryptsSecrets && servers.Count > 0 && !servers.Exists(s => s.Flags.Any(f => f.Name == EncryptionSettings.Flag)))
+        {
+            yield return new(HealthFinding.PlainSecretsKey, HealthLevel.Healthy, HealthMessages.SecretsPlain) { Remedy = Remedy.Harden };
+        }
+    }
 
     private static Remedy? RemedyFor(List<NodeCertificate> ending)
     {

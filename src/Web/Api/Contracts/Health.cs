@@ -56,4 +56,5 @@ internal enum Remedy
     ExtendCas,
     Packages,
     Images,
+    Harden,
 }

@@ -33,9 +33,12 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _interface = Flags.New<string>("--interface", "REGEX", "The interface for pod traffic");
     private readonly Option<int?> _mtu = Flags.New<int?>("--mtu", "N", "The MTU of pods [default: what the network allows]");
     private readonly Option<string> _data = Flags.New<string>("--data-dir", "PATH", "A directory on another disk, for images and data");
-    private readonly Option<bool> _workloads = Flags.Switch("--workloads-on-masters", "Let masters run ordinary pods too");
+    private readonly Option<bool> _workloads = Flags.Switch(
+        "--workloads-on-masters",
+        "Let masters run ordinary pods too [default: true for one or three masters without workers]"
+    );
     private readonly Option<string> _hardening = Flags
-        .New<string>("--hardening", "LEVEL", "none, standard or strict [default: none]")
+        .New<string>("--hardening", "LEVEL", "none, standard or strict [default: standard]")
         .AcceptOnlyFromAmong("none", "standard", "strict");
     private readonly Option<bool?> _ipip = new("--ipip") { Hidden = true };
     private readonly Option<bool> _bgp = new("--bgp") { Hidden = true };
@@ -95,7 +98,7 @@ internal sealed class InitFlags(Flags flags)
         spec["podInterface"] = Interface(line.GetValue(_interface));
         spec["podMtu"] = line.GetValue(_mtu);
         spec["dataDirectory"] = line.GetValue(_data)?.TrimEnd('/');
-        spec["workloadsOnMasters"] = line.GetValue(_workloads) ? true : null;
+        spec["workloadsOnMasters"] = line.GetResult(_workloads) is { Implicit: false } ? line.GetValue(_workloads) : null;
         spec["hardening"] = line.GetValue(_hardening);
         if (template is not null)
         {

@@ -52,11 +52,14 @@ internal sealed class JudgedCluster
         }
     }
 
-    /// <summary>Without the note about the age of the samples' version.</summary>
+    /// <summary>Without the notes about the samples' old version and plain Secrets.</summary>
     public HealthReport Judge()
     {
         var report = HealthJudge.Judge(Cluster, View, CertificateLimits.Default, Now);
-        return report with { Findings = [.. report.Findings.Where(f => f.Key != HealthFinding.VersionKey)] };
+        return report with
+        {
+            Findings = [.. report.Findings.Where(f => f.Key is not (HealthFinding.VersionKey or HealthFinding.PlainSecretsKey))],
+        };
     }
 
     /// <summary>Judges the cluster, asserts its health and all its findings, and returns the first one.</summary>

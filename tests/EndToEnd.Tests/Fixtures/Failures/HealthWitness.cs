@@ -74,7 +74,9 @@ internal sealed class HealthWitness(Scenario scenario, Guid id, HttpClient api, 
             // A test that restarts the pods of the DNS can leave them on one node.
             (await ReadAsync())["findings"]!
                 .AsArray()
-                .Where(f => $"{f!["remedy"]}" != "SpreadDns" && $"{f["key"]}" != HealthFinding.VersionKey)
+                .Where(f =>
+                    $"{f!["remedy"]}" != "SpreadDns" && $"{f["key"]}" is not (HealthFinding.VersionKey or HealthFinding.PlainSecretsKey)
+                )
                 .ToList()
                 is [{ } only]
             && $"{only["text"]}".StartsWith(text, StringComparison.Ordinal)

@@ -83,6 +83,8 @@ public sealed class CreateClusterModel
     internal IReadOnlyList<Host> Free =>
         [.. Eligible.Where(h => h.LastError is null).ExceptBy(Inventory.Select(h => h.BastionId), h => h.Id)];
 
+    private ClusterDefaults Defaults => ClusterDefaults.For(Request, Package);
+
     private IEnumerable<Guid> Chosen => Request.MasterHostIds.Concat(Request.WorkerHostIds);
 
     public Cluster? ClusterOf(Host host) => ClusterOfHost.GetValueOrDefault(host.Id);
@@ -149,9 +151,7 @@ public sealed class CreateClusterModel
     /// <summary>Selects the package and the pod network. Also sets the network's Pod CIDR, unless the user has entered another.</summary>
     public void ChooseNetwork(Guid? packageId, string? manifest)
     {
-        var untouched =
-            Request.Settings.PodSubnet != List?.PodSubnet
-            && Request.Settings.PodSubnet == ClusterResolver.Defaults(Package, Request.CniManifest).PodSubnet;
+        var untouched = Request.Settings.PodSubnet != List?.PodSubnet && Request.Settings.PodSubnet == Defaults.Settings.PodSubnet;
         (Request.PackageId, Request.CniManifest) = (packageId, manifest);
         Request.AddOns = [.. Request.AddOns.Intersect(Package?.Manifest.AddOns.Select(a => a.Name) ?? [])];
         PodNetwork =
@@ -160,13 +160,12 @@ public sealed class CreateClusterModel
                 : null;
         if (untouched)
         {
-            Request.Settings = Request.Settings with { PodSubnet = ClusterResolver.Defaults(Package, manifest).PodSubnet };
+            Request.Settings = Request.Settings with { PodSubnet = Defaults.Settings.PodSubnet };
         }
 
-        // The simulator has nothing to harden.
-        if (!HasChosenHardening && Package is { Manifest.IsSimulator: false })
+        if (!HasChosenHardening && Package is not null && Defaults.Hardening != HardeningLevel.None)
         {
-            (Request.Settings, HasChosenHardening) = (HardeningProfile.Choose(Request.Settings, HardeningLevel.Standard), true);
+            (Request.Settings, HasChosenHardening) = (HardeningProfile.Choose(Request.Settings, Defaults.Hardening), true);
         }
 
         // The page has these fields only for networks that the panel knows.
@@ -303,7 +302,7 @@ public sealed class CreateClusterModel
     {
         if (!HasChosenWorkloads && Request.Members.Count == 0)
         {
-            Request.Settings = Request.Settings with { WorkloadsOnMasters = Request is { MasterHostIds.Count: 1 or 3, WorkerHostIds: [] } };
+            Request.Settings = Request.Settings with { WorkloadsOnMasters = Defaults.Settings.WorkloadsOnMasters };
         }
     }
 

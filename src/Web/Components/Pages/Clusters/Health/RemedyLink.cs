@@ -24,6 +24,7 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
                 T("Switch off floating IPs"),
                 $"{root}/nodes/{host.HostId}/switch-off-ips"
             ),
+            Remedy.Harden => new(T("Harden cluster"), $"{root}/settings?harden=true"),
             Remedy.SpreadDns => new(T("Spread DNS"), $"{root}/dns/spread"),
             Remedy.TestCluster => new(T("Test again"), $"{root}/test"),
             Remedy.RecoverEtcd => new(T("Recover etcd"), $"{root}/etcd/recover"),

@@ -39,6 +39,10 @@ public sealed partial class SettingsPage
     [SupplyParameterFromQuery]
     public string? Revert { get; set; }
 
+    /// <summary>True to begin with the plan that hardens the cluster, and encrypts its Secrets.</summary>
+    [SupplyParameterFromQuery]
+    public bool Harden { get; set; }
+
     protected override void OnLoaded()
     {
         (_loaded, _settings, _changedMeanwhile, _stopped) = (Cluster.Spec, Cluster.Spec, "", null);
@@ -49,7 +53,15 @@ public sealed partial class SettingsPage
     {
         _mayChange = OperatorRoles.Names.Split(',', StringSplitOptions.TrimEntries).Any((await Authentication).User.IsInRole);
         _reverted = Revert is null ? [] : [Revert];
-        _change = _mayChange && (Keep ?? Revert) is not null ? NewChange() : null;
+        if (_mayChange && Harden)
+        {
+            _settings = HardeningProfile.Choose(_settings, _settings.Hardening?.Level ?? HardeningLevel.Standard) with
+            {
+                EncryptsSecrets = true,
+            };
+        }
+
+        _change = _mayChange && (Harden || (Keep ?? Revert) is not null) ? NewChange() : null;
         var newest = await Deployments.ListAsync(Id, 1, Leaving);
         _stopped = _mayChange && newest is [{ Kind: DeploymentKind.ChangeSettings, CanRetry: true } stopped] ? stopped : null;
     }
