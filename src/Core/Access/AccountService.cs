@@ -33,18 +33,21 @@ public sealed class AccountService(IAccess access, IAccountStore store)
         );
     }
 
-    /// <summary>Changes the role of an account, and blocks or unblocks it. Its open pages close within seconds.</summary>
+    /// <summary>
+    /// Changes the role of an account, and blocks or unblocks it. A null keeps the stored value. The account's open pages close within
+    /// seconds. A block revokes its tokens and kubeconfigs for good.
+    /// </summary>
     /// <exception cref="InvalidInputException">The role does not exist.</exception>
     /// <exception cref="ConflictException">
     /// The account no longer exists, or it is the last administrator who has a password and is not blocked.
     /// </exception>
     /// <exception cref="AccessDeniedException">The caller is not an administrator.</exception>
-    public async Task ChangeAsync(string id, Role role, bool blocked, CancellationToken cancellationToken)
+    public async Task ChangeAsync(string id, Role? role, bool? blocked, CancellationToken cancellationToken)
     {
         var actor = await access.RequireAsync(Role.Administrator, cancellationToken);
         actor.RequireAccountManagement();
-        CheckRole(role);
         var account = await FindAsync(id, cancellationToken);
+        CheckRole(role ?? account.Role);
         await access.ConfirmAsync(actor, AccessMessages.ChangingAccount, cancellationToken);
         await store.ChangeAsync(
             id,
@@ -54,7 +57,7 @@ public sealed class AccountService(IAccess access, IAccountStore store)
                 "account.change",
                 AccessMessages.AuditedAccount(account.Name),
                 AccessMessages.AccountState(account.Role, account.Blocked),
-                AccessMessages.AccountState(role, blocked)
+                AccessMessages.AccountState(role ?? account.Role, blocked ?? account.Blocked)
             ),
             cancellationToken
         );

@@ -10,11 +10,11 @@ public interface IAccountStore
     /// <exception cref="InvalidInputException">Field "userName" or "password" is invalid.</exception>
     Task AddAsync(string name, string password, Role role, AuditEntry entry, CancellationToken cancellationToken);
 
-    /// <summary>Changes the role of an account, and blocks or unblocks it.</summary>
+    /// <summary>Changes an account's role, and blocks or unblocks it. Null keeps the stored value. A block deletes its tokens.</summary>
     /// <exception cref="ConflictException">
     /// The account no longer exists, or it is the last administrator who has a password and is not blocked.
     /// </exception>
-    Task ChangeAsync(string id, Role role, bool blocked, AuditEntry entry, CancellationToken cancellationToken);
+    Task ChangeAsync(string id, Role? role, bool? blocked, AuditEntry entry, CancellationToken cancellationToken);
 
     /// <summary>Sets another password, disables two-factor authentication, and revokes the account's tokens if requested.</summary>
     /// <exception cref="InvalidInputException">Field "password" is invalid.</exception>

@@ -15,6 +15,8 @@ internal static class ChangesMessages
 
     private const int ShownAddresses = 10;
 
+    public static Message ChangedMeanwhile => Texts.Get();
+
     public static Message ClusterNameTaken(string name) => Texts.Get([name]);
 
     public static Message NoPackageChosen => Texts.Get();

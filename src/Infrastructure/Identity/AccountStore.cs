@@ -45,21 +45,31 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
             cancellationToken
         );
 
-    public Task ChangeAsync(string id, Role role, bool blocked, AuditEntry entry, CancellationToken cancellationToken) =>
+    public Task ChangeAsync(string id, Role? role, bool? blocked, AuditEntry entry, CancellationToken cancellationToken) =>
         ChangeAsync(
             entry,
             async (db, users) =>
             {
                 var user = await FindAsync(users, id);
                 var before = await users.GetRolesAsync(user);
-                if (blocked || role < Roles.Highest(before))
+                if (blocked == true || role < Roles.Highest(before))
                 {
                     await KubeconfigStore.RevokeAllAsync(db, id, time, cancellationToken);
                 }
 
-                Check(await users.RemoveFromRolesAsync(user, before));
-                Check(await users.AddToRoleAsync(user, role.ToString()));
-                user.Blocked = blocked;
+                // An account can have got a token while it was being blocked, or have been blocked by version 1.2.
+                if (blocked == true || user.Blocked)
+                {
+                    await db.ApiTokens.Where(t => t.UserId == id).ExecuteDeleteAsync(cancellationToken);
+                }
+
+                if (role is { } chosen)
+                {
+                    Check(await users.RemoveFromRolesAsync(user, before));
+                    Check(await users.AddToRoleAsync(user, chosen.ToString()));
+                }
+
+                user.Blocked = blocked ?? user.Blocked;
                 Check(await users.UpdateSecurityStampAsync(user));
                 await RequireAdministratorAsync(db, cancellationToken);
             },
@@ -148,7 +158,7 @@ internal sealed class AccountStore(IServiceScopeFactory scopes, TimeProvider tim
     }
 
     private static async Task<AppUser> FindAsync(UserManager<AppUser> users, string id) =>
-        await users.FindByIdAsync(id) ?? throw new ConflictException(IdentityMessages.AccountRemoved);
+        await users.FindByIdAsync(id) ?? throw new ConflictException(StoreMessages.AccountRemoved);
 
     // The remaining administrator must have a password: a provider's accounts sign in, and keep their role, only while it allows that.
     private static async Task RequireAdministratorAsync(AppDbContext db, CancellationToken cancellationToken)

@@ -55,8 +55,12 @@ internal static class AccountsApi
         CancellationToken cancellationToken
     )
     {
-        var blocked = body.Blocked ?? throw new InvalidInputException("blocked", ApiMessages.BlockedMissing);
-        await accounts.ChangeAsync(id, RoleOf(body.Role), blocked, cancellationToken);
+        if (body is { Role: null, Blocked: null })
+        {
+            throw new InvalidInputException("role", ApiMessages.AccountChangeEmpty);
+        }
+
+        await accounts.ChangeAsync(id, body.Role?.ToCore(), body.Blocked, cancellationToken);
         return TypedResults.NoContent();
     }
 
@@ -83,7 +87,6 @@ internal static class AccountsApi
         return TypedResults.NoContent();
     }
 
-    // There is no default, because it would take somebody's role away.
     private static Role RoleOf(Contracts.Role? role) =>
         role?.ToCore() ?? throw new InvalidInputException("role", ApiMessages.RoleUnknown(Enum.GetNames<Contracts.Role>()));
 }

@@ -7,7 +7,7 @@ internal static class ApiMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(ApiMessages));
 
-    public static Message BlockedMissing => Texts.Get();
+    public static Message AccountChangeEmpty => Texts.Get();
 
     public static Message RoleUnknown(IEnumerable<string> roles) => Texts.Get([roles]);
 

@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Infrastructure.Clusters;
@@ -329,6 +330,64 @@ public abstract class AccessTests(IDatabases databases) : DatabaseTests(database
         await await worker.TickAsync(Stop);
         Assert.Equal(areRevoked ? ["root"] : ["igor", "root"], api.Bindings.Values.Select(k => k.UserName).Order());
         Assert.Equal([false, areRevoked], (await store.ListAsync(cluster.Id, Stop)).Select(k => k.UnboundAt is not null).Order());
+    }
+
+    [Fact]
+    public async Task Block_FollowedByANewRoleAndAnUnblock_HoldsAndRevokesTokensForGood()
+    {
+        await AddAsync("root", Role.Administrator);
+        var igor = await AddAsync("igor", Role.Viewer);
+        var token = await IssueAsync(igor, Role.Viewer, 1);
+
+        await Accounts.ChangeAsync(igor.Id, null, true, TestPanel.Seeded, Stop);
+        await Accounts.ChangeAsync(igor.Id, Role.Operator, null, TestPanel.Seeded, Stop);
+        Assert.Contains(igor with { Role = Role.Operator, Blocked = true }, await Accounts.ListAsync(Stop));
+        await Accounts.ChangeAsync(igor.Id, null, false, TestPanel.Seeded, Stop);
+
+        Assert.Contains(igor with { Role = Role.Operator }, await Accounts.ListAsync(Stop));
+        Assert.Null(await Rights.FindAsync(igor.Id, null, token.Id, Stop));
+    }
+
+    [Theory]
+    [InlineData("Edit", "blog shop wiki", "")]
+    [InlineData("View", "blog shop", "Edit")]
+    [InlineData("Edit", "shop", "View")]
+    [InlineData(null, "", "Edit View")]
+    public async Task Grant_ChangedOrRemoved_RevokesTheKubeconfigsThatItNoLongerCovers(string? role, string namespaces, string revoked)
+    {
+        var vera = await AddAsync("vera", Role.Viewer);
+        var (cluster, _) = await Panel.AddClusterAsync();
+        var grants = Panel.Get<IGrantStore>();
+        var store = Panel.Get<IKubeconfigStore>();
+        await grants.SaveAsync(new(cluster.Id, vera.Id, KubernetesRole.Edit, ["blog", "shop"]), TestPanel.Seeded, Stop);
+        var edit = new PersonalKubeconfig
+        {
+            ClusterId = cluster.Id,
+            UserId = vera.Id,
+            UserName = vera.Name,
+            Role = KubernetesRole.Edit,
+            Namespaces = ["shop"],
+            ExpiresAt = DateTimeOffset.UtcNow.AddDays(1),
+        };
+        await store.AddAsync(edit, TestPanel.Seeded, Stop);
+        await store.AddAsync(edit with { Id = Guid.NewGuid(), Role = KubernetesRole.View, Namespaces = ["blog"] }, TestPanel.Seeded, Stop);
+
+        await (
+            role is null
+                ? grants.DeleteAsync(cluster.Id, vera.Id, TestPanel.Seeded, Stop)
+                : grants.SaveAsync(
+                    new(cluster.Id, vera.Id, Enum.Parse<KubernetesRole>(role), namespaces.Split(' ')),
+                    TestPanel.Seeded,
+                    Stop
+                )
+        );
+
+        var ended = (await store.ListAsync(cluster.Id, Stop)).Where(k => k.RevokedAt is not null);
+        Assert.Equal(revoked, string.Join(' ', ended.Select(k => $"{k.Role}").Order(StringComparer.Ordinal)));
+        Assert.Equal(
+            role is null ? [] : [$"vera {namespaces}"],
+            (await grants.ListAsync(cluster.Id, Stop)).Select(g => $"{g.UserName} {string.Join(' ', g.Namespaces)}")
+        );
     }
 
     private async Task<UserAccount> AddAsync(string name, Role role)

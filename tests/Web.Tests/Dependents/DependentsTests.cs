@@ -78,6 +78,8 @@ public sealed class DependentsTests(DependentsPanel panel) : IClassFixture<Depen
 
         ["a cluster with a valid kubeconfig"] = new("DELETE /clusters/{prod}", Names: "of eve"),
         ["a personal kubeconfig"] = new("DELETE /clusters/{prod}/kubeconfigs/{spent}") { Before = p => p.AddKubeconfigAsync("spent") },
+        ["a grant"] = new("PUT /clusters/{prod}/grants/maria", """{"namespaces":["shop"]}""") { Before = AddGrantAsync },
+        ["a grant, for good"] = new("DELETE /clusters/{prod}/grants/maria") { Before = AddGrantAsync },
         ["the stored kubeconfig, which masters have too"] = new("DELETE /clusters/{prod}/kubeconfig"),
         ["a node in place of a lost host"] = new("POST /clusters/{prod}/nodes/master1/give-up", Names: "master1", Status: 400),
 
@@ -195,13 +197,20 @@ public sealed class DependentsTests(DependentsPanel panel) : IClassFixture<Depen
         await panel.AssertWorksAsync();
     }
 
-    private static string Pattern(string request) => Regex.Replace(request.Split('?')[0], @"\{[^}]*\}|master1", "*");
+    private static string Pattern(string request) => Regex.Replace(request.Split('?')[0], @"\{[^}]*\}|master1|maria", "*");
 
     private static async Task HasEarlierPackageAsync(DependentsPanel panel) =>
         Assert.Equal(200, (await panel.SendAsync("GET /packages/{earlier}/file")).Status);
 
     private static async Task RememberAdministratorAsync(DependentsPanel panel) =>
         panel.Remember("maria", Guid.Parse((await panel.Get<IAccountStore>().ListAsync(Stop)).Single(a => a.Name == PanelHost.User).Id));
+
+    private static async Task AddGrantAsync(DependentsPanel panel)
+    {
+        await RememberAdministratorAsync(panel);
+        var grant = new Core.Pki.NamespaceGrant(panel.IdOf("prod"), $"{panel.IdOf("maria")}", Core.Pki.KubernetesRole.Edit, ["shop"]);
+        await panel.Get<Core.Changes.IGrantStore>().SaveAsync(grant, Samples.Seeded, Stop);
+    }
 
     private static async Task AddAccountAsync(DependentsPanel panel, string name)
     {

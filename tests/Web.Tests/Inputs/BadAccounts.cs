@@ -58,12 +58,8 @@ internal static class BadAccounts
     private static IEnumerable<BadInput> Changing() =>
         [
             .. BadPasswords(Password, "another password"),
-            Change.Without("role").Bad("changed role: left out", "role"),
-            Change.With("role", "null").Bad("changed role: null", "role"),
             Change.WithText("role", "<script>alert(1)</script>").Bad("changed role: HTML", "role"),
             Change.With("role", "2").Bad("changed role: a number", "role"),
-            Change.Without("blocked").Bad("blocked: left out", "blocked"),
-            Change.With("blocked", "null").Bad("blocked: null", "blocked"),
             Change.With("blocked", "\"no\"").Bad("blocked: a text", "blocked"),
             Change.With("blocked", "0").Bad("blocked: a number", "blocked"),
             Change.With("password", "\"x\"").Bad("changed account: an unknown field", "password"),

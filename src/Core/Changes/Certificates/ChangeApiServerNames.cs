@@ -5,5 +5,8 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="ExtraSans">All additional names and addresses after the change.</param>
 public sealed record ChangeApiServerNames(Guid ClusterId, IReadOnlyList<string> ExtraSans) : ClusterChange(ClusterId)
 {
+    /// <summary>The names with which a form was opened, or null. The change is refused if the cluster has others by now.</summary>
+    public IReadOnlyList<string>? Opened { get; init; }
+
     internal override ChangePlanner NewPlanner(PlannerServices services) => new ChangeApiServerNamesPlanner(services.Running);
 }

@@ -12,6 +12,7 @@ internal sealed class ChangeApiServerNamesPlanner(RunningCluster running)
     {
         InvalidInputException.ThrowIfAny([.. ClusterRequestRules.CheckSans(change.ExtraSans)]);
         var spec = cluster.Spec;
+        OpenedForm.ThrowIfChanged(change.Opened ?? spec.ExtraSans, spec.ExtraSans);
         InvalidInputException.ThrowIfAny([.. MemberRules.CheckServerNames(change.ExtraSans.Except(spec.ExtraSans), spec.Workers)]);
     }
 

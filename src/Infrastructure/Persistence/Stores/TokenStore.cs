@@ -12,7 +12,7 @@ internal sealed class TokenStore(IDbContextFactory<AppDbContext> factory, TimePr
         var tokens = await db
             .ApiTokens.AsNoTracking()
             .Where(t => userId == null || t.UserId == userId)
-            .Join(db.Users, t => t.UserId, u => u.Id, (t, u) => new { Token = t, u.UserName })
+            .Join(db.Users.Where(u => !u.Blocked), t => t.UserId, u => u.Id, (t, u) => new { Token = t, u.UserName })
             .ToListAsync(cancellationToken);
         foreach (var token in tokens)
         {

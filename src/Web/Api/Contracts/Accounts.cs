@@ -17,9 +17,9 @@ internal sealed record AddAccount(string? UserName, string? Password, Role? Role
     public override string ToString() => nameof(AddAccount);
 }
 
-/// <summary>The rights of an account. Both fields are required.</summary>
+/// <summary>The rights of an account. An omitted field stays as it is.</summary>
 /// <param name="Role">Role of the user.</param>
-/// <param name="Blocked">True to block the account.</param>
+/// <param name="Blocked">True to block the account, which revokes its tokens and kubeconfigs for good.</param>
 internal sealed record ChangeAccount(Role? Role, bool? Blocked);
 
 /// <summary>A new password.</summary>

@@ -1,5 +1,4 @@
 using Bunit;
-using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Web.Components.Pages.Accounts;
 using ClusterPanel.Web.Components.Pages.Audit;
@@ -10,16 +9,9 @@ namespace ClusterPanel.Web.Tests.Pages;
 
 public sealed class AdministrationPagesTests : WebTestContext
 {
-    private readonly MemoryAccounts _accounts = new();
     private readonly MemoryTokens _tokens = new();
 
-    public AdministrationPagesTests() =>
-        Services
-            .AddSingleton<IAccountStore>(_accounts)
-            .AddSingleton<ITokenStore>(_tokens)
-            .AddScoped<AccountService>()
-            .AddScoped<TokenService>()
-            .AddScoped<AuditService>();
+    public AdministrationPagesTests() => Services.AddSingleton<ITokenStore>(_tokens).AddScoped<TokenService>().AddScoped<AuditService>();
 
     [Fact]
     public async Task Accounts_AddedWithAShortPassword_SaysSoAtTheField()
@@ -38,19 +30,52 @@ public sealed class AdministrationPagesTests : WebTestContext
         await UntilAsync(() => Assert.Contains("igor", page.Find("table[aria-label='Accounts']").TextContent, StringComparison.Ordinal));
         Assert.Equal(
             ("account.add", "account igor", "Viewer"),
-            (_accounts.Entries[^1].Action, _accounts.Entries[^1].Target, _accounts.Entries[^1].After)
+            (Accounts.Entries[^1].Action, Accounts.Entries[^1].Target, Accounts.Entries[^1].After)
         );
     }
 
     [Fact]
     public async Task Accounts_LastAdministratorIsDemoted_SaysWhyNotAndShowsTheStoredRole()
     {
+        var dialogs = RenderDialogs();
         var page = Render<AccountsPage>();
 
-        await page.Find("select[aria-label='Role of maria']").ChangeAsync(new() { Value = "Viewer" });
+        await page.InvokeAsync(() => page.Find("select[aria-label='Role of maria']").Change("Viewer"));
+        await ClickAsync(dialogs, "Change role");
 
-        Assert.Contains("This is the last administrator", page.Markup, StringComparison.Ordinal);
-        Assert.Equal("Administrator", page.Find("select[aria-label='Role of maria']").GetAttribute("value"));
+        Assert.Contains("This is the last administrator", dialogs.Markup, StringComparison.Ordinal);
+        await ClickAsync(dialogs, "Cancel");
+        await UntilAsync(() => Assert.Equal("Administrator", page.Find("select[aria-label='Role of maria']").GetAttribute("value")));
+    }
+
+    [Fact]
+    public async Task Accounts_RoleChangesOnAPageFromBeforeABlock_AsksFirstAndKeepsTheBlock()
+    {
+        Accounts.All.Add(new("2", "igor", Role.Viewer, false, false));
+        var dialogs = RenderDialogs();
+        var page = Render<AccountsPage>();
+        Accounts.All[1] = Accounts.All[1] with { Blocked = true };
+
+        await page.InvokeAsync(() => page.Find("select[aria-label='Role of igor']").Change("Operator"));
+        Assert.Equal(Role.Viewer, Accounts.All[1].Role);
+        await ClickAsync(dialogs, "Change role");
+
+        Assert.Equal((Role.Operator, true), (Accounts.All[1].Role, Accounts.All[1].Blocked));
+    }
+
+    [Fact]
+    public async Task Accounts_OwnAccountIsChanged_SaysSoAndLeadsToTheSignIn()
+    {
+        Accounts.All.Add(new("2", "igor", Role.Administrator, false, false));
+        var dialogs = RenderDialogs();
+        var page = Render<AccountsPage>();
+
+        await page.InvokeAsync(() => page.Find("select[aria-label='Role of maria']").Change("Viewer"));
+        Assert.Contains("your own account", dialogs.Markup, StringComparison.Ordinal);
+        await ClickAsync(dialogs, "Change role");
+
+        var navigation = Services.GetRequiredService<Microsoft.AspNetCore.Components.NavigationManager>();
+        await UntilAsync(() => Assert.EndsWith("/login", navigation.Uri, StringComparison.Ordinal));
     }
 
     [Fact]
@@ -123,44 +148,6 @@ public sealed class AdministrationPagesTests : WebTestContext
         var e = Assert.Throws<AccessDeniedException>(() => Render<AuditPage>());
 
         Assert.Contains("This requires the role Administrator", e.Message, StringComparison.Ordinal);
-    }
-
-    private sealed class MemoryAccounts : IAccountStore
-    {
-        private readonly List<UserAccount> _all = [new("1", "maria", Role.Administrator, false, false)];
-
-        public List<AuditEntry> Entries { get; } = [];
-
-        public Task<IReadOnlyList<UserAccount>> ListAsync(CancellationToken cancellationToken) =>
-            Task.FromResult<IReadOnlyList<UserAccount>>([.. _all]);
-
-        public Task AddAsync(string name, string password, Role role, AuditEntry entry, CancellationToken cancellationToken)
-        {
-            if (password.Length < 12)
-            {
-                throw new InvalidInputException("password", "Passwords must be at least 12 characters.");
-            }
-
-            _all.Add(new(name, name, role, false, false));
-            Entries.Add(entry);
-            return Task.CompletedTask;
-        }
-
-        public Task ChangeAsync(string id, Role role, bool blocked, AuditEntry entry, CancellationToken cancellationToken) =>
-            throw new ConflictException("This is the last administrator: make another one first.");
-
-        public Task SetPasswordAsync(
-            string id,
-            string password,
-            bool revokeTokens,
-            AuditEntry entry,
-            CancellationToken cancellationToken
-        ) => throw new NotSupportedException();
-
-        public Task SignOutEverywhereAsync(string id, AuditEntry entry, CancellationToken cancellationToken) =>
-            throw new NotSupportedException();
-
-        public Task DeleteAsync(string id, AuditEntry entry, CancellationToken cancellationToken) => throw new NotSupportedException();
     }
 
     private sealed class MemoryTokens : ITokenStore

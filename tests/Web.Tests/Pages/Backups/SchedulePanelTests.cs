@@ -54,4 +54,20 @@ public sealed class SchedulePanelTests : WebTestContext
         Button(page, "Save schedule").Click();
         await UntilAsync(() => Assert.Equal("30 4 * * 3", Backups.Schedules[cluster.Id].Cron));
     }
+
+    [Fact]
+    public async Task Save_SomebodyHasChangedTheScheduleMeanwhile_IsRefused()
+    {
+        var cluster = await AddReadyClusterAsync();
+        var page = Render<SchedulePanel>(p =>
+            p.Add(c => c.Title, "Schedule").Add(c => c.ClusterId, cluster.Id).Add(c => c.Targets, [BackupTarget.Disk])
+        );
+        await UntilAsync(() => Field(page, "Schedule").Change("weekly"));
+        Backups.Schedules[cluster.Id] = new(cluster.Id) { KeepDays = 365 };
+
+        await ClickAsync(page, "Save schedule");
+
+        await UntilAsync(() => Assert.Contains("Somebody has changed this", page.Markup, StringComparison.Ordinal));
+        Assert.Equal(365, Backups.Schedules[cluster.Id].KeepDays);
+    }
 }

@@ -1,6 +1,6 @@
-using ClusterPanel.Core;
 using ClusterPanel.Core.Access;
 using ClusterPanel.Web.Components.Controls;
+using ClusterPanel.Web.Languages;
 using Microsoft.AspNetCore.Components;
 using MudBlazor;
 
@@ -9,7 +9,7 @@ namespace ClusterPanel.Web.Components.Pages.Accounts;
 public sealed partial class AccountsPage
 {
     private IReadOnlyList<UserAccount>? _accounts;
-    private string? _error;
+    private string? _ownId;
 
     [Inject]
     public required AccountService Accounts { get; init; }
@@ -17,7 +17,17 @@ public sealed partial class AccountsPage
     [Inject]
     public required IDialogService Dialogs { get; init; }
 
-    protected override Task OnInitializedAsync() => LoadAsync();
+    [Inject]
+    public required IAccess Access { get; init; }
+
+    [Inject]
+    public required NavigationManager Navigation { get; init; }
+
+    protected override async Task OnInitializedAsync()
+    {
+        _ownId = (await Access.RequireAsync(Role.Administrator, Leaving)).Id;
+        await LoadAsync();
+    }
 
     private async Task LoadAsync() => _accounts = await Accounts.ListAsync(Leaving);
 
@@ -37,49 +47,72 @@ public sealed partial class AccountsPage
     {
         var parameters = new DialogParameters<AccountDialog> { { d => d.Account, account } };
         var dialog = await Dialogs.ShowAsync<AccountDialog>(T("Set password of {0}", account.Name), parameters);
-        await dialog.Result;
-        await LoadAsync();
+        await ContinueAsync(account, isChanged: await dialog.Result is { Canceled: false });
     }
 
-    private async Task ChangeAsync(UserAccount account, Role role, bool blocked)
-    {
-        _error = null;
-        try
-        {
-            await Accounts.ChangeAsync(account.Id, role, blocked, CancellationToken.None);
-        }
-        catch (RefusedException e)
-        {
-            _error = $"{account.Name}: {e.Reason}";
-        }
+    private Task ChangeRoleAsync(UserAccount account, Role role) =>
+        ConfirmAsync(
+            account,
+            T("Change the role of {0} to {1}?", account.Name, RoleName.Of(role)),
+            T("Change role"),
+            () => Accounts.ChangeAsync(account.Id, role, null, CancellationToken.None),
+            T("The account must sign in again. With a lower role than before, its personal kubeconfigs are revoked.")
+        );
 
-        // Also after an error, so that the list shows the stored values again.
-        _accounts = null;
-        StateHasChanged();
-        await LoadAsync();
-    }
+    private Task BlockAsync(UserAccount account) =>
+        ConfirmAsync(
+            account,
+            T("Block {0}?", account.Name),
+            T("Block account"),
+            () => Accounts.ChangeAsync(account.Id, null, true, CancellationToken.None),
+            T("The account can no longer sign in. Its tokens and personal kubeconfigs are revoked for good.")
+        );
 
-    private async Task SignOutAsync(UserAccount account)
-    {
-        await Dialogs.ConfirmAsync(
+    private Task UnblockAsync(UserAccount account) =>
+        ConfirmAsync(
+            account,
+            T("Unblock {0}?", account.Name),
+            T("Unblock account"),
+            () => Accounts.ChangeAsync(account.Id, null, false, CancellationToken.None),
+            T("The account can sign in again, and has its role and grants. Its earlier tokens and kubeconfigs stay revoked.")
+        );
+
+    private Task SignOutAsync(UserAccount account) =>
+        ConfirmAsync(
+            account,
             T("Sign {0} out everywhere?", account.Name),
             T("Sign out"),
             () => Accounts.SignOutEverywhereAsync(account.Id, CancellationToken.None),
-            null,
-            T("All open pages of the account close, and its tokens are revoked.")
+            T("All open pages of the account close, and its tokens and personal kubeconfigs are revoked.")
         );
-        await LoadAsync();
-    }
 
-    private async Task DeleteAsync(UserAccount account)
-    {
-        await Dialogs.ConfirmAsync(
+    private Task DeleteAsync(UserAccount account) =>
+        ConfirmAsync(
+            account,
             T("Delete {0}?", account.Name),
             T("Delete account"),
             () => Accounts.DeleteAsync(account.Id, CancellationToken.None),
-            account.Name,
-            T("The account and its tokens are deleted. Its entries in the audit log stay.")
+            T("The account and its tokens are deleted, and its personal kubeconfigs are revoked. Its entries in the audit log stay."),
+            account.Name
         );
+
+    private async Task ConfirmAsync(UserAccount account, string title, string action, Func<Task> change, string effect, string? name = null)
+    {
+        string[] lines = account.Id == _ownId ? [effect, T("This is your own account, so you are signed out.")] : [effect];
+        await ContinueAsync(account, await Dialogs.ConfirmAsync(title, action, change, name, lines));
+    }
+
+    private async Task ContinueAsync(UserAccount account, bool isChanged)
+    {
+        if (isChanged && account.Id == _ownId)
+        {
+            Navigation.NavigateTo("/login", forceLoad: true);
+            return;
+        }
+
+        // Rendered anew, so that a list of roles shows the stored one again.
+        _accounts = null;
+        StateHasChanged();
         await LoadAsync();
     }
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core;
 using ClusterPanel.Core.Builds;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
@@ -10,6 +11,7 @@ public sealed partial class SourcesPage
     private const string Examples = "images=harbor.example.org/k8s\nquay.io=quay.example.org\nfiles=/media/usb";
 
     private readonly FieldErrors _errors = new();
+    private PackageSources? _opened;
     private string? _preset;
     private string? _mirrors;
     private string? _proxy;
@@ -38,6 +40,7 @@ public sealed partial class SourcesPage
     protected override async Task OnInitializedAsync()
     {
         var sources = await Sources.ReadAsync(Leaving);
+        _opened = sources;
         _preset = sources.Mirrors is [PackageSources.China, ..] ? PackageSources.China : "";
         _mirrors = string.Join('\n', sources.Mirrors.Where(m => m != _preset));
         (_proxy, _noProxy, _authorities) = (sources.Proxy, string.Join(", ", sources.NoProxy), sources.Authorities);
@@ -57,6 +60,7 @@ public sealed partial class SourcesPage
     private Task SaveAsync() =>
         DoAsync(async () =>
         {
+            OpenedForm.ThrowIfChanged(_opened, await Sources.ReadAsync(CancellationToken.None));
             await Sources.SaveAsync(Entered, CancellationToken.None);
             Navigation.NavigateTo("/packages");
         });

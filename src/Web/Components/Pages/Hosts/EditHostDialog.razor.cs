@@ -1,5 +1,6 @@
 using System.Globalization;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
@@ -14,6 +15,7 @@ public sealed partial class EditHostDialog
     private readonly RepeatedSecrets _secrets = new();
     private IReadOnlyList<Credential> _credentials = [];
     private IReadOnlyList<Host> _bastions = [];
+    private HostConnection? _opened;
     private string? _address;
     private string? _port;
     private string? _user;
@@ -38,11 +40,15 @@ public sealed partial class EditHostDialog
     protected override async Task OnInitializedAsync()
     {
         (_address, _port, _user) = (Host.Address, Host.Port.ToString(CultureInfo.InvariantCulture), Host.User);
+        _opened = ConnectionOf(Host);
         _credentials = await Credentials.ListAsync(Leaving);
         _credential = Host.CredentialId.ToString();
         _bastions = [.. (await Hosts.ListAsync(Leaving)).Where(h => h.CanBeBastion && h.Id != Host.Id)];
         _bastion = Host.BastionId?.ToString();
     }
+
+    private static HostConnection? ConnectionOf(Host? host) =>
+        host is null ? null : new(host.Address, host.Port, host.User, host.CredentialId, host.BastionId);
 
     private void Choose(string? credential)
     {
@@ -68,6 +74,7 @@ public sealed partial class EditHostDialog
                 Chosen?.Id ?? Guid.Empty,
                 Guid.TryParse(_bastion, out var bastion) ? bastion : null
             );
+            OpenedForm.ThrowIfChanged(_opened, ConnectionOf(await Hosts.FindAsync(Host.Id, CancellationToken.None)));
             await Hosts.ChangeAsync(Host.Id, connection, _secrets.Entered, CancellationToken.None);
             Dialog.Close();
         }

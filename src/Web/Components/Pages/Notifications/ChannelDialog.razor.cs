@@ -1,4 +1,5 @@
 using ClusterPanel.Core;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Notifications;
 using ClusterPanel.Web.Components.Controls;
@@ -147,6 +148,10 @@ public sealed partial class ChannelDialog
             }
             else
             {
+                OpenedForm.ThrowIfChanged(
+                    Stored,
+                    (await Channels.ListAsync(CancellationToken.None)).FirstOrDefault(c => c.Id == Stored.Id)
+                );
                 await Channels.ChangeAsync(channel, secrets, CancellationToken.None);
             }
 
