@@ -72,9 +72,7 @@ public static class DeploymentServices
         services.AddScoped<AdminKubeconfigService>();
         services.AddScoped<PersonalKubeconfigService>();
         services.AddSingleton<KubeconfigBindings>();
-        services.AddSingleton(provider => new KubeconfigPolicy(
-            provider.GetRequiredService<IOptions<PanelOptions>>().Value.ReserveAdminKubeconfig ? Role.Administrator : Role.Operator
-        ));
+        services.AddScoped<GrantService>();
         services.AddHostedService<KubeconfigRevocation>();
         services.AddScoped<HealthHistoryService>();
         services.AddScoped<AuditService>();

@@ -20,9 +20,6 @@ public sealed class PanelOptions
     /// <summary>Package servers and receivers of notifications on the panel's own server, such as <c>localhost:8081</c>.</summary>
     public IList<string> LocalPackageServers { get; } = [];
 
-    /// <summary>True if only Administrators get the kubeconfig of <c>kubernetes-admin</c>. Operators still get personal ones.</summary>
-    public bool ReserveAdminKubeconfig { get; set; }
-
     public string SqliteFile => Path.Combine(EffectiveDataDirectory, "clusterpanel.db");
 
     public string DefaultMasterKeyFile => Path.Combine(EffectiveDataDirectory, "master.key");

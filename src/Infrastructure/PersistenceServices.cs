@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Builds;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.ClusterFiles;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
@@ -72,6 +73,7 @@ public static class PersistenceServices
         services.AddSingleton<IPackageStore, PackageStore>();
         services.AddSingleton<IClusterStore, ClusterStore>();
         services.AddSingleton<IKubeconfigStore, KubeconfigStore>();
+        services.AddSingleton<IGrantStore, GrantStore>();
         services.AddSingleton<IHealthHistoryStore, HealthHistoryStore>();
         services.AddSingleton<IDeploymentStore, DeploymentStore>();
         services.AddSingleton<SharedWrites>();

@@ -168,6 +168,9 @@ internal static class Samples
             plan.Run(s).On(input.Spec.Members[0])
         );
         plan.Run(new SplitPackage()).On(input.Spec.Members[0]);
+        plan.Run(new AdmitAdminGroup()).On(input.Spec.Members[0]);
+        plan.Run(new UnbindRevoked()).On(input.Spec.Members[0]);
+        plan.Run(new VerifyOldAdminRefused()).On(input.Spec.Members[0]);
         plan.Run(new CopyImagesOfNodes()).On(input.Spec.Members[0]);
         var network = Upgrades.NetworkSamples.Update();
         plan.Run(new TryPodTraffic()).On(input.Spec.Members[0]);

@@ -87,13 +87,25 @@ public abstract class WebTestContext : BunitContext
         Services.AddSingleton<HostContacts>().AddTransient<NodeConnections>();
         Services.AddSingleton<IHealthHistoryStore>(History).AddScoped<HealthHistoryService>();
         Services.AddSingleton<DeploymentFeed>().AddSingleton<SharedReadings>().AddSingleton(new Core.Pki.RsaKeys());
-        Services.AddSingleton<IKubeconfigStore>(new FakeKubeconfigStore()).AddSingleton(new KubeconfigPolicy(Role.Operator));
+        Services
+            .AddSingleton<IKubeconfigStore>(new FakeKubeconfigStore())
+            .AddSingleton<IGrantStore>(Grants)
+            .AddSingleton<IClusterRights>(Reader);
+        Services
+            .AddSingleton<IAccountStore>(Accounts)
+            .AddScoped<AccountService>()
+            .AddScoped<GrantService>()
+            .AddScoped<AdminKubeconfigService>();
         Services.AddScoped<KubeconfigBindings>().AddScoped<PersonalKubeconfigService>();
         Services.AddSingleton<IApplyStore, NoApplies>().AddScoped<FileComparer>().AddScoped<FilePlanner>();
         Services.AddScoped<ClusterFileService>().AddScoped<ApplyService>();
         Authorization = AddAuthorization();
         Authorization.SetAuthorized("maria").SetRoles(nameof(Role.Administrator));
     }
+
+    protected FakeAccountStore Accounts { get; } = new();
+
+    protected FakeGrantStore Grants { get; } = new();
 
     /// <summary>The claims in maria's cookie, which determine the buttons on pages.</summary>
     protected BunitAuthorizationContext Authorization { get; }

@@ -12,4 +12,11 @@ public sealed record AuditQuery(
     string? Search = null,
     DateTimeOffset? Since = null,
     DateTimeOffset? Until = null
-);
+)
+{
+    /// <summary>The exact action, or null.</summary>
+    public string? Action { get; init; }
+
+    /// <summary>The exact object, or null.</summary>
+    public string? Target { get; init; }
+}

@@ -59,6 +59,7 @@ public sealed class ClusterChangeService
             health,
             members,
             hosts,
+            clusters,
             store,
             edits,
             backups,

@@ -17,6 +17,7 @@ internal sealed record PlannerServices(
     HostsHealthService Health,
     MemberReader Members,
     IHostStore Hosts,
+    IClusterStore Clusters,
     IDeploymentStore Deployments,
     EditWatch Edits,
     BackupVault Backups,

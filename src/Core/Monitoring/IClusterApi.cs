@@ -27,14 +27,6 @@ public interface IClusterApi
     /// <exception cref="Hosts.HostException">A page could not be read, or all of them take too long.</exception>
     Task<PodPlacement> ReadPlacementAsync(Cluster cluster, CancellationToken cancellationToken);
 
-    /// <summary>Creates the binding of a personal kubeconfig.</summary>
-    /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
-    Task BindAsync(Cluster cluster, Pki.PersonalKubeconfig kubeconfig, CancellationToken cancellationToken);
-
-    /// <summary>Deletes the bindings of the personal kubeconfigs with these IDs, as far as they exist.</summary>
-    /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
-    Task UnbindAsync(Cluster cluster, IReadOnlyList<Guid> ids, CancellationToken cancellationToken);
-
     /// <summary>Cordons or uncordons a node. Does nothing if the Node does not exist.</summary>
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken);

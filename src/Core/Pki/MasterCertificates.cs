@@ -22,7 +22,7 @@ public static class MasterCertificates
 
     private const string FrontProxyCa = "front-proxy-ca",
         EtcdCa = "etcd/ca";
-    private const string Masters = "system:masters";
+    private const string Masters = AdminGroup.Irrevocable;
 
     /// <summary>The CAs: paths without the extension, and common names.</summary>
     public static IReadOnlyList<(string Name, string CommonName)> Authorities { get; } =
@@ -63,11 +63,14 @@ public static class MasterCertificates
                 : Endpoint(spec);
         return
         [
-            new("admin.conf", "kubernetes-admin", Admins(spec), Endpoint(spec)),
+            Admin(spec),
             new("controller-manager.conf", "system:kube-controller-manager", null, ownApiServer),
             new("scheduler.conf", "system:kube-scheduler", null, ownApiServer),
         ];
     }
+
+    /// <summary>The administrator's kubeconfig, as kubeadm makes it.</summary>
+    public static KubeconfigProfile Admin(ClusterSpec spec) => new("admin.conf", AdminGroup.User, Admins(spec), Endpoint(spec));
 
     /// <summary>The kubeconfigs that the first master needs before kubeadm init.</summary>
     /// <param name="master">The first master.</param>
@@ -144,5 +147,5 @@ public static class MasterCertificates
 
     private static string Endpoint(ClusterSpec spec) => $"https://{spec.ControlPlaneEndpoint}";
 
-    private static string Admins(ClusterSpec spec) => spec.Version.Release.HasSuperAdmin ? "kubeadm:cluster-admins" : Masters;
+    private static string Admins(ClusterSpec spec) => spec.Version.Release.HasSuperAdmin ? AdminGroup.OfKubeadm : Masters;
 }

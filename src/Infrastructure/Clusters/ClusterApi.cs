@@ -31,7 +31,6 @@ internal sealed class ClusterApi(
     public static readonly TimeSpan IdleTimeout = TimeSpan.FromMinutes(5);
 
     private const string Nodes = "/api/v1/nodes";
-    private const string Bindings = "/apis/rbac.authorization.k8s.io/v1/clusterrolebindings";
 
     private static readonly TimeSpan OpenTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(5);
@@ -112,24 +111,6 @@ internal sealed class ClusterApi(
             (connection, token) => connection.Client.SendAsync(HttpMethod.Patch, path, patch, HttpStatusCode.NotFound, token),
             cancellationToken
         );
-    }
-
-    // A master that has not answered in time can have created it.
-    public Task BindAsync(Cluster cluster, PersonalKubeconfig kubeconfig, CancellationToken cancellationToken) =>
-        RequestAsync(
-            cluster,
-            (connection, token) =>
-                connection.Client.SendAsync(HttpMethod.Post, Bindings, kubeconfig.Binding(), HttpStatusCode.Conflict, token),
-            cancellationToken
-        );
-
-    public async Task UnbindAsync(Cluster cluster, IReadOnlyList<Guid> ids, CancellationToken cancellationToken)
-    {
-        foreach (var some in ids.Chunk(50))
-        {
-            var path = $"{Bindings}?labelSelector={Uri.EscapeDataString($"{PersonalKubeconfig.Label} in ({string.Join(',', some)})")}";
-            await RequestAsync(cluster, (c, token) => c.Client.SendAsync(HttpMethod.Delete, path, null, null, token), cancellationToken);
-        }
     }
 
     public async ValueTask DisposeAsync()

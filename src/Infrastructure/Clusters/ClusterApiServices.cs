@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Monitoring;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
@@ -10,7 +11,9 @@ public static class ClusterApiServices
     public static IServiceCollection AddClusterApi(this IServiceCollection services)
     {
         services.TryAddSingleton(TimeProvider.System);
-        services.AddSingleton<IClusterApi, ClusterApi>();
+        services.AddSingleton<ClusterApi>();
+        services.AddSingleton<IClusterApi>(provider => provider.GetRequiredService<ClusterApi>());
+        services.AddSingleton<IClusterRights, ClusterRights>();
         services.AddSingleton<ClusterViews>();
         services.AddSingleton<HostContacts>();
         services.AddTransient<NodeConnections>();

@@ -31,11 +31,10 @@ internal sealed class KubeconfigRevocation(
             var pending = ended.Where(k => k.UnboundAt is null).Select(k => k.Id).ToList();
             if (work.IsCompleted && (!known.IsSupersetOf(pending) || now - began >= (pending.Count > 0 ? AfterFailure : Again)))
             {
-                List<Guid> ids = [.. ended.Select(k => k.Id)];
                 _last[ended.Key] = (
-                    LoggedAsync(() => bindings.DeleteAsync(ended.Key, ids, cancellationToken), cancellationToken),
+                    LoggedAsync(() => bindings.DeleteAsync(ended.Key, [.. ended], cancellationToken), cancellationToken),
                     now,
-                    [.. ids]
+                    [.. ended.Select(k => k.Id)]
                 );
             }
         }

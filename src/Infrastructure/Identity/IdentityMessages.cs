@@ -7,7 +7,6 @@ internal static class IdentityMessages
     private static readonly MessageCatalog Texts = new(nameof(IdentityMessages));
 
     public static Message AccountHasNoPassword => Texts.Get();
-    public static Message AccountRemoved => Texts.Get();
     public static Message LastAdministrator => Texts.Get();
     public static Message TooManySetupCodes => Texts.Get();
     public static Message SetupCodeWrong => Texts.Get();

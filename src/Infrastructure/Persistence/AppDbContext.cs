@@ -40,6 +40,8 @@ public abstract class AppDbContext(DbContextOptions options) : IdentityDbContext
 
     internal DbSet<PersonalKubeconfig> PersonalKubeconfigs => Set<PersonalKubeconfig>();
 
+    internal DbSet<NamespaceGrant> NamespaceGrants => Set<NamespaceGrant>();
+
     internal DbSet<ClusterLeaseRow> ClusterLeases => Set<ClusterLeaseRow>();
 
     internal DbSet<HealthPeriod> HealthPeriods => Set<HealthPeriod>();

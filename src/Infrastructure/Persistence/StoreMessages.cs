@@ -30,6 +30,7 @@ internal static class StoreMessages
 
     public static Message DeploymentUnknown(Guid id) => Texts.Get([id]);
 
+    public static Message AccountRemoved => Texts.Get();
     public static Message DeploymentRemoved => Texts.Get();
 
     public static Message WaitingPlanOutdated(string clusterName) => Texts.Get([clusterName]);

@@ -36,6 +36,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
                 "resume"
             ),
             new KubeconfigCommand(commands).Create(),
+            new GrantCommand(commands).Create(),
             commands.New(
                 "upgrade",
                 "Upgrade Kubernetes",

@@ -16,7 +16,8 @@ internal sealed class GetCommand(ClientCommands commands)
         "packages",
         "deployments",
         "backups",
-        "kubeconfigs"
+        "kubeconfigs",
+        "grants"
     );
     private readonly Option<string> _output = new Option<string>("--output", "-o")
     {
@@ -26,7 +27,7 @@ internal sealed class GetCommand(ClientCommands commands)
     public Command Create() =>
         commands.New(
             "get",
-            "List clusters, nodes, parts, hosts, packages, deployments, backups or personal kubeconfigs",
+            "List clusters, nodes, parts, hosts, packages, deployments, backups, personal kubeconfigs or grants",
             [_what, _output, commands.Flags.Cluster],
             RunAsync,
             "get clusters",
@@ -37,7 +38,7 @@ internal sealed class GetCommand(ClientCommands commands)
     {
         var (api, what) = (session.Api, session.Line.GetRequiredValue(_what));
         var cluster =
-            what is "nodes" or "parts" or "kubeconfigs" || session.Line.GetValue(commands.Flags.Cluster) is not null
+            what is "nodes" or "parts" or "kubeconfigs" or "grants" || session.Line.GetValue(commands.Flags.Cluster) is not null
                 ? await session.ClusterAsync()
                 : null;
         switch (what)
@@ -85,15 +86,26 @@ internal sealed class GetCommand(ClientCommands commands)
                 );
                 break;
             case "kubeconfigs":
-                Print(await api.ListAsync<KubeconfigAnswer>($"/clusters/{cluster!.Id}/kubeconfigs"), "ID USER ROLE EXPIRES STATUS", k => [
-                        k.Id,
-                        k.User,
-                        k.Role,
-                        k.ExpiresAt,
-                        k.Pending ? "revoking"
-                        : k.RevokedAt is null ? "valid"
-                        : "revoked",
-                    ]);
+                Print(
+                    await api.ListAsync<KubeconfigAnswer>($"/clusters/{cluster!.Id}/kubeconfigs"),
+                    "ID USER ROLE EXPIRES STATUS NAMESPACES",
+                    k =>
+                        [
+                            k.Id,
+                            k.User,
+                            k.Role,
+                            k.ExpiresAt,
+                            k.Pending ? "revoking"
+                            : k.RevokedAt is null ? "valid"
+                            : "revoked",
+                            string.Join(',', k.Namespaces ?? ["*"]),
+                        ]
+                );
+                break;
+            case "grants":
+                Print(await api.ListAsync<GrantAnswer>($"/clusters/{cluster!.Id}/grants"), "ACCOUNT ROLE NAMESPACES", g =>
+                    [g.Account, g.Role, string.Join(',', g.Namespaces)]
+                );
                 break;
             default:
                 // Scripts take the first row as the newest backup of their cluster, so those of the panel come last.

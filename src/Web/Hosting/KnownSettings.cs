@@ -6,7 +6,8 @@ namespace ClusterPanel.Web.Hosting;
 /// <summary>The panel's own settings. Another name is probably misspelled and would be ignored silently.</summary>
 internal static class KnownSettings
 {
-    private const string Switch = "Panel:ReserveAdminKubeconfig";
+    // The settings file of version 1.2 can have it, and its panel must start after an upgrade.
+    private const string Ignored = "Panel:ReserveAdminKubeconfig";
 
     private static readonly string[] Names =
     [
@@ -17,7 +18,6 @@ internal static class KnownSettings
         "Panel:PackageDirectory",
         "Panel:LocalPackageServers",
         "Panel:TrustedProxies",
-        Switch,
         "Database:ConnectionString",
         "Database:PasswordFile",
         "Log:MaxMebibytesPerCommand",
@@ -34,14 +34,9 @@ internal static class KnownSettings
     {
         string[] names = [.. Names, .. OpenIdConnectSettings.Names];
         var set = Sections.SelectMany(s => configuration.GetSection(s).GetChildren());
-        if (set.FirstOrDefault(s => !names.Contains(s.Path, StringComparer.OrdinalIgnoreCase)) is { } unknown)
+        if (set.FirstOrDefault(s => !names.Append(Ignored).Contains(s.Path, StringComparer.OrdinalIgnoreCase)) is { } unknown)
         {
             throw new WrongSettingException($"Unknown setting {unknown.Path}. Known settings: {string.Join(", ", names)}.");
-        }
-
-        if (configuration[Switch] is { } state && !bool.TryParse(state, out _))
-        {
-            throw new WrongSettingException($"The setting {Switch} must be true or false, not \"{state}\".");
         }
 
         if (

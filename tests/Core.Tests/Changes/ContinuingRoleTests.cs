@@ -16,13 +16,14 @@ public sealed class ContinuingRoleTests
 
     [Theory]
     [MemberData(nameof(Kinds))]
-    public async Task ResumeRetryAndSkip_ByAnOperator_AreRefusedOnlyForARestoreOrATakeOver(DeploymentKind kind)
+    public async Task ResumeRetryAndSkip_ByAnOperator_AreRefusedOnlyWhereAnAdministratorMustBegin(DeploymentKind kind)
     {
         var stop = TestContext.Current.CancellationToken;
         var (store, access) = (new FakeDeploymentStore(Time), new FakeAccess(Role.Operator));
         var deployment = Deployment.Queued(Samples.Cluster(), kind, "admin", Samples.Now, Samples.DeploymentId);
         store.Add(deployment, CreateClusterPlan.Build(Samples.Input()));
-        var (service, isRefused) = (Service(access, store), kind is DeploymentKind.Restore or DeploymentKind.TakeOverCluster);
+        var service = Service(access, store);
+        var isRefused = kind is DeploymentKind.Restore or DeploymentKind.TakeOverCluster or DeploymentKind.RevokeAdminKubeconfig;
         Func<Task>[] requests =
         [
             () => service.RetryAsync(deployment.Id, null, stop),

@@ -17,6 +17,27 @@ internal static class TestPki
     /// <summary>The cluster's administrator in its <c>admin.conf</c>.</summary>
     public static AdminKubeconfig Admin { get; } = AdminKubeconfig.Read(Files["admin.conf"]);
 
+    /// <summary>The text of an <c>admin.conf</c> of the same cluster with this group.</summary>
+    public static string AdminText(string group) =>
+        MasterFiles.Renew(
+            RenewableCertificate.All[0],
+            Samples.Spec(),
+            Samples.Spec().Members[0],
+            Files,
+            null,
+            Samples.Now,
+            Samples.Keys,
+            group
+        )!["admin.conf"];
+
+    /// <summary>What tar prints for all of <c>/etc/kubernetes</c>, if <c>admin.conf</c> has this group.</summary>
+    public static CommandResult EverythingWith(string group)
+    {
+        var files = FileArchive.Read(Tar);
+        files["admin.conf"] = AdminText(group);
+        return new(0, "", "") { RawOutput = files.ToTar() };
+    }
+
     /// <summary>The text of a file below <c>/etc/kubernetes</c>.</summary>
     public static string Text(string file) => Files[file];
 

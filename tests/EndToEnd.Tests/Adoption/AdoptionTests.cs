@@ -134,7 +134,9 @@ public sealed class AdoptionTests
         Assert.Contains("unless a renewal extends the CAs", await cluster.SucceedsAsync("renew", "--yes"), StringComparison.Ordinal);
         await cluster.SucceedsAsync("backups", "create");
         await cluster.IsRestoredAsync();
-        await lab.RunAsync("h2", "kubectl --kubeconfig /dev/stdin get secret kept", await cluster.SucceedsAsync("kubeconfig"));
+        var kubeconfig = Path.Combine(scenario.DataDirectory, "personal.kubeconfig");
+        await cluster.SucceedsAsync("kubeconfig", "-o", kubeconfig);
+        await lab.RunAsync("h2", "kubectl --kubeconfig /dev/stdin get secret kept", await File.ReadAllTextAsync(kubeconfig, None));
         Assert.Equal(layout, await cluster.ReadLayoutAsync());
 
         await cluster.TakeOverAsync(async () =>

@@ -25,7 +25,7 @@ public sealed class RealAccessTests
         var id = (await scenario.EndsAsync(await scenario.StartAsync(request), DeploymentStatus.Succeeded, Limit)).ClusterId;
         await CertificateFiles.AreLongAsync(scenario, ["h1", "h2", "h3"], []);
         var cluster = (await scenario.Backend.Clusters.FindAsync(id, None))!;
-        var (issued, text) = await scenario.Backend.Kubeconfigs.IssueAsync(cluster, KubernetesRole.ClusterAdmin, 1, Name, None);
+        var (issued, text) = await scenario.Backend.Kubeconfigs.IssueAsync(cluster, new(KubernetesRole.ClusterAdmin, 1, Name), None);
         await scenario.Lab.RunAsync("h3", "cat >> /etc/hosts", string.Concat(hosts.Select(h => $"{h.Address} {Name}\n")));
         await scenario.Lab.RunAsync("h3", "cat > /root/personal", text);
         const string Kubectl = "kubectl --kubeconfig /root/personal";
@@ -35,6 +35,9 @@ public sealed class RealAccessTests
 
         await scenario.Lab.RunAsync("h3", $"{Kubectl} get nodes");
         await scenario.Lab.RunAsync("h3", $"""{Kubectl} --context "$({Kubectl} config get-contexts -o name | grep -e '-h2$')" get nodes""");
+        var admin = await scenario.Backend.AdminKubeconfig.DownloadAsync(cluster, null, None);
+        Assert.NotEqual(AdminGroup.Irrevocable, AdminKubeconfig.Read(admin).Group);
+
         var revoked = await scenario.Backend.Kubeconfigs.RevokeAsync(cluster, issued.Id, None);
         Assert.NotNull(revoked.UnboundAt);
         Assert.Contains("(Forbidden)", await scenario.Lab.RunAsync("h3", $"{Kubectl} get nodes 2>&1 || :"), StringComparison.Ordinal);

@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
@@ -8,7 +9,7 @@ using ClusterPanel.Core.Pki;
 namespace ClusterPanel.Tests.Fakes;
 
 /// <summary>A running cluster, unless the test changes it. All its members are ready nodes.</summary>
-public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi
+public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi, IClusterRights
 {
     private readonly TimeProvider _time = time ?? TimeProvider.System;
 
@@ -119,11 +120,23 @@ public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi
         return Task.FromResult(Bindings[kubeconfig.Id] = kubeconfig);
     }
 
-    public Task UnbindAsync(Cluster cluster, IReadOnlyList<Guid> ids, CancellationToken cancellationToken)
+    public Task UnbindAsync(Cluster cluster, IReadOnlyList<PersonalKubeconfig> kubeconfigs, CancellationToken cancellationToken)
     {
         Answer(cluster);
-        return Task.FromResult(ids.Count(id => Bindings.TryRemove(id, out _)));
+        return Task.FromResult(kubeconfigs.Count(k => Bindings.TryRemove(k.Id, out _)));
     }
+
+    /// <summary>The namespaces by name.</summary>
+    public Dictionary<string, NamespaceSecurity> Namespaces { get; } = [];
+
+    public Task<NamespaceSecurity?> InspectAsync(Cluster cluster, string space, CancellationToken cancellationToken)
+    {
+        Answer(cluster);
+        return Task.FromResult(Namespaces.GetValueOrDefault(space));
+    }
+
+    public Task EnforceBaselineAsync(Cluster cluster, string space, CancellationToken cancellationToken) =>
+        Task.FromResult(Namespaces[space] = Namespaces[space] with { RefusesPrivileged = true });
 
     public Task<RunningConfiguration> ReadConfigurationAsync(Cluster cluster, CancellationToken cancellationToken) =>
         Task.FromResult(Answer(cluster));

@@ -52,7 +52,17 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
     [InlineData(Init + " --floating-ip 100.64.0.9", 2, "--floating-ip: .* is in 100.64.0.0/10")]
     [InlineData("floating-ip none --cluster prod --dry-run", 0, "Remove the floating IP")]
     [InlineData(Init + " --hardening standard --dry-run", 0, "hardening: standard(.|\n)*Harden the host")]
-    [InlineData(Init + " --dry-run", 0, "--hardening standard")]
+    [InlineData(Init + " --dry-run", 0, "Harden the host(.|\n)*Set labels and taints|Set labels and taints(.|\n)*Harden the host")]
+    [InlineData(
+        Init + " --hardening none --workloads-on-masters=false --dry-run",
+        0,
+        "workloadsOnMasters: false(.|\n)*defaults of kubeadm"
+    )]
+    [InlineData("kubeconfig --cluster prod --admin --role view", 2, "--role cannot be combined with --admin")]
+    [InlineData("kubeconfig --cluster prod --dry-run", 2, "Only --revoke-admin has a plan")]
+    [InlineData("grant nobody --cluster prod --namespace shop", 2, "There is no account nobody")]
+    [InlineData("grant maria --cluster prod --remove --namespace shop", 2, "--remove takes the whole grant")]
+    [InlineData("get grants --cluster prod -o json", 0, @"^\[\]")]
     [InlineData("gateway-ip 10.0.0.101 --cluster prod --dry-run", 2, "needs the add-on traefik")]
     [InlineData("images load /missing.tar --cluster prod", 2, "FILE: There is no file /missing.tar")]
     [InlineData("images remove shop:1 --cluster prod", 2, "has no image docker.io/library/shop:1")]

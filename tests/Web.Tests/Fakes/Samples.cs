@@ -122,7 +122,7 @@ public static class Samples
     {
         using var authority = CertificateAuthority.Open(CertificateAuthority.Create("kubernetes", Noon, 99, new RsaKeys()));
         var client = authority.Issue(
-            new CertificateProfile("kubernetes-admin", "system:masters", CertificateUsage.Client, []),
+            new CertificateProfile("kubernetes-admin", AdminGroup.OfKubeadm, CertificateUsage.Client, []),
             Noon,
             99,
             new RsaKeys()

@@ -3,6 +3,14 @@ namespace ClusterPanel.Web.Tests.Inputs;
 /// <summary>Targets, schedules, imports, restores and adoptions.</summary>
 internal static class BadBackups
 {
+    private static readonly ApiRequest Grant = ApiRequest.Post(
+        "/clusters/{prod}/grants/eve",
+        """{"role":"view","namespaces":["shop"]}"""
+    ) with
+    {
+        Method = "PUT",
+    };
+
     private const string Targets = "/backups/targets";
 
     private static readonly ApiRequest S3 = ApiRequest.Post(
@@ -73,6 +81,11 @@ internal static class BadBackups
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "role", "'admin'", "''"),
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "days", "0", "3651"),
             .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs"), "server", "'evil.example'"),
+            .. Each(ApiRequest.Post("/clusters/{prod}/kubeconfigs", """{"role":"view"}"""), "namespaces", "[]", "['Shop']", "[null]"),
+            .. Each(Grant, "role", "'cluster-admin'", "'root'"),
+            .. Each(Grant, "namespaces", "null", "['../shop']", "['']"),
+            Grant.At("/clusters/{prod}/grants/nobody").Bad("grant: no such account", "account"),
+            new ApiRequest("DELETE", "/clusters/{prod}/grants/eve").Refused("grant: none to remove", 404),
             new ApiRequest("DELETE", "/clusters/{prod}/kubeconfigs/{package}").Refused("revoke: no such kubeconfig", 404),
             ApiRequest.Get("/backups/{package}/file").Refused("download: no such backup", 404),
         ];

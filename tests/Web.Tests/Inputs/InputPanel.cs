@@ -114,6 +114,7 @@ public class InputPanel : PanelHost, IAsyncLifetime
             {
                 services.Replace(ServiceDescriptor.Singleton<IHostSessions>(Sessions));
                 services.Replace(ServiceDescriptor.Singleton<IClusterApi>(ClusterApi));
+                services.Replace(ServiceDescriptor.Singleton<Core.Changes.IClusterRights>(ClusterApi));
 
                 // Hundreds of wrong passwords come from one address here, and each needs a response.
                 services.Replace(ServiceDescriptor.Singleton<ITryLimits, FakeTryLimits>());

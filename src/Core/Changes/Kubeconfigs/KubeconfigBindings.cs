@@ -1,21 +1,21 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
-using ClusterPanel.Core.Monitoring;
+using ClusterPanel.Core.Pki;
 
 namespace ClusterPanel.Core.Changes;
 
 /// <summary>Takes the rights from personal kubeconfigs that have ended.</summary>
-public sealed class KubeconfigBindings(IKubeconfigStore store, IClusterStore clusters, IClusterApi api)
+public sealed class KubeconfigBindings(IKubeconfigStore store, IClusterStore clusters, IClusterRights rights)
 {
     /// <summary>Deletes the bindings of these kubeconfigs of a cluster. If it does not respond, they stay pending.</summary>
-    public async Task DeleteAsync(Guid clusterId, IReadOnlyList<Guid> ids, CancellationToken cancellationToken)
+    public async Task DeleteAsync(Guid clusterId, IReadOnlyList<PersonalKubeconfig> ended, CancellationToken cancellationToken)
     {
         try
         {
             if (await clusters.FindAsync(clusterId, cancellationToken) is { Status: not ClusterStatus.Removed } cluster)
             {
-                await api.UnbindAsync(cluster, ids, cancellationToken);
+                await rights.UnbindAsync(cluster, ended, cancellationToken);
             }
         }
         catch (HostException)
@@ -24,6 +24,6 @@ public sealed class KubeconfigBindings(IKubeconfigStore store, IClusterStore clu
             return;
         }
 
-        await store.MarkUnboundAsync(ids, cancellationToken);
+        await store.MarkUnboundAsync([.. ended.Select(k => k.Id)], cancellationToken);
     }
 }

@@ -12,7 +12,9 @@ public sealed class PersonalKubeconfigService(
     IAccess access,
     IKubeconfigStore store,
     IClusterStore clusters,
+    IGrantStore grants,
     IClusterApi api,
+    IClusterRights rights,
     KubeconfigBindings bindings,
     MemberReader reader,
     RsaKeys keys,
@@ -27,26 +29,24 @@ public sealed class PersonalKubeconfigService(
     }
 
     /// <summary>Issues a kubeconfig to the caller. Its text cannot be read again.</summary>
-    /// <param name="days">Its lifetime. It ends with the cluster's CA at the latest.</param>
-    /// <param name="server">One of the <see cref="KubeconfigServers"/>, or null for the first.</param>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">The cluster is not ready, or its API or its CA cannot be used.</exception>
+    /// <exception cref="AccessDeniedException">The caller is a Viewer without a grant that covers the request.</exception>
     public async Task<(PersonalKubeconfig Issued, string Text)> IssueAsync(
         Cluster cluster,
-        KubernetesRole role,
-        int days,
-        string? server,
+        KubeconfigRequest request,
         CancellationToken cancellationToken
     )
     {
-        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
-        if (days is < 1 or > PersonalKubeconfig.MaxDays)
+        var (actor, role, namespaces) = await AuthorizeAsync(cluster, request, cancellationToken);
+        if (request.Days is < 1 or > PersonalKubeconfig.MaxDays)
         {
             throw new InvalidInputException("days", KubeconfigMessages.DaysInvalid(PersonalKubeconfig.MaxDays));
         }
 
+        namespaces = namespaces is null ? null : NamespaceRules.Normalize(role, namespaces);
         cluster.ThrowUnlessReady();
-        var servers = KubeconfigServers.Contexts(cluster, cluster.Name, server);
+        var servers = KubeconfigServers.Contexts(cluster, cluster.Name, request.Server);
         if (cluster.Spec.IsSimulator)
         {
             throw new ConflictException(KubeconfigMessages.Simulated);
@@ -55,6 +55,11 @@ public sealed class PersonalKubeconfigService(
         var administrator = await clusters.OpenKubeconfigAsync(cluster.Id, cancellationToken)
             ?? throw new ConflictException(ChangesMessages.KubeconfigMissing(cluster));
         await access.ConfirmAsync(actor, AdminKubeconfigService.Act, cancellationToken);
+        if (await new NamespaceRules(rights, cluster).CheckAsync(role, namespaces ?? [], cancellationToken) is [_, ..] open)
+        {
+            throw new InvalidInputException("namespaces", KubeconfigMessages.BaselineMissing(open));
+        }
+
         using var authority = await OpenAuthorityAsync(cluster, administrator, cancellationToken);
         var now = time.GetUtcNow();
         var issued = new PersonalKubeconfig
@@ -63,8 +68,9 @@ public sealed class PersonalKubeconfigService(
             UserId = actor.Id,
             UserName = actor.Name,
             Role = role,
+            Namespaces = namespaces,
             CreatedAt = now,
-            ExpiresAt = new[] { now.AddDays(days), authority.End }.Min(),
+            ExpiresAt = new[] { now.AddDays(request.Days), authority.End }.Min(),
         };
         if (!issued.IsValid(now))
         {
@@ -73,7 +79,8 @@ public sealed class PersonalKubeconfigService(
 
         var client = authority.Issue(new(issued.Subject, null, CertificateUsage.Client, []), now, issued.ExpiresAt, keys);
         await BindAsync(actor, cluster, issued, cancellationToken);
-        return (issued, KubeconfigText.Of(actor.Name + "-" + issued.Id.ToString("N")[..6], servers, administrator.Authority, client));
+        var user = actor.Name + "-" + issued.Id.ToString("N")[..6];
+        return (issued, KubeconfigText.Of(user, servers, administrator.Authority, client, namespaces?[0]));
     }
 
     /// <summary>
@@ -83,7 +90,7 @@ public sealed class PersonalKubeconfigService(
     /// <exception cref="NotFoundException">The cluster has no such kubeconfig.</exception>
     public async Task<PersonalKubeconfig> RevokeAsync(Cluster cluster, Guid id, CancellationToken cancellationToken)
     {
-        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        var actor = await access.RequireAsync(Role.Viewer, cancellationToken);
         var kubeconfig = await FindAsync() ?? throw new NotFoundException(KubeconfigMessages.Missing);
         if (kubeconfig.UserId != actor.Id)
         {
@@ -91,7 +98,7 @@ public sealed class PersonalKubeconfigService(
         }
 
         await store.RevokeAsync(id, actor.Did("kubeconfig.revoke", Audited(kubeconfig, cluster)), cancellationToken);
-        await bindings.DeleteAsync(cluster.Id, [id], cancellationToken);
+        await bindings.DeleteAsync(cluster.Id, [kubeconfig], cancellationToken);
         return await FindAsync() ?? kubeconfig;
 
         async Task<PersonalKubeconfig?> FindAsync() =>
@@ -101,24 +108,58 @@ public sealed class PersonalKubeconfigService(
     private static Message Audited(PersonalKubeconfig kubeconfig, Cluster cluster) =>
         KubeconfigMessages.Audited(kubeconfig.Subject, cluster.Name);
 
+    // Also fills in what the request has left open, because that depends on the caller.
+    private async Task<(Actor Actor, KubernetesRole Role, IReadOnlyList<string>? Namespaces)> AuthorizeAsync(
+        Cluster cluster,
+        KubeconfigRequest request,
+        CancellationToken cancellationToken
+    )
+    {
+        var actor = await access.RequireAsync(Role.Viewer, cancellationToken);
+        var all = actor.Role == Role.Viewer ? await grants.ListAsync(cluster.Id, cancellationToken) : [];
+        if (all.FirstOrDefault(g => g.UserId == actor.Id) is not { } grant)
+        {
+            await access.RequireAsync(Role.Operator, cancellationToken);
+            var strongest = request.Namespaces is null ? KubernetesRole.ClusterAdmin : KubernetesRole.Edit;
+            return (actor, request.Role ?? strongest, request.Namespaces);
+        }
+
+        var role = request.Role ?? grant.Role;
+        var namespaces = request.Namespaces ?? grant.Namespaces;
+        return grant.Covers(role, namespaces)
+            ? (actor, role, namespaces)
+            : throw new AccessDeniedException(
+                true,
+                KubeconfigMessages.BeyondGrant(PersonalKubeconfig.NameOf(grant.Role), grant.Namespaces)
+            );
+    }
+
     // A binding without a record does no harm, because nobody has got its key.
     private async Task BindAsync(Actor actor, Cluster cluster, PersonalKubeconfig issued, CancellationToken cancellationToken)
     {
         try
         {
-            await api.BindAsync(cluster, issued, cancellationToken);
+            await rights.BindAsync(cluster, issued, cancellationToken);
         }
         catch (HostException e)
         {
             throw new ConflictException(KubeconfigMessages.NotIssued(e.Reason), e);
         }
 
-        var rights = KubeconfigMessages.AuditedRights(PersonalKubeconfig.NameOf(issued.Role), issued.ExpiresAt);
-        await store.AddAsync(issued, actor.Did("kubeconfig.issue", Audited(issued, cluster), null, rights), cancellationToken);
+        var role = PersonalKubeconfig.NameOf(issued.Role);
+        var after = KubeconfigMessages.AuditedRights(
+            issued.Namespaces is { } names ? KubeconfigMessages.RoleIn(role, names) : role,
+            issued.ExpiresAt
+        );
+        await store.AddAsync(issued, actor.Did("kubeconfig.issue", Audited(issued, cluster), null, after), cancellationToken);
         try
         {
-            // Whoever has blocked the account in the meantime has not seen this record.
-            await access.RequireAsync(Role.Operator, cancellationToken);
+            // Whoever has blocked the account or narrowed its grant in the meantime has not seen this record.
+            var (_, _, namespaces) = await AuthorizeAsync(cluster, new(issued.Role, Namespaces: issued.Namespaces), cancellationToken);
+            if (issued.Namespaces is null && namespaces is not null)
+            {
+                await access.RequireAsync(Role.Operator, cancellationToken);
+            }
         }
         catch (AccessDeniedException)
         {

@@ -67,6 +67,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         {
             Settings = settings,
             WithoutSettings = [.. installed.Where(n => n.HasMissedSettings(edits.Spec)).Select(n => n.Node)],
+            WithRevokedAdmin = [.. installed.Where(n => n.HasRevokedAdmin(record.Nodes)).Select(n => n.Node)],
             LeftAlone = [.. record.Ahead.Keys],
             LeavesImages = record.HasDisputedImages,
             LeftAddresses = record.DisputedAddresses,

@@ -18,6 +18,9 @@ public sealed class ClusterKubeconfig(IClusterStore store, Guid clusterId, Cance
         }
     }
 
+    /// <summary>The group of the last revocation of the administrator's kubeconfig, or null if there was none.</summary>
+    public async Task<string?> FindGroupAsync() => AdminGroup.Newest((await OpenAsync())?.Group);
+
     /// <summary>Replaces the stored kubeconfig.</summary>
     public Task SaveAsync(AdminKubeconfig kubeconfig) => store.SaveKubeconfigAsync(clusterId, kubeconfig, cancellationToken);
 

@@ -93,4 +93,7 @@ public enum DeploymentKind
 
     /// <summary>Tries on every node what applications need.</summary>
     TestCluster,
+
+    /// <summary>Replaces the administrator's kubeconfig, and takes the rights from the old one.</summary>
+    RevokeAdminKubeconfig,
 }

@@ -12,7 +12,9 @@ public static class DeploymentKinds
 
     /// <summary>The role that starts it, and that resumes it, retries it or skips one of its hosts.</summary>
     public static Role NeededRole(this DeploymentKind kind) =>
-        kind is DeploymentKind.Restore or DeploymentKind.TakeOverCluster ? Role.Administrator : Role.Operator;
+        kind is DeploymentKind.Restore or DeploymentKind.TakeOverCluster or DeploymentKind.RevokeAdminKubeconfig
+            ? Role.Administrator
+            : Role.Operator;
 
     /// <summary>True if it works on a cluster that has another tool's endpoint, units and load balancing.</summary>
     public static bool SuitsAdopted(this DeploymentKind kind) =>
@@ -22,6 +24,7 @@ public static class DeploymentKinds
                 or DeploymentKind.RenewCertificates
                 or DeploymentKind.TakeOverCluster
                 or DeploymentKind.SpreadDns
+                or DeploymentKind.RevokeAdminKubeconfig
                 or DeploymentKind.TestCluster;
 
     /// <summary>False for remedies and a reset, which stop an automatic backup: the fault that they meet can make it hang.</summary>
@@ -38,6 +41,7 @@ public static class DeploymentKinds
                 or DeploymentKind.RecoverEtcd
                 or DeploymentKind.Restore
                 or DeploymentKind.SwitchOffFloatingIps
+                or DeploymentKind.RevokeAdminKubeconfig
                 or DeploymentKind.ResetCluster
             );
 

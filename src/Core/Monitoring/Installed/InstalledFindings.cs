@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -19,10 +20,11 @@ internal static class InstalledFindings
         var spec = readings.Spec;
         var nodes = (readings.View.Health?.Installed ?? []).IntersectBy(spec.Members.Select(m => m.HostId), n => n.Node.HostId).ToList();
         var anywhere = nodes.SelectMany(n => n.Images).ToHashSet();
+        var masters = nodes.FindAll(n => n.Node.Role == NodeRole.ControlPlane);
         var usual = PullSettings.All.ToDictionary(setting => setting, setting => OfMost(nodes, setting));
         var differing = nodes
             .Where(n => !failed.Contains(n.Node.NodeName))
-            .Select(n => (n.Node, n.SeenAt, What: Differences(n, spec, anywhere).Concat(OddPullSettings(n, usual)).ToList()))
+            .Select(n => (n.Node, n.SeenAt, What: Differences(n, spec, anywhere, masters).Concat(OddPullSettings(n, usual)).ToList()))
             .Where(n => n.What.Count > 0);
         foreach (var same in differing.GroupBy(n => Message.Join(" ", n.What).English))
         {
@@ -49,7 +51,7 @@ internal static class InstalledFindings
             .Select(own => InstalledMessages.PullSettingDiffers(own.Key));
 
     // After a restore by another panel, no node has the images, and a repair could not bring them.
-    private static IEnumerable<Message> Differences(InstalledOnNode node, ClusterSpec spec, HashSet<(string Name, string Piece)> anywhere)
+    private static IEnumerable<Message> Differences(InstalledOnNode node, ClusterSpec spec, HashSet<(string Name, string Piece)> anywhere, List<InstalledOnNode> masters)
     {
         var wanted = InstalledOnNode.ImagesOf(spec).ToList();
         var lacking = wanted.Where(anywhere.Contains).Except(node.Images);
@@ -67,6 +69,11 @@ internal static class InstalledFindings
         if (node.HasOtherFlags(spec))
         {
             yield return InstalledMessages.FlagsDiffer;
+        }
+
+        if (node.HasRevokedAdmin(masters))
+        {
+            yield return InstalledMessages.AdminRevoked;
         }
 
         if (node.HasMissedSettings(spec))

@@ -10,6 +10,8 @@ internal static class InstalledMessages
 
     private static readonly MessageCatalog Texts = new(nameof(InstalledMessages));
 
+    public static Message AdminRevoked => Texts.Get();
+
     public static Message Differ(IEnumerable<string> nodes) => Texts.Get([nodes]);
 
     public static Message ImagesDiffer(IEnumerable<string> images) => Texts.Get([images]);

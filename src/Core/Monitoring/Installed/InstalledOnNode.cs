@@ -5,6 +5,7 @@ using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
@@ -41,6 +42,9 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>Selected flags of the node's API server, or null if it has none.</summary>
     public PodPaths? Server { get; init; }
 
+    /// <summary>The group in a master's admin.conf, or null unless a revocation has made it.</summary>
+    public string? GroupOfAdmin { get; init; }
+
     /// <summary>When health's reading began. A slow host keeps its previous reading.</summary>
     public DateTimeOffset SeenAt { get; init; }
 
@@ -65,6 +69,7 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
             Released = Addresses(lines, "released"),
             PullsWith = Checksums(lines["pulls-with"]),
             Server = hasServer ? new([.. flags.Select(parts => (parts[0], parts[1]))], []) : null,
+            GroupOfAdmin = node.Role == NodeRole.ControlPlane ? AdminGroup.Newest(lines["admin-group"]) : null,
             KubeletFields = spec.IsSimulator ? [] : [.. lines["kubelet-has"]],
         };
     }
@@ -74,6 +79,10 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>The addresses that it shares, although the spec has another or none for it.</summary>
     public IEnumerable<SharedIp> StrayAddresses(ClusterSpec spec) =>
         Shares.Keys.Where(ip => Shares[ip] != ip.AddressIn(spec) || !ip.IsSharedBy(spec, Node));
+
+    /// <summary>True for a master whose admin.conf is from before a revocation that another master has got.</summary>
+    public bool HasRevokedAdmin(IEnumerable<InstalledOnNode> all) =>
+        Server is not null && GroupOfAdmin != AdminGroup.Newest(all.Select(n => n.GroupOfAdmin).Append(GroupOfAdmin));
 
     public bool HasOtherFlags(ClusterSpec spec) => Server is not null && PanelFlags.On(Server, spec) != PanelFlags.Of(spec);
 

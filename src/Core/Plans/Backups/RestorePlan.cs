@@ -67,7 +67,9 @@ public static class RestorePlan
             plan.Then();
         }
 
-        plan.Run(new StartRestored()).On(starting).AtOnce(starting.Count);
+        plan.Run(new StartRestored()).On(starting).AtOnce(starting.Count);        plan.Run(new AdmitAdminGroup()).On(first).When(!spec.IsSimulator);
+        plan.Run(new UnbindRevoked()).On(first).Optional().When(!spec.IsSimulator);
+
         // Kubeconfigs are bound now and again at the end, because an admission webhook can refuse that until its pods run.
         plan.Run(new BindKubeconfigs()).On(first).Optional();
         // Before any pod is replaced.
@@ -115,6 +117,7 @@ public static class RestorePlan
         plan.Harden([.. kept, .. nodes.Kept.Workers()]).Suffixed("-restored");
         plan.Run(new VerifyNode()).On([.. kept, .. nodes.Kept.Workers()]).Named("verify-restored");
         plan.Then().Run(new BindKubeconfigs()).On(first).Suffixed("-again");
+        plan.Run(new UnbindRevoked()).On(first).Suffixed("-again").When(!spec.IsSimulator);
         plan.Run(new FinishRejoin()).On(renewed);
         plan.FreeDisks(bare);
         plan.ThenShareAmongRemaining(SharedIp.Api).When(bare.Masters().Count == 0);

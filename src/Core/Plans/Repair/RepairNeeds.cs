@@ -23,6 +23,9 @@ public sealed record RepairNeeds(
     /// <summary>The nodes that a change of settings has not reached.</summary>
     public IReadOnlyList<ClusterMember> WithoutSettings { get; init; } = [];
 
+    /// <summary>The masters that a revocation of the administrator's kubeconfig has not reached.</summary>
+    public IReadOnlyList<ClusterMember> WithRevokedAdmin { get; init; } = [];
+
     /// <summary>The settings that no node gets, because nodes have newer ones than the record.</summary>
     public IReadOnlyList<PullSetting> LeftAlone { get; init; } = [];
 

@@ -25,6 +25,7 @@ public static class RepairNodesPlan
 
         // Most repairs need no tools, so a disk that is too full for the tools must not stop the plan.
         plan.Run(new InstallTools()).On(nodes).Optional();
+        plan.ReplaceAdminKubeconfig(needs.WithRevokedAdmin, withNewGroup: false);
         plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
         plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
         plan.Repair<RuntimePart>(nodes);

@@ -18,6 +18,10 @@ public sealed record CertificateRenewal(IReadOnlyList<string> Names, bool NewSan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WithoutRestart { get; init; }
 
+    /// <summary>True to give admin.conf the group of this deployment, which revokes the earlier ones.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NewAdminGroup { get; init; }
+
     /// <summary>The components that the step restarts.</summary>
     internal IEnumerable<string> Restarted => RenewableCertificate.Restarted(WritesOnly || WithoutRestart ? [] : Names);
 }

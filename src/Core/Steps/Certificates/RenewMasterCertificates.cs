@@ -128,10 +128,25 @@ internal sealed class RenewMasterCertificates : IStep<CertificateRenewal>
         var sans = arguments.NewSans
             ? MasterFiles.ReadSans(context.Target, (await context.FetchAsync(MasterFiles.ListSans, context.Target)).Output)
             : null;
+
+        // The master can have missed a revocation, and the panel's database can be older than one.
+        var adminGroup = arguments.NewAdminGroup
+            ? AdminGroup.Since(context.RequestedAt)
+            : AdminGroup.Newest(await context.Kubeconfig.FindGroupAsync(), MasterFiles.UserOf(currentFiles.Find(Admin))?.Organization);
         var renewed = HostAnswer.Read(context.Target.HostName, "/etc/kubernetes", () =>
             selected.ToDictionary(
                 c => c,
-                c => MasterFiles.Renew(c, context.Spec, context.Target, currentFiles, sans, context.Time.GetUtcNow(), context.Keys)
+                c =>
+                    MasterFiles.Renew(
+                        c,
+                        context.Spec,
+                        context.Target,
+                        currentFiles,
+                        sans,
+                        context.Time.GetUtcNow(),
+                        context.Keys,
+                        adminGroup
+                    )
             )
         );
 

@@ -8,6 +8,9 @@ namespace ClusterPanel.Core.Steps;
 /// <summary>Asks a running cluster what Pod Security means for its namespaces.</summary>
 internal static partial class PodSecurity
 {
+    /// <summary>The first minor version of Kubernetes that has Pod Security by default.</summary>
+    public const int FirstMinor = 23;
+
     private const int MaxLines = 5000;
     private const int LongestLine = 400;
 
@@ -38,7 +41,9 @@ internal static partial class PodSecurity
 
     /// <summary>The namespaces in the output of <see cref="PrivilegedScript"/>. Scripts can contain these names.</summary>
     public static IReadOnlyList<string> Namespaces(ClusterMember master, CommandResult result) =>
-        [.. Lines(master, result).Where(name => NamespacePattern().IsMatch(name))];
+        [.. Lines(master, result).Where(IsNamespace)];
+
+    public static bool IsNamespace(string name) => NamespacePattern().IsMatch(name);
 
     [GeneratedRegex(@"^[a-z0-9][-a-z0-9]{0,62}\z", RegexOptions.CultureInvariant)]
     private static partial Regex NamespacePattern();

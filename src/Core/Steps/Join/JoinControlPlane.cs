@@ -133,6 +133,7 @@ internal sealed class JoinControlPlane : IStep
         var sans = MasterFiles.AreMadeByThePanel(context.Spec.Version)
             ? MasterFiles.ReadSans(master, (await context.FetchAsync(MasterFiles.ListSans, master)).Output)
             : [];
+        var adminGroup = await context.Kubeconfig.FindGroupAsync();
         var files = HostAnswer.Read(master.HostName, "/etc/kubernetes/pki", () =>
             MasterFiles.ForJoining(
                 context.Spec,
@@ -141,7 +142,8 @@ internal sealed class JoinControlPlane : IStep
                 sans,
                 KubeletFiles.ForJoin(context),
                 context.Time.GetUtcNow(),
-                context.Keys
+                context.Keys,
+                adminGroup
             )
         );
         await context.ChangeAsync(MasterFiles.Write, input: files);

@@ -87,6 +87,7 @@ internal static class MasterFiles
     /// <param name="kubelet">Which files kubelet gets.</param>
     /// <param name="now">The current time.</param>
     /// <param name="keys">The source of new keys.</param>
+    /// <param name="adminGroup">The group of the last revocation, or null. kubeadm would give admin.conf the revoked one.</param>
     public static byte[] ForJoining(
         ClusterSpec spec,
         ClusterMember master,
@@ -94,16 +95,25 @@ internal static class MasterFiles
         IReadOnlyList<string> sans,
         KubeletFiles.Extent kubelet,
         DateTimeOffset now,
-        RsaKeys keys
+        RsaKeys keys,
+        string? adminGroup = null
     )
     {
         var files = Copied(pki);
+        var admin = MasterCertificates.Admin(spec);
+        var current = admin with { Organization = adminGroup ?? admin.Organization };
         if (AreMadeByThePanel(spec.Version))
         {
-            return Sign(files, spec, master, sans, MasterCertificates.Kubeconfigs(spec, master), kubelet, now, keys);
+            var kubeconfigs = MasterCertificates.Kubeconfigs(spec, master).Select(k => k == admin ? current : k);
+            return Sign(files, spec, master, sans, kubeconfigs, kubelet, now, keys);
         }
 
         using var cluster = CertificateAuthority.Open(files.Pair(Folder + MasterCertificates.ClusterAuthority));
+        if (current != admin)
+        {
+            files[admin.File] = Kubeconfig(current, cluster, spec, now, keys);
+        }
+
         KubeletFiles.Add(files, cluster, spec, master, kubelet, now, keys);
         return files.ToTar();
     }
@@ -117,6 +127,7 @@ internal static class MasterFiles
     /// <param name="sans">New names for the API server, or null to keep the current ones and add those that clients miss.</param>
     /// <param name="now">The current time.</param>
     /// <param name="keys">The source of new keys.</param>
+    /// <param name="adminGroup">The group that admin.conf gets, or null to keep its own.</param>
     /// <exception cref="KeyNotFoundException">The CA is missing.</exception>
     public static FileArchive? Renew(
         RenewableCertificate certificate,
@@ -125,7 +136,8 @@ internal static class MasterFiles
         FileArchive currentFiles,
         IReadOnlyList<string>? sans,
         DateTimeOffset now,
-        RsaKeys keys
+        RsaKeys keys,
+        string? adminGroup = null
     )
     {
         using var authority = CertificateAuthority.Open(currentFiles.Pair(Folder + certificate.Authority));
@@ -148,8 +160,10 @@ internal static class MasterFiles
         }
 
         var text = currentFiles.Find(certificate.File);
-        if (text is not null && KubeconfigText.ClientCertificate(text) is { } certificateText && ProfileOf(certificateText) is { } user)
+        var group = certificate.File == MasterCertificates.Admin(spec).File ? adminGroup : null;
+        if (text is not null && UserOf(text) is { } user)
         {
+            user = user with { Organization = group ?? user.Organization };
             files[certificate.File] = KubeconfigText.With(text, authority.Issue(user, now, spec.CertificateYears, keys));
             return files;
         }
@@ -159,12 +173,28 @@ internal static class MasterFiles
             return null;
         }
 
-        files[certificate.File] = KubeconfigText.Of(
-            missing,
-            authority.Certificate,
-            authority.Issue(new(missing.User, missing.Organization, CertificateUsage.Client, []), now, spec.CertificateYears, keys)
-        );
+        files[certificate.File] = Kubeconfig(missing with { Organization = group ?? missing.Organization }, authority, spec, now, keys);
         return files;
+    }
+
+    /// <summary>The subject of a kubeconfig's certificate, or null if it has no usable one.</summary>
+    public static CertificateProfile? UserOf(string? kubeconfig) => ProfileOf(KubeconfigText.ClientCertificate(kubeconfig ?? ""));
+
+    private static string Kubeconfig(
+        KubeconfigProfile profile,
+        CertificateAuthority authority,
+        ClusterSpec spec,
+        DateTimeOffset now,
+        RsaKeys keys
+    )
+    {
+        var client = authority.Issue(
+            new(profile.User, profile.Organization, CertificateUsage.Client, []),
+            now,
+            spec.CertificateYears,
+            keys
+        );
+        return KubeconfigText.Of(profile, authority.Certificate, client);
     }
 
     private static CertificateProfile? ProfileOf(string? certificate)
@@ -216,13 +246,7 @@ internal static class MasterFiles
             var cluster = authorities[MasterCertificates.ClusterAuthority];
             foreach (var profile in kubeconfigs)
             {
-                var client = cluster.Issue(
-                    new CertificateProfile(profile.User, profile.Organization, CertificateUsage.Client, []),
-                    now,
-                    spec.CertificateYears,
-                    keys
-                );
-                files[profile.File] = KubeconfigText.Of(profile, cluster.Certificate, client);
+                files[profile.File] = Kubeconfig(profile, cluster, spec, now, keys);
             }
 
             KubeletFiles.Add(files, cluster, spec, master, kubelet, now, keys);

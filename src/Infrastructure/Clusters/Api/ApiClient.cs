@@ -107,6 +107,20 @@ internal sealed class ApiClient(string serverName, int serverPort, HttpMessageHa
             : await JsonSerializer.DeserializeAsync<TStatus>(body, JsonSerializerOptions.Web, cancellationToken);
     }
 
+    /// <summary>Tries a JSON merge patch without storing it, and returns the API server's warnings.</summary>
+    public async Task<IReadOnlyList<string>> TryPatchAsync(string path, string json, CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Patch, $"{path}?dryRun=All");
+        request.Content = new StringContent(json, new MediaTypeHeaderValue("application/merge-patch+json"));
+        using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+        return
+        [
+            .. response
+                .EnsureSuccessStatusCode()
+                .Headers.Warning.Select(w => w.Text[1..^1].Replace("\\\"", "\"", StringComparison.Ordinal)),
+        ];
+    }
+
     public void Dispose() => _http.Dispose();
 
     private static async ValueTask<Stream> ConnectAsync(int localPort, CancellationToken cancellationToken)

@@ -11,6 +11,7 @@ internal sealed class PersonalKubeconfigConfiguration : IEntityTypeConfiguration
     public void Configure(EntityTypeBuilder<PersonalKubeconfig> builder)
     {
         builder.Property(k => k.Id).ValueGeneratedNever();
+        builder.Property(k => k.Namespaces).HasConversion<JsonColumn<IReadOnlyList<string>>, JsonColumnComparer<IReadOnlyList<string>>>();
         builder.HasOne<Cluster>().WithMany().HasForeignKey(k => k.ClusterId).OnDelete(DeleteBehavior.Cascade);
     }
 }

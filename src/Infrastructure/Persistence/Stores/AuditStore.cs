@@ -49,6 +49,8 @@ internal sealed class AuditStore(IDbContextFactory<AppDbContext> factory, TimePr
 
         entries = query.Since is { } since ? entries.Where(e => e.At >= since) : entries;
         entries = query.Until is { } until ? entries.Where(e => e.At < until) : entries;
+        entries = query.Action is { } action ? entries.Where(e => e.Action == action) : entries;
+        entries = query.Target is { } target ? entries.Where(e => e.Target == target) : entries;
         if (query.Search is { Length: > 0 } search)
         {
             var text = search.ToLowerInvariant();

@@ -8,16 +8,28 @@ namespace ClusterPanel.Infrastructure.Persistence;
 internal sealed class KubeconfigStore(IDbContextFactory<AppDbContext> factory, TimeProvider time) : IKubeconfigStore
 {
     /// <summary>Revokes all kubeconfigs of an account, in the transaction that takes its rights.</summary>
-    public static async Task RevokeAllAsync(AppDbContext db, string userId, TimeProvider time, CancellationToken cancellationToken)
+    public static Task RevokeAllAsync(AppDbContext db, string userId, TimeProvider time, CancellationToken cancellationToken) =>
+        RevokeAsync(db, userId, _ => true, time, cancellationToken);
+
+    /// <summary>Revokes some kubeconfigs of an account, in the transaction that takes their rights.</summary>
+    public static async Task RevokeAsync(
+        AppDbContext db,
+        string userId,
+        Func<PersonalKubeconfig, bool> ends,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
     {
         DateTimeOffset? now = time.GetUtcNow();
         var valid = db.PersonalKubeconfigs.Where(k => k.UserId == userId && k.RevokedAt == null && k.ExpiresAt > now);
-        foreach (var kubeconfig in await valid.AsNoTracking().ToListAsync(cancellationToken))
+        var ending = (await valid.AsNoTracking().ToListAsync(cancellationToken)).Where(ends).ToList();
+        foreach (var kubeconfig in ending)
         {
             db.Note(Actor.Panel.Did("kubeconfig.revoke", $"kubeconfig of {kubeconfig.Subject}"), time);
         }
 
-        await valid.ExecuteUpdateAsync(k => k.SetProperty(x => x.RevokedAt, now), cancellationToken);
+        var ids = ending.ConvertAll(k => k.Id);
+        await valid.Where(k => ids.Contains(k.Id)).ExecuteUpdateAsync(k => k.SetProperty(x => x.RevokedAt, now), cancellationToken);
     }
 
     public async Task<IReadOnlyList<PersonalKubeconfig>> ListAsync(Guid clusterId, CancellationToken cancellationToken)

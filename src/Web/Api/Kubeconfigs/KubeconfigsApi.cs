@@ -16,16 +16,29 @@ internal static class KubeconfigsApi
             .MapGet("/{id:guid}/kubeconfig", DownloadAsync)
             .WithSummary("Get the admin kubeconfig for an address of the API server")
             .Produces<string>(StatusCodes.Status200OK, "application/yaml")
-            .WithMetadata(new NeedsRole(Core.Access.Role.Operator));
+            .WithMetadata(new NeedsRole(Core.Access.Role.Administrator));
         group
             .MapDelete("/{id:guid}/kubeconfig", ForgetAsync)
             .WithSummary("Discard the stored CA after it was replaced on purpose; renew admin.conf afterwards")
             .WithMetadata(new NeedsRole(Core.Access.Role.Administrator));
         group.MapGet("/{id:guid}/kubeconfigs", ListAsync).WithSummary("List the personal kubeconfigs that have not expired");
-        group.MapPost("/{id:guid}/kubeconfigs", IssueAsync).WithSummary("Issue a personal kubeconfig to yourself; it is shown once");
+        group
+            .MapPost("/{id:guid}/kubeconfigs", IssueAsync)
+            .WithSummary("Issue a personal kubeconfig to yourself; it is shown once, and a Viewer needs a grant")
+            .WithMetadata(new NeedsRole(Core.Access.Role.Viewer));
         group
             .MapDelete("/{id:guid}/kubeconfigs/{kubeconfigId:guid}", RevokeAsync)
-            .WithSummary("Revoke a personal kubeconfig; that of somebody else needs an Administrator");
+            .WithSummary("Revoke a personal kubeconfig; that of somebody else needs an Administrator")
+            .WithMetadata(new NeedsRole(Core.Access.Role.Viewer));
+    }
+
+    /// <summary>The role with this name in Kubernetes.</summary>
+    public static KubernetesRole RoleOf(string name)
+    {
+        var roles = Enum.GetValues<KubernetesRole>().ToDictionary(PersonalKubeconfig.NameOf);
+        return roles.TryGetValue(name, out var role)
+            ? role
+            : throw new InvalidInputException("role", ApiMessages.KubernetesRoleUnknown(string.Join(", ", roles.Keys)));
     }
 
     private static async Task<IResult> DownloadAsync(
@@ -78,20 +91,13 @@ internal static class KubeconfigsApi
     )
     {
         var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
-        var roles = Enum.GetValues<KubernetesRole>().ToDictionary(PersonalKubeconfig.NameOf);
-        var role = KubernetesRole.ClusterAdmin;
-        if (body.Role is { } name && !roles.TryGetValue(name, out role))
-        {
-            throw new InvalidInputException("role", ApiMessages.KubernetesRoleUnknown(string.Join(", ", roles.Keys)));
-        }
-
-        var (issued, text) = await kubeconfigs.IssueAsync(
-            cluster,
-            role,
+        var request = new KubeconfigRequest(
+            body.Role is null ? null : RoleOf(body.Role),
             body.Days ?? PersonalKubeconfig.DefaultDays,
             body.Server,
-            cancellationToken
+            body.Namespaces
         );
+        var (issued, text) = await kubeconfigs.IssueAsync(cluster, request, cancellationToken);
         response.Headers.CacheControl = "no-store";
         return KubeconfigAnswer.Of(issued) with { Kubeconfig = text };
     }

@@ -18,6 +18,7 @@ internal static class ManualSections
             "add" or "remove" or "maintain" => $"daily-work.md#{word}-nodes",
             "repair" or "replace" => $"daily-work.md#{word}-a-node",
             "floating-ip" or "images" => $"{word}.md",
+            "access" => "kubeconfigs.md",
             "gateway-ip" => "gateway.md",
             "clusters" => "daily-work.md",
             "nodes" => "daily-work.md#find-and-select-nodes",

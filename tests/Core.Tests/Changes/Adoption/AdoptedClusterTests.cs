@@ -52,8 +52,8 @@ public sealed class AdoptedClusterTests
     [Fact]
     public async Task Restore_KubeletsHaveAnotherPatch_KeepsAllNodesAndKubeadmsConfigMaps() =>
         Assert.Equal(
-            "save-backup verify-backup prepare-restored-data stop-for-restore start-restored bind-kubeconfigs publish-ca "
-                + "restart-kubelet renew-pod-addresses reconcile-restored verify-node",
+            "save-backup verify-backup prepare-restored-data stop-for-restore start-restored admit-admin-group unbind-revoked "
+                + "bind-kubeconfigs publish-ca restart-kubelet renew-pod-addresses reconcile-restored verify-node",
             Steps(await _bench.PlanAsync(await RestoreAsync()))
         );
 

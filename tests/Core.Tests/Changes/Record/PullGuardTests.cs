@@ -46,6 +46,24 @@ public sealed class PullGuardTests : RecordTests
         Assert.NotEmpty(On(await Bench.PlanAsync(change with { Accepted = Risks }), "registries"));
     }
 
+    // Both give nodes only the plan's settings, without the stage that a change of settings has.
+    [Theory]
+    [InlineData("restore")]
+    [InlineData("runtime")]
+    public async Task Check_NodesGetTheirRuntimeAnew_IsARisk(string kind)
+    {
+        var record = new CaughtUpRecord(Old, New);
+        var join = new Stage("join", "join-worker", "", 1, [new(Old.Members[3], [])]) { Effect = StageEffect.MakesNode };
+        ClusterChange change = kind == "restore" ? new RestoreCluster(Samples.ClusterId, Guid.Empty) : new ChangeRuntime(Samples.ClusterId);
+        var plan = new Plan("", kind == "restore" ? [join] : [], Old);
+
+        var refusal = await Assert.ThrowsAsync<ConflictException>(() =>
+            PullGuard.CheckAsync(null!, record, change, plan, TestContext.Current.CancellationToken)
+        );
+
+        Assert.Equal(Risks, refusal.Risks.Select(r => r.Name));
+    }
+
     [Fact]
     public async Task Join_RecordLacksTheRegistriesOfTheNodes_IsARisk()
     {

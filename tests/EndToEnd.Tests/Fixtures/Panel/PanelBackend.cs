@@ -61,6 +61,10 @@ internal sealed class PanelBackend : IAsyncDisposable
 
     public PersonalKubeconfigService Kubeconfigs => _services.GetRequiredService<PersonalKubeconfigService>();
 
+    public IAccountStore Accounts => _services.GetRequiredService<IAccountStore>();
+
+    public ITokenStore Tokens => _services.GetRequiredService<ITokenStore>();
+
     public BackupImport Import => _services.GetRequiredService<BackupImport>();
 
     public IClusterApi Api => _services.GetRequiredService<IClusterApi>();
@@ -98,6 +102,8 @@ internal sealed class PanelBackend : IAsyncDisposable
         var services = new ServiceCollection();
         services.AddLogging();
         services.AddPersistence(configuration);
+        services.AddPanelIdentity();
+        services.AddAuthentication();
         services.AddSsh();
         services.AddPackages();
         services.AddClusterApi();

@@ -40,6 +40,11 @@ internal sealed class BindKubeconfigs : IStep
         const string Label = PersonalKubeconfig.Label;
         var valid = await context.ListKubeconfigsAsync();
         var others = valid.Count == 0 ? Label : $"{Label},{Label} notin ({string.Join(',', valid.Select(k => k.Id))})";
-        return string.Concat(valid.Select(k => k.Binding()).Prepend(others).Select(line => line + "\n"));
+        var bindings = valid.SelectMany(
+            k => k.Bindings(),
+            (k, binding) =>
+                binding.Namespace is null ? binding.Json : $"{binding.Namespace} {PersonalKubeconfig.NameOf(k.Role)} {binding.Json}"
+        );
+        return string.Concat(bindings.Prepend(others).Select(line => line + "\n"));
     }
 }

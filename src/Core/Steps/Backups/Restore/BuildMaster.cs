@@ -58,7 +58,8 @@ internal sealed class BuildMaster : IStep<RestoreSource>
             source.ServerNames,
             KubeletFiles.Extent.Kubeconfig,
             now,
-            context.Keys
+            context.Keys,
+            AdminGroup.Newest(stored?.Group)
         );
         await context.ChangeAsync(MasterFiles.Write, input: files);
         await context.ForgetBackgroundAsync(Build);

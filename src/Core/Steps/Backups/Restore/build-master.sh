@@ -1,4 +1,5 @@
 . move-manifests-function.sh
+. admin-group-function.sh
 systemctl stop kubelet
 mkdir -p /var/lib/clusterpanel/kubeadm
 cat > /var/lib/clusterpanel/kubeadm/init.yaml <<'KUBEADM'
@@ -10,6 +11,8 @@ phase() { kubeadm init phase "$@" --config /var/lib/clusterpanel/kubeadm/init.ya
 if [ ! -e /etc/kubernetes/pki/apiserver.crt ]; then
   phase certs all
   for name in admin controller-manager scheduler; do
+    # kubeadm would give admin.conf the revoked group.
+    if [ $name = admin ] && [ "$(admin_group)" ]; then continue; fi
     rm -f "/etc/kubernetes/$name.conf"
     phase kubeconfig "$name"
   done

@@ -6,9 +6,15 @@
 . hurry-function.sh
 . keep-dns-functions.sh
 . patch-kubelet-function.sh
+. admin-group-function.sh
 . forget-unfinished-settings.sh
 keep_copies
 mkdir -p /var/lib/clusterpanel/kubeadm
+# kubeadm 1.29 writes admin.conf anew, with a group that the panel may have revoked.
+admin=/var/lib/clusterpanel/kubeadm/admin.conf
+restore_admin() { [ ! -e $admin ] || mv -f $admin /etc/kubernetes/admin.conf; }
+[ "$(admin_group)" ] || restore_admin
+[ -z "$(admin_group)" ] || cp -p /etc/kubernetes/admin.conf $admin
 [ "$(cat "$begun" 2>/dev/null)" = @VERSION@ ] || echo @VERSION@ > "$begun"
 # An interrupted kubeadm can leave static pods without a manifest or with one that does not work. It would not start again then.
 put_back missing
@@ -38,6 +44,7 @@ hurrying=$!
 trap 'kill "$hurrying" 2>/dev/null || :' EXIT
 code=0
 watched @KUBEADM@ upgrade @ARGUMENTS@ "$@" || code=$?
+restore_admin
 kill "$hurrying" 2>/dev/null || :
 trap - EXIT
 # The old kubelet can restart before its own upgrade, and must not lose its patches then.

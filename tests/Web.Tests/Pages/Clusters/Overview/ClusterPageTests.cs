@@ -69,6 +69,7 @@ public sealed class ClusterPageTests : ClusterPageContext
         var dialogs = RenderDialogs();
         var page = await OpenReadyAsync();
         await UntilAsync(() => Assert.Contains("4 of 5 ready", page.Markup, StringComparison.Ordinal));
+        await Clusters.SaveKubeconfigAsync(Assert.Single(await Clusters.ListAsync(Token)).Id, Fakes.Samples.Kubeconfig, Token);
 
         await page.InvokeAsync(() => Button(page, "Download kubeconfig").Click());
 

@@ -32,17 +32,25 @@ public static class KubeconfigText
     /// <param name="servers">The URLs, each with the name of its cluster in the file.</param>
     /// <param name="authority">Certificate of the cluster's CA in PEM.</param>
     /// <param name="client">Certificate and key of the user.</param>
-    public static string Of(string user, IReadOnlyList<(string Name, string Url)> servers, string authority, CertificateAndKey client) =>
-        Of(user, servers, authority, (CertificateField, Base64(client.Certificate)), (KeyField, Base64(client.Key)));
+    /// <param name="space">The namespace that kubectl uses by default, or null.</param>
+    public static string Of(
+        string user,
+        IReadOnlyList<(string Name, string Url)> servers,
+        string authority,
+        CertificateAndKey client,
+        string? space = null
+    ) => Of(user, servers, authority, (CertificateField, Base64(client.Certificate)), (KeyField, Base64(client.Key)), space);
 
     private static string Of(
         string user,
         IReadOnlyList<(string Name, string Url)> servers,
         string authority,
         (string Field, string Value) certificate,
-        (string Field, string Value) key
+        (string Field, string Value) key,
+        string? space = null
     )
     {
+        var inNamespace = space is null ? "" : $"\n    namespace: {Name(space)}";
         var clusters = servers.Select(s =>
             $"""
                 - cluster:
@@ -54,7 +62,7 @@ public static class KubeconfigText
         var contexts = servers.Select(s =>
             $"""
                 - context:
-                    cluster: {Name(s.Name)}
+                    cluster: {Name(s.Name)}{inNamespace}
                     user: {Name(user)}
                   name: {Name($"{user}@{s.Name}")}
                 """

@@ -1,12 +1,13 @@
 using System.Text.Json;
+using System.Text.RegularExpressions;
 
 namespace ClusterPanel.Core.Pki;
 
 /// <summary>
 /// What the panel knows about one person's kubeconfig. It keeps no key. Kubernetes cannot revoke a certificate, so each has no group, but a
-/// subject and a ClusterRoleBinding of its own. Without that binding, it has no rights.
+/// subject and bindings of its own. Without them, it has no rights.
 /// </summary>
-public sealed record PersonalKubeconfig
+public sealed partial record PersonalKubeconfig
 {
     /// <summary>The label of the bindings. Its value is the kubeconfig's ID.</summary>
     public const string Label = "clusterpanel-kubeconfig";
@@ -32,6 +33,9 @@ public sealed record PersonalKubeconfig
     /// <summary>The kubeconfig's rights in the cluster.</summary>
     public required KubernetesRole Role { get; init; }
 
+    /// <summary>The namespaces in which it has its role, or null for all.</summary>
+    public IReadOnlyList<string>? Namespaces { get; init; }
+
     /// <summary>When it was issued.</summary>
     public DateTimeOffset CreatedAt { get; init; }
 
@@ -47,38 +51,23 @@ public sealed record PersonalKubeconfig
     /// <summary>The user as Kubernetes and its audit log know it. The prefix keeps an account from naming a user of the system.</summary>
     public string Subject => $"clusterpanel:{UserName}:{Id.ToString("N")[..12]}";
 
-    /// <summary>The kubeconfig's ClusterRoleBinding, as JSON.</summary>
-    public string Binding()
-    {
-        const string Group = "rbac.authorization.k8s.io";
-        return JsonSerializer.Serialize(
-            new
-            {
-                apiVersion = $"{Group}/v1",
-                kind = "ClusterRoleBinding",
-                metadata = new { name = $"{Label}-{Id}", labels = new Dictionary<string, Guid> { [Label] = Id } },
-                roleRef = new
-                {
-                    apiGroup = Group,
-                    kind = "ClusterRole",
-                    name = NameOf(Role),
-                },
-                subjects = new[]
-                {
-                    new
-                    {
-                        apiGroup = Group,
-                        kind = "User",
-                        name = Subject,
-                    },
-                },
-            }
+    /// <summary>The kubeconfig's ClusterRoleBinding, or its RoleBinding in each of its namespaces.</summary>
+    public IEnumerable<(string? Namespace, string Json)> Bindings() =>
+        from space in (Namespaces ?? []).DefaultIfEmpty()
+        select (
+            space,
+            RoleBindings.Json($"{Label}-{Id}", space, NameOf(Role), new(BindingSubject.User, Subject), new() { [Label] = $"{Id}" })
         );
-    }
+
+    /// <summary>True for the subject of any personal kubeconfig, also of one that the panel does not know.</summary>
+    public static bool IsSubject(BindingSubject subject) => subject.Kind == BindingSubject.User && SubjectPattern().IsMatch(subject.Name);
 
     /// <summary>True if it is neither revoked nor expired.</summary>
     public bool IsValid(DateTimeOffset now) => RevokedAt is null && now < ExpiresAt;
 
     /// <summary>Kubernetes' name of a role.</summary>
     public static string NameOf(KubernetesRole role) => JsonNamingPolicy.KebabCaseLower.ConvertName(role.ToString());
+
+    [GeneratedRegex(@"^clusterpanel:.*:[0-9a-f]{12}\z", RegexOptions.CultureInvariant)]
+    private static partial Regex SubjectPattern();
 }

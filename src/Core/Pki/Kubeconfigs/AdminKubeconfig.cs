@@ -22,6 +22,9 @@ public sealed record AdminKubeconfig
     /// <summary>The administrator's certificate and key. Intermediate certificates follow it, if there are any.</summary>
     public CertificateAndKey Client { get; }
 
+    /// <summary>The <see cref="AdminGroup"/> in the certificate, or null.</summary>
+    public string? Group => CertificateProfile.Of(Client.Certificate).Organization;
+
     /// <summary>Reads the credentials from a kubeconfig and checks that they belong together.</summary>
     /// <param name="kubeconfig">A kubeconfig with embedded data, as kubeadm writes it to <c>admin.conf</c>.</param>
     /// <exception cref="FormatException">

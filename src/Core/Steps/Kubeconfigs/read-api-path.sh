@@ -1,0 +1,2 @@
+read -r path
+@KUBECTL@ get --raw "$path"
