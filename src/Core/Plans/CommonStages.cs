@@ -60,6 +60,14 @@ internal static class CommonStages
         plan.WriteFiles(hosts);
     }
 
+    /// <summary>Before hosts join. A node that does not respond causes a warning, and is repaired when it returns.</summary>
+    public static StageBuilder AdmitInFirewalls(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
+        plan.Run(new ListMembersInFirewall()).On(nodes).Optional().When(plan.Input.Spec.Adopted is null);
+
+    /// <summary>After hosts have left, or may have been skipped instead of joining.</summary>
+    public static StageBuilder ThenPruneFirewalls(this PlanBuilder plan) =>
+        plan.Then().AdmitInFirewalls(plan.Input.Spec.Members).Suffixed("-at-end");
+
     /// <summary>Before a node takes pods, which could not start without the owner's images.</summary>
     public static StageBuilder LoadImages(this PlanBuilder plan, IEnumerable<ClusterMember> nodes) =>
         plan.Run(new LoadImages()).On(nodes).AtOnce(5).When(plan.Input.Spec.Images is not null);

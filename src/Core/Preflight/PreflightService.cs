@@ -84,6 +84,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         InvalidInputException.ThrowIfAny(errors);
         var everyHost = await hosts.ListAsync(cancellationToken);
         var inventory = everyHost.Where(h => ids.Contains(h.Id)).ToList();
+        var guarded = NodePeers.Guarded(request, everyHost);
         var down = new DownMembers(sessions, request.Members, everyHost);
         using var window = new SemaphoreSlim(Width, Width);
         var readings = await Task.WhenAll(
@@ -97,7 +98,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 await window.WaitAsync(cancellationToken);
                 try
                 {
-                    var reading = await ReadAsync(hostId, request, package!, mounted, registries, inventory, cancellationToken);
+                    var reading = await ReadAsync(hostId, request, package!, mounted, registries, inventory, guarded, cancellationToken);
                     reading = reading with { DownMembers = await down.FindAsync(reading.Network, cancellationToken) };
                     onRow?.Invoke(Judge(reading, package!, request, inventory, []));
                     return reading;
@@ -121,11 +122,12 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
         IReadOnlyList<string> mounted,
         HostCommand? registries,
         List<Host> all,
+        HashSet<string> guarded,
         CancellationToken cancellationToken
     )
     {
         // One command reads facts and network, with what the inventory knows. If that has changed, the part for the network runs again.
-        var expected = all.Find(h => h.Id == hostId) is { } known ? NetworkCommand(request, known, all) : null;
+        var expected = all.Find(h => h.Id == hostId) is { } known ? NetworkCommand(request, known, all, guarded) : null;
         var (host, answer) = await hosts.ProbeAsync(hostId, expected, cancellationToken);
         var reading = new PreflightReading(host);
         if (host.LastError is not null || host.Facts is null)
@@ -186,7 +188,7 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
                 reading = reading with { Registries = RegistryConflict.Parse((result with { Error = "" }).LastLine) };
             }
 
-            if (NetworkCommand(request, host, all) is { } network)
+            if (NetworkCommand(request, host, all, guarded) is { } network)
             {
                 if (answer is null || network.Script != expected?.Script)
                 {
@@ -213,9 +215,9 @@ public sealed class PreflightService(IAccess access, HostService hosts, IHostSes
     }
 
     // Null if the host has no known address for other nodes.
-    private static HostCommand? NetworkCommand(ClusterRequest request, Host host, List<Host> all) =>
+    private static HostCommand? NetworkCommand(ClusterRequest request, Host host, List<Host> all, HashSet<string> guarded) =>
         host.Facts is not null && ClusterMember.AddressOf(host, request) is { } address
-            ? NetworkScript.For(request, host, address, all)
+            ? NetworkScript.For(request, host, address, all, guarded)
             : null;
 
     private static PreflightRow Judge(

@@ -19,6 +19,7 @@ public static class AllSteps
             new ConfigureKernel(),
             new DisableSwap(),
             new OpenFirewall(),
+            new ListMembersInFirewall(),
             new ConfigureApiServerName(),
             new SplitPackage(),
             new SendPackage(),

@@ -50,6 +50,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.SwitchOffFloatingIps => $"switch-off-ips {node}",
             Remedy.RevertEdits => $"revert {string.Join(' ', edits.Select(e => e.Id).DefaultIfEmpty("ID"))}",
             Remedy.Harden => "harden",
+            Remedy.RestrictFirewalls => "restrict-firewalls",
             Remedy.SpreadDns => "spread-dns",
             Remedy.TestCluster => "doctor --test",
             Remedy.RecoverEtcd => "recover-etcd",

@@ -92,6 +92,14 @@ internal sealed class RemedyCommands(ClientCommands commands)
                 HardenAsync,
                 "harden"
             ),
+            New(
+                "restrict-firewalls",
+                "Let only members reach etcd, kubelet and pods, on nodes that version 1.2 has opened to all",
+                "firewalls/restrict",
+                [],
+                (s, _) => new { accept = s.Accepted },
+                "restrict-firewalls"
+            ),
             New("spread-dns", "Let the cluster's DNS survive the loss of a node", "dns/spread", [], (_, _) => new { }, "spread-dns"),
             New("free-etcd", "Free space in etcd's database, and disarm its alarm", "etcd/free-space", [], (_, _) => new { }, "free-etcd"),
             commands.New(
@@ -116,7 +124,15 @@ internal sealed class RemedyCommands(ClientCommands commands)
         var route = $"/clusters/{(await session.ClusterAsync()).Id}/settings";
         var level = (await session.Api.GetAsync<ClusterSettingsAnswer>(route)).Hardening;
         var hardening = level == HardeningLevel.None ? HardeningLevel.Standard : level;
-        await session.ChangeAsync(route, new { hardening, encryptsSecrets = true, accept = session.Accepted });
+        await session.ChangeAsync(
+            route,
+            new
+            {
+                hardening,
+                encryptsSecrets = true,
+                accept = session.Accepted,
+            }
+        );
     }
 
     private static async Task RecoverAsync(Session session)

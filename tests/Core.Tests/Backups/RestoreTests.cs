@@ -41,9 +41,9 @@ public sealed class RestoreTests
         var plan = await _bench.PlanAsync(await RestoreOfAsync());
 
         Assert.Equal(
-            "save-backup verify-backup prepare-restored-data stop-for-restore start-restored bind-kubeconfigs publish-ca "
-                + "lists-of-restored restart-kubelet renew-pod-addresses reconcile-restored store-settings verify-restored "
-                + "bind-kubeconfigs-again spread-dns",
+            "save-backup verify-backup prepare-restored-data stop-for-restore start-restored admit-admin-group unbind-revoked "
+                + "bind-kubeconfigs publish-ca lists-of-restored restart-kubelet renew-pod-addresses reconcile-restored store-settings "
+                + "verify-restored bind-kubeconfigs-again unbind-revoked-again firewall-members-at-end spread-dns",
             string.Join(' ', plan.Stages.Select(s => s.Key))
         );
         Assert.Equal(("h1 h2 h3", 3), (On(plan, "start-restored"), plan.Stages.Single(s => s.Key == "start-restored").Width));

@@ -126,6 +126,8 @@ public sealed class CreateClusterPlanTests
                 "drain-node",
                 "renew-certificates",
                 "api-server-names",
+                "admit-admin-group",
+                "verify-old-admin-refused",
                 "images-of-nodes",
                 "change-network-objects",
                 "replace-network-pod",

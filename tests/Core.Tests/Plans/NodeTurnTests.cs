@@ -62,6 +62,8 @@ public sealed class NodeTurnTests
             DeploymentKind.ChangeGatewayIp,
             DeploymentKind.SwitchOffFloatingIps,
             DeploymentKind.TestCluster,
+            DeploymentKind.RevokeAdminKubeconfig,
+            DeploymentKind.RestrictFirewalls,
             DeploymentKind.ChangeImages,
         ];
 

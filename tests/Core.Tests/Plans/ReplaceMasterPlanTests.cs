@@ -26,7 +26,7 @@ public sealed class ReplaceMasterPlanTests
         _bench.Run();
 
         Assert.Equal(DeploymentStatus.Failed, _bench.Store.Outcome);
-        Assert.All(_bench.Events, e => Assert.Contains(" h5 ", e, StringComparison.Ordinal));
+        Assert.All(_bench.Events, e => Assert.Matches(" h5 |^firewall-members ", e));
 
         isBroken = false;
         _bench.Events.Clear();

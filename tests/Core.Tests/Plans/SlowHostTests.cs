@@ -101,6 +101,8 @@ public sealed class SlowHostTests
             DeploymentKind.ChangeGatewayIp,
             DeploymentKind.SwitchOffFloatingIps,
             DeploymentKind.TestCluster,
+            DeploymentKind.RevokeAdminKubeconfig,
+            DeploymentKind.RestrictFirewalls,
             // It has the same stage as a repair.
             DeploymentKind.ChangeImages,
         ];

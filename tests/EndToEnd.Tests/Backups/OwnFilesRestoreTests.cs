@@ -98,7 +98,7 @@ public sealed class OwnFilesRestoreTests
         await OwnersEdits.AreNoneAsync(scenario, id);
 
         Task<(PersonalKubeconfig Issued, string Text)> IssueAsync(KubernetesRole role) =>
-            scenario.Backend.Kubeconfigs.IssueAsync(cluster, role, 1, null, None);
+            scenario.Backend.Kubeconfigs.IssueAsync(cluster, new(role, 1), None);
 
         async Task<string> AskAsync((PersonalKubeconfig, string Text) kubeconfig, string kind = "configmaps", int master = 0)
         {

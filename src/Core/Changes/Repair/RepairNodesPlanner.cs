@@ -38,6 +38,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         )
         {
             LackingObjects = lacking.Objects,
+            WithoutFirewallRules = [.. reached.Where(r => r.Answer!.Installed is { HasLostFirewallList: true }).Select(r => r.Member)],
             LeakingAddresses = [.. reached.Where(r => r.Answer!.Surroundings.HasLeakedAddresses).Select(r => r.Member)],
         };
         if (needs.With(NodeFaults.Address) is [var moved, ..])
@@ -45,9 +46,10 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
             throw new InvalidInputException("hosts", RepairMessages.AddressNeedsRebuild(moved.NodeName, moved.Address));
         }
 
-        var package = needs.With(NodeFaults.Firewall) is []
-            ? null
-            : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
+        var package =
+            needs.With(NodeFaults.Firewall) is [] && needs.WithoutFirewallRules is []
+                ? null
+                : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
         // Without a package, the repair still does the rest, and its last test names the missing images.
         var withoutImages = failed.Where(f => f.Part is ImagesPart).Select(f => f.Node).ToList();
         if (withoutImages.Count > 0 && await services.Joining.PackageAsync(cluster.Spec, cancellationToken) is { Obstacle: null } source)
@@ -68,6 +70,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
             Settings = settings,
             WithoutSettings = [.. installed.Where(n => n.HasMissedSettings(edits.Spec)).Select(n => n.Node)],
             WithRevokedAdmin = [.. installed.Where(n => n.HasRevokedAdmin(record.Nodes)).Select(n => n.Node)],
+            WithOtherMembers = [.. installed.Where(n => n.AdmitsOthersThan(FirewallMembers.Checksum(spec.Members))).Select(n => n.Node)],
             LeftAlone = [.. record.Ahead.Keys],
             LeavesImages = record.HasDisputedImages,
             LeftAddresses = record.DisputedAddresses,

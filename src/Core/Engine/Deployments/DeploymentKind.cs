@@ -96,4 +96,7 @@ public enum DeploymentKind
 
     /// <summary>Replaces the administrator's kubeconfig, and takes the rights from the old one.</summary>
     RevokeAdminKubeconfig,
+
+    /// <summary>Restricts the cluster's ports in the nodes' firewalls to its members.</summary>
+    RestrictFirewalls,
 }

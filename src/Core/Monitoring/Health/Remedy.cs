@@ -66,4 +66,7 @@ public enum Remedy
 
     /// <summary>Harden the cluster, and encrypt its Secrets.</summary>
     Harden,
+
+    /// <summary>Restrict the cluster's ports in the nodes' firewalls to its members.</summary>
+    RestrictFirewalls,
 }

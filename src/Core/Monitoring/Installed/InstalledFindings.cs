@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
-using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -22,9 +23,16 @@ internal static class InstalledFindings
         var anywhere = nodes.SelectMany(n => n.Images).ToHashSet();
         var masters = nodes.FindAll(n => n.Node.Role == NodeRole.ControlPlane);
         var usual = PullSettings.All.ToDictionary(setting => setting, setting => OfMost(nodes, setting));
+        var members = FirewallMembers.Checksum(spec.Members);
         var differing = nodes
             .Where(n => !failed.Contains(n.Node.NodeName))
-            .Select(n => (n.Node, n.SeenAt, What: Differences(n, spec, anywhere, masters).Concat(OddPullSettings(n, usual)).ToList()))
+            .Select(n =>
+                (
+                    n.Node,
+                    n.SeenAt,
+                    What: Differences(n, spec, anywhere, masters).Concat(OddFirewall(n, members)).Concat(OddPullSettings(n, usual)).ToList()
+                )
+            )
             .Where(n => n.What.Count > 0);
         foreach (var same in differing.GroupBy(n => Message.Join(" ", n.What).English))
         {
@@ -36,7 +44,16 @@ internal static class InstalledFindings
                 yield return new(key, HealthLevel.Degraded, text) { Remedy = Remedy.Repair, HostId = first.HostId };
             }
         }
+
+        if (nodes.FindAll(n => n.HasOpenFirewall) is [_, ..] open)
+        {
+            var text = InstalledMessages.FirewallsOpen(open.Take(MaxNamed).Select(n => n.Node.NodeName), open.Count);
+            yield return new("firewalls", HealthLevel.Healthy, text) { Remedy = Remedy.RestrictFirewalls };
+        }
     }
+
+    private static IEnumerable<Message> OddFirewall(InstalledOnNode node, string members) =>
+        node.AdmitsOthersThan(members) ? [InstalledMessages.FirewallMembersDiffer] : [];
 
     // Health has no passwords to compare, so the checksum that most nodes have stands for the record.
     private static string? OfMost(List<InstalledOnNode> nodes, PullSetting setting)
@@ -51,7 +68,12 @@ internal static class InstalledFindings
             .Select(own => InstalledMessages.PullSettingDiffers(own.Key));
 
     // After a restore by another panel, no node has the images, and a repair could not bring them.
-    private static IEnumerable<Message> Differences(InstalledOnNode node, ClusterSpec spec, HashSet<(string Name, string Piece)> anywhere, List<InstalledOnNode> masters)
+    private static IEnumerable<Message> Differences(
+        InstalledOnNode node,
+        ClusterSpec spec,
+        HashSet<(string Name, string Piece)> anywhere,
+        List<InstalledOnNode> masters
+    )
     {
         var wanted = InstalledOnNode.ImagesOf(spec).ToList();
         var lacking = wanted.Where(anywhere.Contains).Except(node.Images);

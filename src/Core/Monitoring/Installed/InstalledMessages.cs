@@ -10,6 +10,16 @@ internal static class InstalledMessages
 
     private static readonly MessageCatalog Texts = new(nameof(InstalledMessages));
 
+    public static Message OthersLoseAccess => Texts.Get();
+
+    public static Message OtherNodesCutOff(IEnumerable<string> nodes) => Texts.Get([nodes]);
+
+    public static Message NoFirewallIsOpen => Texts.Get();
+
+    public static Message FirewallsOpen(IEnumerable<string> nodes, int count) => Texts.Get([nodes, count]);
+
+    public static Message FirewallMembersDiffer => Texts.Get();
+
     public static Message AdminRevoked => Texts.Get();
 
     public static Message Differ(IEnumerable<string> nodes) => Texts.Get([nodes]);

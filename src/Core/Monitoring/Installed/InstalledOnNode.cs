@@ -48,6 +48,14 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>When health's reading began. A slow host keeps its previous reading.</summary>
     public DateTimeOffset SeenAt { get; init; }
 
+    /// <summary>True if its firewall has the rules of version 1.2, which open the cluster's ports to everybody.</summary>
+    public bool HasOpenFirewall => FirewallLists.Contains("open");
+
+    /// <summary>True if its firewall has lost the panel's file or lines, as when a package has replaced them.</summary>
+    public bool HasLostFirewallList => FirewallLists.Contains("lost");
+
+    private IReadOnlyList<string> FirewallLists { get; init; } = [];
+
     private IReadOnlyList<string> KubeletFields { get; init; } = [];
 
     /// <summary>Null if the script has not run.</summary>
@@ -70,6 +78,7 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
             PullsWith = Checksums(lines["pulls-with"]),
             Server = hasServer ? new([.. flags.Select(parts => (parts[0], parts[1]))], []) : null,
             GroupOfAdmin = node.Role == NodeRole.ControlPlane ? AdminGroup.Newest(lines["admin-group"]) : null,
+            FirewallLists = [.. lines["firewall-members"].Take(2)],
             KubeletFields = spec.IsSimulator ? [] : [.. lines["kubelet-has"]],
         };
     }
@@ -83,6 +92,9 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>True for a master whose admin.conf is from before a revocation that another master has got.</summary>
     public bool HasRevokedAdmin(IEnumerable<InstalledOnNode> all) =>
         Server is not null && GroupOfAdmin != AdminGroup.Newest(all.Select(n => n.GroupOfAdmin).Append(GroupOfAdmin));
+
+    /// <summary>True if its firewall has a list of members, and not the one with this <see cref="FirewallMembers.Checksum"/>.</summary>
+    public bool AdmitsOthersThan(string checksum) => !HasOpenFirewall && FirewallLists.Any(list => list != checksum);
 
     public bool HasOtherFlags(ClusterSpec spec) => Server is not null && PanelFlags.On(Server, spec) != PanelFlags.Of(spec);
 

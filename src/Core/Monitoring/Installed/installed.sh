@@ -12,6 +12,7 @@ for proxy_file in /etc/systemd/system/*.service.d/clusterpanel-proxy.env; do
 done
 cat /var/lib/clusterpanel/settings/released-* 2> /dev/null
 grep -soE '^(kind|tlsCipherSuites|seccompDefault):' /var/lib/kubelet/config.yaml | sed 's/^/kubelet-has /'
+. firewall-health.sh
 . admin-group-function.sh
 if [ -e /etc/kubernetes/manifests/kube-apiserver.yaml ]; then
   echo "admin-group $(admin_group)"

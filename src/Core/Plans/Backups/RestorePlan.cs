@@ -55,6 +55,7 @@ public static class RestorePlan
 
         plan.Then().Run(new PrepareRestoredData(), source).On(kept);
         plan.Then().Run(new StopForRestore(), nodes.KeepsDataApart ? apart : null).On(nodes.Stopped);
+        plan.AdmitInFirewalls(nodes.Kept).When(bare.Count > 0);
         if (built.Count > 0)
         {
             plan.Then().Renew(nodes.Cleaned, renewed);
@@ -67,7 +68,8 @@ public static class RestorePlan
             plan.Then();
         }
 
-        plan.Run(new StartRestored()).On(starting).AtOnce(starting.Count);        plan.Run(new AdmitAdminGroup()).On(first).When(!spec.IsSimulator);
+        plan.Run(new StartRestored()).On(starting).AtOnce(starting.Count);
+        plan.Run(new AdmitAdminGroup()).On(first).When(!spec.IsSimulator);
         plan.Run(new UnbindRevoked()).On(first).Optional().When(!spec.IsSimulator);
 
         // Kubeconfigs are bound now and again at the end, because an admission webhook can refuse that until its pods run.
@@ -124,6 +126,7 @@ public static class RestorePlan
         plan.ThenAddTo(SharedIp.Gateway, bare);
         plan.ThenShareAmongRemaining(SharedIp.Gateway).When(!bare.Exists(m => SharedIp.Gateway.IsSharedBy(spec, m)));
         plan.ThenPublishGatewayIp();
+        plan.ThenPruneFirewalls();
         plan.ThenSpreadDns();
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));
     }

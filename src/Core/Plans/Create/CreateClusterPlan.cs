@@ -50,6 +50,7 @@ public static class CreateClusterPlan
         plan.SpreadDns().On(workers.Take(1)).After(new DeleteStagedFiles().Key).When(spreadsEarly);
 
         plan.Then().KeepEtcdRunning().On(masters);
+        plan.ThenPruneFirewalls().When(workers.Count > 0);
         plan.ThenAddTo(SharedIp.Api, masters);
         plan.ThenSpreadDns().When(!spreadsEarly);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();

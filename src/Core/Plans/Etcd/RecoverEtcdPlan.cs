@@ -25,6 +25,7 @@ public static class RecoverEtcdPlan
         plan.Then().Run(new DeleteNode()).On(lost);
         plan.StoreEdits(edits, survivor);
         plan.ThenShareWithout(lost);
+        plan.ThenPruneFirewalls();
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RecoverEtcd(survivor, input.Spec));
     }

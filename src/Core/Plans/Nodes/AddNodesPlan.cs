@@ -6,8 +6,8 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Plans;
 
 /// <summary>
-/// Adds masters and workers to a cluster. Of the existing nodes, it only changes the workers' load balancers, and only for new masters. A
-/// worker that does not respond causes a warning.
+/// Adds masters and workers to a cluster. Of the existing nodes, it only changes the members in their firewalls, and for new masters the
+/// workers' load balancers. A node that does not respond causes a warning.
 /// </summary>
 public static class AddNodesPlan
 {
@@ -22,9 +22,11 @@ public static class AddNodesPlan
         plan.Run(new ClaimHost()).On(added);
         plan.Then().Prepare(added);
         plan.StoreEdits(edits, added[0]);
+        plan.AdmitInFirewalls(members);
         plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
         plan.Then().Join(added, members);
         plan.FreeDisks(added);
+        plan.ThenPruneFirewalls().When(added.Count > 1);
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.AddNodes(added, input.Spec));
     }

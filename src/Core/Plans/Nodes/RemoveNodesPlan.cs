@@ -21,6 +21,7 @@ public static class RemoveNodesPlan
         plan.HandGatewayIpOver(before ?? input.Spec);
         plan.Remove(leaving, drain);
         plan.ThenShareWithout(leaving);
+        plan.ThenPruneFirewalls();
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.RemoveNodes(leaving, input.Spec));
     }

@@ -50,6 +50,8 @@ public static class ReplaceMasterPlan
         }
 
         plan.StoreEdits(edits, added);
+        var both = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = [old, .. input.Spec.Members] }, input.Package));
+        both.AdmitInFirewalls(order == ReplacedMaster.LeavesAfterJoin ? [old, .. without.Spec.Members] : without.Spec.Members);
         // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
         plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
         if (order == ReplacedMaster.LeavesAfterPreparation)
@@ -59,8 +61,7 @@ public static class ReplaceMasterPlan
 
         if (order == ReplacedMaster.LeavesAfterJoin)
         {
-            var both = input.Spec with { Members = [old, .. input.Spec.Members] };
-            plan.Then().For(new PlanInput(input.ClusterId, both, input.Package)).Join([added], without.Spec.Members);
+            both.Then().Join([added], without.Spec.Members);
             plan.Then().Remove([old], drain);
             plan.ThenShareWithout(old);
         }
@@ -70,6 +71,7 @@ public static class ReplaceMasterPlan
         }
 
         plan.FreeDisks([added]);
+        plan.ThenPruneFirewalls();
         plan.ThenSpreadDns();
         return plan.Build(PlanMessages.ReplaceMaster(old, added, input.Spec));
     }

@@ -45,6 +45,7 @@ public static class RebuildNodePlan
         plan.Then().Run(new ClaimHost()).On(node);
         plan.PrepareAgain(node);
         plan.StoreEdits(edits, node);
+        plan.AdmitInFirewalls(others).When(node.Address != old.Address);
         plan.Then().CopyImagesTo(node).CheckBeforeJoin(node);
         plan.Then().Join([node], others);
         plan.Run(new FinishRejoin()).On(node);

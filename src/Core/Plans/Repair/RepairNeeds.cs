@@ -26,6 +26,12 @@ public sealed record RepairNeeds(
     /// <summary>The masters that a revocation of the administrator's kubeconfig has not reached.</summary>
     public IReadOnlyList<ClusterMember> WithRevokedAdmin { get; init; } = [];
 
+    /// <summary>The nodes whose firewall has lost the rules for members.</summary>
+    public IReadOnlyList<ClusterMember> WithoutFirewallRules { get; init; } = [];
+
+    /// <summary>The nodes whose firewall a change of members has not reached.</summary>
+    public IReadOnlyList<ClusterMember> WithOtherMembers { get; init; } = [];
+
     /// <summary>The settings that no node gets, because nodes have newer ones than the record.</summary>
     public IReadOnlyList<PullSetting> LeftAlone { get; init; } = [];
 

@@ -32,7 +32,8 @@ public static class RepairNodesPlan
         plan.BringImagesBack(needs.WithoutImages);
 
         plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));
-        plan.Run(new OpenFirewall()).On(needs.With(NodeFaults.Firewall));
+        plan.Run(new OpenFirewall()).On(needs.With(NodeFaults.Firewall).Union(needs.WithoutFirewallRules));
+        plan.Run(new ListMembersInFirewall()).On(needs.WithOtherMembers);
         plan.Run(new AcceptPodPackets()).On(needs.With(NodeFaults.Forwarding));
         plan.Run(new FreePodAddresses()).On(needs.LeakingAddresses);
         plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))

@@ -19,7 +19,14 @@ internal static class NetworkScript
     /// <param name="host">The host, with known facts.</param>
     /// <param name="address">The address that other nodes will use.</param>
     /// <param name="all">The hosts of the request.</param>
-    public static HostCommand For(ClusterRequest request, Host host, string address, IReadOnlyList<Host> all)
+    /// <param name="guarded">The addresses of the members that have a firewall, or null if none has.</param>
+    public static HostCommand For(
+        ClusterRequest request,
+        Host host,
+        string address,
+        IReadOnlyList<Host> all,
+        HashSet<string>? guarded = null
+    )
     {
         var own = ClusterMember.AddressesOf(host.Facts!).Where(a => a.Address == address).Select(a => a.Interface).FirstOrDefault() ?? "";
         string[] names =
@@ -32,7 +39,7 @@ internal static class NetworkScript
             ShellScript.Text(
                 "read-network",
                 ("NAMES", string.Join(' ', names.Select(ShellText.Quote))),
-                ("PORTS", string.Join(' ', NodePeers.Ports(request, host, all))),
+                ("PORTS", string.Join(' ', NodePeers.Ports(request, host, all, guarded ?? []))),
                 ("CONTROL", Control),
                 ("MASTER", NodePeers.Master(request, host, all)),
                 ("MTU", host.Facts!.Mtu.GetValueOrDefault(own)),

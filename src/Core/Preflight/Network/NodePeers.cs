@@ -9,12 +9,22 @@ namespace ClusterPanel.Core.Preflight;
 internal static class NodePeers
 {
     /// <summary>The other nodes' addresses with the ports that nodes of the host's role need: <c>10.0.0.11:6443</c>.</summary>
-    public static IEnumerable<string> Ports(ClusterRequest request, Host host, IEnumerable<Host> all) =>
+    /// <param name="guarded">The addresses of members whose firewall refuses all but the API until it lists the host.</param>
+    public static IEnumerable<string> Ports(ClusterRequest request, Host host, IEnumerable<Host> all, HashSet<string> guarded) =>
         Nodes(request, host, all)
             .SelectMany(n =>
-                PortsOf(request.RoleOf(host.Id), n.Role).Select(p => string.Create(CultureInfo.InvariantCulture, $"{n.Address}:{p}"))
+                PortsOf(request.RoleOf(host.Id), n.Role)
+                    .Where(p => p == ClusterSpec.DefaultApiServerPort || !guarded.Contains(n.Address))
+                    .Select(p => string.Create(CultureInfo.InvariantCulture, $"{n.Address}:{p}"))
             )
             .Distinct();
+
+    /// <summary>The addresses of the members that have a firewall.</summary>
+    public static HashSet<string> Guarded(ClusterRequest request, IEnumerable<Host> inventory)
+    {
+        var hosts = inventory.Where(h => h.Facts?.Guards.Any(HostGuards.IsFirewall) == true).Select(h => h.Id);
+        return [.. request.Members.IntersectBy(hosts, m => m.HostId).Select(m => m.Address)];
+    }
 
     /// <summary>The address of another master, or empty if there is none.</summary>
     public static string Master(ClusterRequest request, Host host, IEnumerable<Host> all) =>

@@ -134,7 +134,10 @@ internal static class HostSnapshot
         "/etc/sysctl.d/99-clusterpanel-firewall.conf",
         "/etc/NetworkManager/conf.d/zz-clusterpanel.conf",
         "/etc/firewalld/services/clusterpanel.xml",
+        "/etc/firewalld/services/clusterpanel-members.xml",
+        "/etc/firewalld/ipsets/clusterpanel.xml",
         "/etc/firewalld/zones/clusterpanel.xml",
+        "/etc/firewalld/policies/clusterpanel-deny.xml",
         "/etc/firewalld/policies/clusterpanel-in.xml",
         "/etc/firewalld/policies/clusterpanel-pods.xml",
     ];

@@ -35,6 +35,7 @@ left() {
   our_tables | sed 's/^/nftables: table /'
   our_sets | sed 's/^/ipset /'
   our_ufw_rules | sed 's/^/ufw: /'
+  grep -ls '^# clusterpanel begin' /etc/ufw/after.rules | sed 's/^/lines in /'
   our_firewalld_zones | sed 's/$/ has the ports of the cluster/'
   our_services | wc -l | sed '/^0$/d; s/^/IPVS: services /'
   for f in $(node_files); do is_kept "$f" || echo "$f"; done

@@ -12,6 +12,17 @@ internal static class HostStepMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(HostStepMessages));
 
+    public static Message OpenFirewall(IReadOnlyList<string> open, IReadOnlyList<string> ofMembers, IPNetwork pods) =>
+        Texts.Get([open, ofMembers, pods]);
+
+    public static Message MembersInput => Texts.Get();
+
+    public static Message ListMembers => Texts.Get();
+
+    public static Message CheckMembers => Texts.Get();
+
+    public static Message ListMembersTitle => Texts.Get();
+
     public static Message ReadOwner => Texts.Get();
     public static Message FindKubernetes => Texts.Get();
     public static Message TakeOverHost => Texts.Get();
@@ -49,8 +60,6 @@ internal static class HostStepMessages
     public static Message CheckSwap => Texts.Get();
     public static Message DisableSwap => Texts.Get();
     public static Message CheckFirewall => Texts.Get();
-
-    public static Message OpenFirewall(IReadOnlyList<string> ports, IPNetwork pods) => Texts.Get([ports, pods]);
 
     public static Message ReadHostsEntries => Texts.Get();
 

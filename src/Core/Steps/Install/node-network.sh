@@ -18,7 +18,7 @@ accept() {
   timeout 20 iptables -w -C "$@" -m comment --comment clusterpanel -j ACCEPT 2>/dev/null ||
     timeout 20 iptables -w -A "$@" -m comment --comment clusterpanel -j ACCEPT
 }
-# An old Calico accepts IPIP only in iptables-legacy. That does not override ufw if the host's iptables uses nftables.
+# Version 1.2 has left this file on nodes with ufw and IPIP. It goes when their firewall is restricted.
 [ ! -e /etc/clusterpanel/accept-ipip ] || accept INPUT -p 4
 # Docker and some firewalls let the kernel drop what it forwards. Pod networks of earlier years do not add rules for their packets.
 if iptables-save 2>/dev/null | sed -n '/^[*]filter/,/^COMMIT/p' | grep -q '^:FORWARD DROP'; then

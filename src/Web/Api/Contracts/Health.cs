@@ -57,4 +57,5 @@ internal enum Remedy
     Packages,
     Images,
     Harden,
+    RestrictFirewalls,
 }

@@ -19,6 +19,7 @@ internal static class ManualSections
             "repair" or "replace" => $"daily-work.md#{word}-a-node",
             "floating-ip" or "images" => $"{word}.md",
             "access" => "kubeconfigs.md",
+            "firewalls" => "firewall.md",
             "gateway-ip" => "gateway.md",
             "clusters" => "daily-work.md",
             "nodes" => "daily-work.md#find-and-select-nodes",

@@ -49,13 +49,14 @@ public sealed class AddNodesPlannerTests
     }
 
     [Fact]
-    public async Task PreviewAsync_AddWorker_ChangesNoOtherHost()
+    public async Task PreviewAsync_AddWorker_ChangesOnlyTheFirewallsOfOtherHostsAndBeforeItJoins()
     {
         var plan = await _bench.PlanAsync(new AddNodes(Samples.ClusterId, [], [Samples.HostId(7)]));
 
         // Any master can run the other commands, which only use the API.
-        var touched = plan.Stages.SelectMany(s => s.Hosts).Where(h => h.Commands.Any(c => !c.OnControlPlane));
-        Assert.Equal(["h7"], touched.Select(h => h.Member.HostName).Distinct());
+        var stage = Assert.Single(plan.Stages, s => s.Hosts.Any(h => h.Member.HostName != "h7" && h.Commands.Any(c => !c.OnControlPlane)));
+        Assert.Equal(("firewall-members", true), (stage.Key, stage.Optional));
+        Assert.Contains(stage, plan.Stages.TakeWhile(s => s.Key != "check-settings"));
     }
 
     [Fact]

@@ -45,6 +45,7 @@ public sealed class RemoveNodesPlannerTests
                 "delete-node h1 h5",
                 "clean-host h1",
                 "nodes-stay-away h1",
+                "firewall-members-at-end h2 h3 h4",
                 "spread-dns h2",
             ],
             plan.Stages.Select(s => $"{s.Key} {string.Join(' ', s.Hosts.Select(h => h.Member.HostName))}")

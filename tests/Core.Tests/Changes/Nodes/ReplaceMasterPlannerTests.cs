@@ -82,9 +82,10 @@ public sealed class ReplaceMasterPlannerTests
                 "etcd-probes",
                 "enter-load-balancer-lists",
                 "delete-staged-files",
+                "firewall-members-at-end",
                 "spread-dns",
             ],
-            plan.Stages.Select(s => s.Key).TakeLast(7)
+            plan.Stages.Select(s => s.Key).TakeLast(8)
         );
         Assert.Equal(plan.Stages.Count, plan.Stages.Select(s => s.Key).Distinct().Count());
         Assert.Equal(["h1", "h3", "h6"], plan.Spec.ControlPlane.Select(m => m.HostName));
@@ -104,7 +105,7 @@ public sealed class ReplaceMasterPlannerTests
         var preparation = stages.TakeWhile(s => s.Key != "snapshot-etcd").ToList();
         Assert.Equal("claim-host", preparation[0].Key);
         Assert.Equal("check-settings", preparation[^1].Key);
-        Assert.All(preparation, s => Assert.Equal(["h6"], s.Hosts.Select(h => h.Member.HostName)));
+        Assert.All(preparation.Where(s => s.Key != "firewall-members"), s => Assert.Equal(["h6"], s.Hosts.Select(h => h.Member.HostName)));
         Assert.Equal(
             [
                 ("snapshot-etcd", false),
@@ -142,7 +143,7 @@ public sealed class ReplaceMasterPlannerTests
         var group = stages.SkipWhile(s => s.Key != "remove-etcd-member").Skip(1).TakeWhile(s => s.WithPrevious).Select(s => s.Key).ToList();
         Assert.Equal("delete-node", group[0]);
         Assert.Contains("claim-host", group);
-        Assert.Equal("import-images", group[^1]);
+        Assert.Equal(["import-images", "firewall-members"], group[^2..]);
     }
 
     [Fact]

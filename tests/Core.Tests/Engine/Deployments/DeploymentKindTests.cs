@@ -21,7 +21,14 @@ public sealed class DeploymentKindTests
     [Fact]
     public void SupersedesStopped_EveryKindThatChangesNodes_IsTrue() =>
         Assert.Equal(
-            [DeploymentKind.BackUp, DeploymentKind.SpreadDns, DeploymentKind.SwitchOffFloatingIps, DeploymentKind.TestCluster],
+            [
+                DeploymentKind.BackUp,
+                DeploymentKind.SpreadDns,
+                DeploymentKind.SwitchOffFloatingIps,
+                DeploymentKind.TestCluster,
+                DeploymentKind.RevokeAdminKubeconfig,
+                DeploymentKind.RestrictFirewalls,
+            ],
             Enum.GetValues<DeploymentKind>().Where(k => !k.SupersedesStopped())
         );
 }

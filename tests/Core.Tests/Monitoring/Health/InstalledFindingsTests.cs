@@ -40,6 +40,48 @@ public sealed class InstalledFindingsTests
         Assert.Equal(isOdd ? [(Remedy.Repair, _cluster[1].HostId)] : [], Judge().Select(f => (f.Remedy, f.HostId!.Value)));
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("clusterpanel:admins:20260101000000", true)]
+    [InlineData("clusterpanel:admins:20270101000000", false)]
+    public void Judge_MasterHasMissedARevocation_LeadsToItsRepair(string group, bool isOdd)
+    {
+        const string Master = "server-has --manifest=yes\nadmin-group";
+        Have(
+            (1, $"{Master} clusterpanel:admins:20270101000000"),
+            (2, $"{Master} {group}"),
+            (4, "admin-group clusterpanel:admins:20990101000000")
+        );
+
+        Assert.Equal(isOdd ? [(Remedy.Repair, _cluster[2].HostId)] : [], Judge().Select(f => (f.Remedy, f.HostId!.Value)));
+    }
+
+    [Theory]
+    [InlineData("0123456789abcdef", HealthLevel.Degraded, Remedy.Repair)]
+    [InlineData("lost", HealthLevel.Degraded, Remedy.Repair)]
+    [InlineData("open", HealthLevel.Healthy, Remedy.RestrictFirewalls)]
+    public void Judge_FirewallDoesNotListTheMembers_LeadsToItsRemedy(string list, HealthLevel level, Remedy remedy)
+    {
+        Have((4, $"firewall-members {list}"), (5, $"firewall-members {FirewallMembers.Checksum(_cluster.Cluster.Spec.Members)}"));
+
+        var finding = Assert.Single(Judge());
+
+        Assert.Equal((level, remedy), (finding.Level, finding.Remedy));
+        Assert.DoesNotContain("h5", finding.Text.English, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--manifest=yes", true)]
+    [InlineData("--encryption-provider-config=/etc/own.yaml", false)]
+    public void Judge_ApiServerEncryptsNoSecrets_IsANoteWithARemedy(string flag, bool isNoted)
+    {
+        Have((1, $"server-has {flag}"));
+
+        var notes = UpkeepFindings.OfSecrets(_cluster.Cluster.Spec, _cluster.View);
+
+        Assert.Equal(isNoted ? [(HealthLevel.Healthy, Remedy.Harden)] : [], notes.Select(f => (f.Level, f.Remedy!.Value)));
+    }
+
     [Fact]
     public void Judge_OwnerHasTheFlagsOfAGuide_IsNoFinding()
     {

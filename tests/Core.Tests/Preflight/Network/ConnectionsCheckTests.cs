@@ -86,7 +86,18 @@ public sealed class ConnectionsCheckTests
     {
         var request = new ClusterRequest(Samples.Spec()) { PoweredOffHostId = Samples.HostId(1) };
 
-        Assert.Equal(["10.0.0.12:6443", "10.0.0.13:6443"], NodePeers.Ports(request, Samples.Host(9), []));
+        Assert.Equal(["10.0.0.12:6443", "10.0.0.13:6443"], NodePeers.Ports(request, Samples.Host(9), [], []));
+    }
+
+    [Fact]
+    public void Ports_MemberHasAFirewall_AreOnlyThoseOfItsApi()
+    {
+        var request = new ClusterRequest(Samples.Spec()) { MasterHostIds = [Samples.HostId(9)] };
+
+        var ports = NodePeers.Ports(request, Samples.Host(9), [], ["10.0.0.11"]).ToList();
+
+        Assert.Equal(["10.0.0.11:6443"], ports.Where(p => p.StartsWith("10.0.0.11:", StringComparison.Ordinal)));
+        Assert.Contains("10.0.0.12:2379", ports);
     }
 
     [Fact]
@@ -109,9 +120,9 @@ public sealed class ConnectionsCheckTests
 
         Assert.Equal(
             ["10.0.0.12:2379", "10.0.0.12:2380", "10.0.0.12:6443", "10.0.0.12:10250", "10.0.0.13:10250"],
-            NodePeers.Ports(request, all[0], all)
+            NodePeers.Ports(request, all[0], all, [])
         );
-        Assert.Equal(["10.0.0.11:6443", "10.0.0.12:6443"], NodePeers.Ports(request, all[2], all));
+        Assert.Equal(["10.0.0.11:6443", "10.0.0.12:6443"], NodePeers.Ports(request, all[2], all, []));
         Assert.Equal("10.0.0.12", NodePeers.Master(request, all[0], all));
     }
 

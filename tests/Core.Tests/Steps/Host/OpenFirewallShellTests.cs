@@ -8,6 +8,12 @@ namespace ClusterPanel.Core.Tests.Steps;
 /// <summary>Opens a host's firewall and closes it again, with programs that imitate firewalld and ufw.</summary>
 public sealed class OpenFirewallShellTests : IDisposable
 {
+    private const string Members = "0123456789abcdef\n10.0.0.11\n10.0.0.12\n";
+    private const string OtherMembers = "fedcba9876543210\n10.0.0.11\n10.0.0.19\n";
+    private const string AfterRules = "*filter\n-A ufw-after-input -p udp --dport 137 -j ufw-skip-to-policy-input\nCOMMIT\n";
+
+    private static readonly string[] UfwRules = ["allow 6443,30000:32767/tcp", "allow 30000:32767/udp", "route allow from 100.64.0.0/10"];
+
     private readonly Sandbox _box = new();
 
     public void Dispose() => _box.Dispose();
@@ -21,59 +27,96 @@ public sealed class OpenFirewallShellTests : IDisposable
     }
 
     [Theory]
-    [InlineData(Manifests.OldCalico, "-w -A INPUT -p 4 -m comment --comment clusterpanel -j ACCEPT\n")]
-    [InlineData(Manifests.OldFlannel, "")]
-    public async Task OpenFirewall_UfwAndANetworkWithIpip_AcceptsItBeforeKubeletStarts(string manifest, string rule)
+    [InlineData(Manifests.OldCalico, true)]
+    [InlineData(Manifests.OldFlannel, false)]
+    public async Task OpenFirewall_UfwAndANetworkWithIpip_AcceptsItFromMembers(string manifest, bool accepts)
     {
         var spec = Samples.Spec();
         var texts = new Dictionary<string, string> { [spec.CniManifest] = manifest };
         var input = new PlanInput(Samples.ClusterId, spec, Samples.OtherPackage(Samples.OldVersion, m => m with { CniTexts = texts }));
-        _box.Folder.Write("etc/ufw/ufw.conf", "ENABLED=yes\n");
-        Array.ForEach(["ufw", "ip", "iptables-save"], p => _box.Folder.Program(p, "exit 0\n"));
-        _box.Folder.Program("systemctl", "exit 3\n");
-        _box.Folder.Program("iptables", "[ \"$2\" = -A ] && echo \"$*\"\n");
+        PretendUfw("");
 
-        await _box.RunAsync(Samples.Fence.Guard(new OpenFirewall().Commands(input, spec.Members[0])[^1].Script));
+        await _box.RunAsync(Samples.Fence.Guard(new OpenFirewall().Commands(input, spec.Members[0])[^1].Script), Members);
 
-        Assert.Equal(rule, (await _box.RunAsync(InstallKubernetes.Network(spec, spec.Members[0]))).Output);
+        Assert.Equal(accepts, Lines("loaded").Contains("-A clusterpanel-input -p 4 -j clusterpanel-members"));
     }
 
     [Fact]
     public async Task OpenFirewall_Ufw_GetsWhatItLacksAndLosesOnlyThat()
     {
         const string Own = "ufw allow 22/tcp\nufw allow from 100.64.0.0/10 comment 'own'\n";
-        _box.Folder.Write("etc/ufw/ufw.conf", "ENABLED=yes\n");
-        _box.Folder.Write("rules", Own);
-        _box.Folder.Program("systemctl", "exit 3\n");
-        _box.Folder.Program(
-            "ufw",
-            $$"""
-            all="$*"
-            # ufw sorts the ports of a rule.
-            case $all in 'allow '[0-9]*)
-              ports=$(echo "$2" | sed 's#/.*##' | tr , '\n' | sort -n | tr '\n' ,)
-              all="allow ${ports%,}/${2#*/}${all#"allow $2"}" ;;
-            esac
-            if [ "$all" = 'show added' ]; then cat {{_box.Folder.Path}}/rules
-            else echo "ufw ${all% comment *} comment '${all##* comment }'" >> {{_box.Folder.Path}}/rules; fi
-
-            """
-        );
+        PretendUfw(Own);
         Assert.Equal("ufw rejects the cluster's packets\n", (await LookAsync()).Output);
 
-        Assert.Equal(0, (await _box.RunPlannedAsync("firewall", "h1", "open-firewall")).ExitCode);
+        await OpenAsync();
 
         Assert.Equal("right\n", (await LookAsync()).Output);
-        string[] added =
-        [
-            "allow 2379:2380,6443,10250,30000:32767/tcp",
-            "allow 8472,30000:32767/udp",
-            "route allow from 100.64.0.0/10",
-            "route allow to 100.64.0.0/10",
-        ];
-        Assert.Equal(Own + string.Concat(added.Select(r => $"ufw {r} comment 'clusterpanel'\n")), _box.Folder.Read("rules"));
+        Assert.Equal(Own + string.Concat(UfwRules.Select(r => $"ufw {r} comment 'clusterpanel'\n")), _box.Folder.Read("rules"));
+        Assert.StartsWith(AfterRules, _box.Folder.Read("etc/ufw/after.rules"), StringComparison.Ordinal);
+        Assert.Contains("-A clusterpanel-input -p tcp --dport 2379:2380 -j clusterpanel-members", Lines("loaded"));
         var ours = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nour_ufw_rules");
-        Assert.Equal(added, ours.Output.Split('\n')[..^1]);
+        Assert.Equal(UfwRules, ours.Output.Split('\n')[..^1]);
+    }
+
+    [Fact]
+    public async Task OpenFirewall_UfwIsOpenToAllAsInVersion12_LosesThoseRules()
+    {
+        string[] old = ["allow 2379:2380,6443,10250,30000:32767/tcp", "allow 8472,30000:32767/udp", "route allow to 100.64.0.0/10"];
+        PretendUfw(string.Concat(old.Select(r => $"ufw {r} comment 'clusterpanel'\n")));
+
+        await OpenAsync();
+
+        Assert.Equal("right\n", (await LookAsync()).Output);
+        Assert.Equal(
+            ["allow 6443,30000:32767/tcp", "allow 30000:32767/udp", "allow from 100.64.0.0/10", "route allow from 100.64.0.0/10"],
+            Lines("rules").Select(r => r[4..^23])
+        );
+    }
+
+    [Fact]
+    public async Task ListMembers_UfwAndOtherMembers_ReplacesOnlyTheList()
+    {
+        PretendUfw("");
+        await OpenAsync();
+        var before = Lines("etc/ufw/after.rules");
+        var script = new ListMembersInFirewall().Commands(
+            new(Samples.ClusterId, Samples.Spec(), Samples.Package()),
+            Samples.Spec().Members[0]
+        );
+        Assert.StartsWith(
+            "ufw lists other members",
+            (await _box.RunAsync(script[0].Script, OtherMembers)).Output,
+            StringComparison.Ordinal
+        );
+
+        Assert.Equal(0, (await _box.RunAsync(Samples.Fence.Guard(script[1].Script), OtherMembers)).ExitCode);
+
+        Assert.Equal("right\n", (await _box.RunAsync(script[0].Script, OtherMembers)).Output);
+        Assert.Equal(
+            ["# clusterpanel members fedcba9876543210", "-A clusterpanel-members -s 10.0.0.19/32 -j ACCEPT"],
+            Lines("etc/ufw/after.rules").Except(before)
+        );
+        Assert.Equal(
+            ["# clusterpanel members 0123456789abcdef", "-A clusterpanel-members -s 10.0.0.12/32 -j ACCEPT"],
+            before.Except(Lines("etc/ufw/after.rules"))
+        );
+    }
+
+    [Fact]
+    public async Task ListMembers_Firewalld_ChangesItsIpsetWithoutAReload()
+    {
+        PretendFirewalld("--get-policies");
+        await OpenAsync();
+        _box.Folder.Write("calls", "");
+        var script = new ListMembersInFirewall().Commands(
+            new(Samples.ClusterId, Samples.Spec(), Samples.Package()),
+            Samples.Spec().Members[0]
+        );
+
+        Assert.Equal(0, (await _box.RunAsync(Samples.Fence.Guard(script[1].Script), OtherMembers)).ExitCode);
+
+        Assert.Equal("add 10.0.0.19\nremove 10.0.0.12\n", _box.Folder.Read("calls"));
+        Assert.Contains("  <entry>10.0.0.19</entry>", Lines("etc/firewalld/ipsets/clusterpanel.xml"));
     }
 
     // It has policies, and a port that would be closed by the next reload.
@@ -83,16 +126,17 @@ public sealed class OpenFirewallShellTests : IDisposable
         PretendFirewalld("--get-policies");
         Assert.Equal("firewalld rejects the cluster's packets\n", (await LookAsync()).Output);
 
-        Assert.Equal(0, (await _box.RunPlannedAsync("firewall", "h1", "open-firewall")).ExitCode);
+        await OpenAsync();
 
         Assert.Equal("right\n", (await LookAsync()).Output);
-        Assert.Contains("  <port protocol=\"tcp\" port=\"2379-2380\"/>\n", _box.Folder.Read("etc/firewalld/services/clusterpanel.xml"));
+        Assert.Contains("  <port protocol=\"tcp\" port=\"2379-2380\"/>", Lines("etc/firewalld/services/clusterpanel-members.xml"));
+        Assert.DoesNotMatch("2379|10250|8472", _box.Folder.Read("etc/firewalld/services/clusterpanel.xml"));
         Assert.Contains("<source address=\"100.64.0.0/10\"/>", _box.Folder.Read("etc/firewalld/zones/clusterpanel.xml"));
-        Assert.Equal(2, Directory.GetFiles(_box.Folder["etc/firewalld/policies"]).Length);
+        Assert.Equal(3, Directory.GetFiles(_box.Folder["etc/firewalld/policies"]).Length);
         Assert.Equal("-q --reload\n-q --zone=public --add-port=2222/tcp\n", _box.Folder.Read("calls"));
         var kept = _box.Globalize(_box.Folder.Read("var/lib/clusterpanel/before/kept")).Split('\n')[..^1];
         Assert.All(kept, f => Assert.True(HostSnapshot.IsKept(f), f));
-        Assert.Equal(4, kept.Count(f => f.StartsWith("/etc/firewalld/", StringComparison.Ordinal)));
+        Assert.Equal(7, kept.Count(f => f.StartsWith("/etc/firewalld/", StringComparison.Ordinal)));
     }
 
     // As on CentOS 7.
@@ -105,7 +149,7 @@ public sealed class OpenFirewallShellTests : IDisposable
             "firewall-offline-cmd",
             $$"""
             case "$*" in
-              *--query-service*) exit 1 ;;
+              *--query-*) exit 1 ;;
               '--zone=public --add-service=clusterpanel')
                 printf '<zone>\n  <service name="clusterpanel"/>\n</zone>\n' > {{_box.Folder.Path}}/etc/firewalld/zones/public.xml ;;
             esac
@@ -113,7 +157,7 @@ public sealed class OpenFirewallShellTests : IDisposable
             """
         );
 
-        Assert.Equal(0, (await _box.RunPlannedAsync("firewall", "h1", "open-firewall")).ExitCode);
+        await OpenAsync();
 
         Assert.False(Directory.Exists(_box.Folder["etc/firewalld/policies"]));
         var changed = await _box.RunAsync($"{ShellTexts.CleaningFunctions}\nour_firewalld_zones");
@@ -130,13 +174,43 @@ public sealed class OpenFirewallShellTests : IDisposable
         _box.Folder.Write("proc/sys/net/ipv4/vs/conntrack", "0\n");
         _box.Folder.Write("etc/sysctl.d/README.sysctl", "");
 
-        Assert.Equal(0, (await _box.RunPlannedAsync("firewall", worker, "open-firewall")).ExitCode);
+        Assert.Equal(0, (await _box.RunPlannedAsync("firewall", worker, "open-firewall", Members)).ExitCode);
 
         Assert.Equal(tracked, _box.Folder.Read("proc/sys/net/ipv4/vs/conntrack"));
-        Assert.Equal("right\n", (await _box.RunPlannedAsync("firewall", worker, "firewall")).Output);
+        Assert.Equal("right\n", (await _box.RunPlannedAsync("firewall", worker, "firewall", Members)).Output);
     }
 
-    private Task<ToolResult> LookAsync() => _box.RunPlannedAsync("firewall", "h1", "firewall");
+    private Task<ToolResult> LookAsync() => _box.RunPlannedAsync("firewall", "h1", "firewall", Members);
+
+    private async Task OpenAsync()
+    {
+        var result = await _box.RunPlannedAsync("firewall", "h1", "open-firewall", Members);
+        Assert.True(result.ExitCode == 0, result.ToString());
+    }
+
+    private string[] Lines(string file) => _box.Folder.Read(file).Split('\n')[..^1];
+
+    private void PretendUfw(string rules)
+    {
+        _box.Folder.Write("etc/ufw/ufw.conf", "ENABLED=yes\n");
+        _box.Folder.Write("etc/ufw/after.rules", AfterRules);
+        _box.Folder.Write("rules", rules);
+        _box.Folder.Program("systemctl", "exit 3\n");
+        _box.Folder.Program("iptables-restore", "cat > loaded\n");
+        _box.Folder.Program("iptables", "[ \"$2\" != -S ] || grep -e \"^-A $3 \" loaded\n");
+        _box.Folder.Program(
+            "ufw",
+            """
+            all="$*"
+            case $all in
+              'show added') cat rules ;;
+              *delete*) grep -vxF "ufw ${all%delete *}${all#*delete } comment 'clusterpanel'" rules > kept; mv kept rules ;;
+              *) echo "ufw ${all% comment *} comment '${all##* comment }'" >> rules ;;
+            esac
+
+            """
+        );
+    }
 
     private void PretendFirewalld(string options)
     {
@@ -147,6 +221,9 @@ public sealed class OpenFirewallShellTests : IDisposable
             case "$*" in
               --help) echo ' {{options}}' ;;
               *--query-source*) [ -e {{_box.Folder.Path}}/loaded ] ;;
+              *--get-entries) cat {{_box.Folder.Path}}/loaded ;;
+              *--add-entries-from-file=*) sed 's/^/add /' "${3#*=}" >> {{_box.Folder.Path}}/calls ;;
+              *--remove-entries-from-file=*) sed 's/^/remove /' "${3#*=}" >> {{_box.Folder.Path}}/calls ;;
               --get-active-zones) printf 'public\n  interfaces: eth0\n' ;;
               --list-all-zones)
                 echo 'public (active)'
@@ -154,7 +231,7 @@ public sealed class OpenFirewallShellTests : IDisposable
                 if [ -e {{_box.Folder.Path}}/loaded ]; then echo '  ports: '; else echo '  ports: 2222/tcp'; fi ;;
               *)
                 echo "$*" >> {{_box.Folder.Path}}/calls
-                : > {{_box.Folder.Path}}/loaded ;;
+                sed -n 's,.*<entry>\(.*\)</entry>,\1,p' etc/firewalld/ipsets/clusterpanel.xml > {{_box.Folder.Path}}/loaded ;;
             esac
 
             """

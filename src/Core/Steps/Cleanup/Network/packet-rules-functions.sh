@@ -11,6 +11,7 @@ done
 chains='^KUBE-((EXTERNAL-)?SERVICES|NODEPORTS|NODE-PORT|HOSTPORTS|POSTROUTING|FORWARD|(PROXY-|SOURCE-RANGES-)?FIREWALL|MARK-(MASQ|DROP))$'
 chains=$chains'|^KUBE-(LOAD-BALANCER|IPVS-(OUT-)?FILTER|IPTABLES-HINT|(KUBELET|PROXY)-CANARY)$'
 chains=$chains'|^KUBE-(SVC|SVL|SEP|EXT|FW|XLB|HP|ROUTER|NWPLCY|POD-FW)-|^FLANNEL-(FWD|POSTRTG)$|^cali-'
+chains=$chains'|^clusterpanel-(input|forward|members)$'
 # Those of CNI plugins also serve Podman and nerdctl. The rule that leads to a container's chain names its network.
 networks=" $(pod_networks | tr '\n' ' ')" shares_cni=''
 for pair in $(for t in $tools; do "$t-save" -t nat 2> /dev/null || :; done |
@@ -102,4 +103,4 @@ our_tables() {
 our_ufw_rules() {
   if command -v ufw >/dev/null 2>&1; then ufw show added 2>/dev/null | sed -n "s/^ufw \(.*\) comment 'clusterpanel'\$/\1/p"; fi
 }
-our_firewalld_zones() { grep -l '<service name="clusterpanel"/>' /etc/firewalld/zones/*.xml 2>/dev/null || :; }
+our_firewalld_zones() { grep -lE '<service name="clusterpanel(-members)?"/>' /etc/firewalld/zones/*.xml 2>/dev/null || :; }

@@ -2,12 +2,19 @@
 ## Reads: $before $work
 . reload-firewalld-function.sh
 . restart-runtime-function.sh
+if grep -qs '^# clusterpanel begin' /etc/ufw/after.rules; then
+  sed -i --follow-symlinks '/^# clusterpanel begin/,/^# clusterpanel end/d' /etc/ufw/after.rules
+fi
 our_ufw_rules | while read -r rule; do
   # shellcheck disable=SC2086 # the words of the rule
   ufw ${rule%allow *}delete allow ${rule#*allow } </dev/null || :
 done
 our_firewalld_zones | while read -r zone; do
-  grep -v '<service name="clusterpanel"/>' "$zone" > "$work/zone" || :
+  awk '
+    /<rule[ >]/ { is_in_rule = 1 }
+    !is_in_rule { if (!/<service name="clusterpanel"\/>/) print; next }
+    { rule = rule $0 "\n" }
+    /<\/rule>/ { if (rule !~ /"clusterpanel-members"/) printf "%s", rule; is_in_rule = 0; rule = "" }' "$zone" > "$work/zone"
   cat "$work/zone" > "$zone"
 done
 if grep -q /etc/firewalld/ "$before/kept" 2>/dev/null && systemctl is-active -q firewalld; then reload_firewalld || :; fi

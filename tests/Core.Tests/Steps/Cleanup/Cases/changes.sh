@@ -91,7 +91,7 @@ Clean_FirewalldRewritesPoliciesOfADeletedService_LeavesNone() {
   program firewall-cmd 'echo --get-policies'
   program systemctl 'case $* in is-*firewalld) ;; is-*) exit 3 ;; esac'
   join
-  run firewall.open-firewall
+  printf '0123456789abcdef\n10.0.0.11\n' | run firewall.open-firewall
   policy=/etc/firewalld/policies/clusterpanel-in.xml
   ls $policy
   program rm "case \$* in */services/clusterpanel.xml) [ ! -e $policy ] || echo >> $policy ;; esac; exec /bin/rm \"\$@\""

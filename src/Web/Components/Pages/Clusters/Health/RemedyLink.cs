@@ -25,6 +25,7 @@ internal sealed record RemedyLink(string Text, string Href, bool IsChange = true
                 $"{root}/nodes/{host.HostId}/switch-off-ips"
             ),
             Remedy.Harden => new(T("Harden cluster"), $"{root}/settings?harden=true"),
+            Remedy.RestrictFirewalls => new(T("Restrict firewalls"), $"{root}/firewalls/restrict"),
             Remedy.SpreadDns => new(T("Spread DNS"), $"{root}/dns/spread"),
             Remedy.TestCluster => new(T("Test again"), $"{root}/test"),
             Remedy.RecoverEtcd => new(T("Recover etcd"), $"{root}/etcd/recover"),

@@ -10,10 +10,13 @@ namespace ClusterPanel.Core.Steps;
 
 /// <summary>
 /// Opens the host's firewall for the cluster, also after a reboot. firewalld and ufw stay on. They accept packets to <see cref="Ports"/>,
-/// and everything from and to pods. The rules depend on no other node, so nodes that join later change nothing here.
+/// and everything from pods. Only <see cref="FirewallMembers"/> reach etcd, kubelet, the pod network and the pods' own addresses.
 /// </summary>
 internal sealed class OpenFirewall : IStep
 {
+    private const string Etcd = "2379-2380/tcp";
+    private const string Kubelet = "10250/tcp";
+
     private static readonly CheckCommand IsOpen = new("firewall");
     private static readonly ChangeCommand Open = new("open-firewall");
 
@@ -35,9 +38,9 @@ internal sealed class OpenFirewall : IStep
         bool hasGateway
     ) =>
         [
-            .. role == NodeRole.ControlPlane ? new[] { $"{apiServerPort}/tcp", "2379-2380/tcp" } : [],
+            .. role == NodeRole.ControlPlane ? new[] { $"{apiServerPort}/tcp", Etcd } : [],
             .. LaterPorts(role, settings, hasGateway),
-            "10250/tcp",
+            Kubelet,
             // NodePort Services.
             "30000-32767/tcp",
             "30000-32767/udp",
@@ -50,7 +53,15 @@ internal sealed class OpenFirewall : IStep
         var hasGateway = Traefik.RunsOn(input.Spec, target.Role);
         var ports = Ports(target.Role, input.Spec.ApiServerPort, input.Spec, network, hasGateway);
         var pods = Ipv4Networks.Parse(input.Spec.PodSubnet);
-        var ipip = ports.Contains(PodNetworkManifest.Ipip) ? "yes" : "";
+        var ofMembers = ports.Intersect([Etcd, Kubelet, .. network?.Ports ?? []]).ToList();
+        var open = ports.Except(ofMembers).ToList();
+        (string, object)[] rules =
+        [
+            ("TCP", ForUfw(open, "/tcp")),
+            ("UDP", ForUfw(open, "/udp")),
+            ("INTERNAL", string.Join('\n', ofMembers.Select(ForIptables))),
+            ("PODS", pods),
+        ];
         List<(string State, string Change)> ofItsRole = [];
         if (target.LoadBalancer == LoadBalancerKind.Ipvs)
         {
@@ -71,32 +82,27 @@ internal sealed class OpenFirewall : IStep
         [
             IsOpen.Plan(
                 HostStepMessages.CheckFirewall,
-                ShellScript.Text(
-                    "firewall-state",
-                    ("TCP", ForUfw(ports, "/tcp")),
-                    ("UDP", ForUfw(ports, "/udp")),
-                    ("PODS", pods),
-                    ("IPIP", ipip),
-                    ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.State)))
-                )
+                ShellScript.Text("firewall-state", [.. rules, ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.State)))]),
+                input: HostStepMessages.MembersInput
             ),
             Open.Plan(
-                HostStepMessages.OpenFirewall(ports, pods),
+                HostStepMessages.OpenFirewall(open, ofMembers, pods),
                 ShellScript.Text(
                     "open-firewall",
-                    ("TCP", ForUfw(ports, "/tcp")),
-                    ("UDP", ForUfw(ports, "/udp")),
-                    ("PODS", pods),
-                    ("IPIP", ipip),
-                    ("SERVICE", string.Join('\n', ports.Select(ForFirewalld))),
-                    ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.Change)).TrimEnd())
+                    [
+                        .. rules,
+                        ("SERVICE", string.Join('\n', open.Select(ForFirewalld))),
+                        ("MEMBERS_SERVICE", string.Join('\n', ofMembers.Select(ForFirewalld))),
+                        ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.Change)).TrimEnd()),
+                    ]
                 ),
-                minutes: 3
+                minutes: 3,
+                input: HostStepMessages.MembersInput
             ),
         ];
     }
 
-    public Task RunAsync(StepContext context) => context.EnsureAsync(IsOpen, Open);
+    public Task RunAsync(StepContext context) => FirewallMembers.EnsureAsync(context, IsOpen, Open);
 
     private static List<string> LaterPorts(NodeRole role, ClusterSettings settings, bool hasGateway) =>
         [
@@ -113,6 +119,13 @@ internal sealed class OpenFirewall : IStep
                 .Select(p => p[..^protocol.Length].Replace('-', ':'))
                 .OrderBy(p => int.Parse(p.Split(':')[0], CultureInfo.InvariantCulture))
         );
+
+    // The only protocol of members without ports is IPIP.
+    private static string ForIptables(string port)
+    {
+        var match = port.Split('/') is [var number, var protocol] ? $"{protocol} --dport {number.Replace('-', ':')}" : "4";
+        return $"-A clusterpanel-input -p {match} -j clusterpanel-members";
+    }
 
     // The other protocol is IPIP.
     private static string ForFirewalld(string port) =>
