@@ -7,6 +7,8 @@ metadata:
   labels:
     # With this label, the panel checks and opens the ports 80, 443 and 10254, and offers a gateway IP.
     clusterpanel.io/gateway: traefik
+    # With this label, the panel knows that an update from a manifest without it changes Ingresses.
+    clusterpanel.io/redirects-http: "true"
     pod-security.kubernetes.io/enforce: privileged
 ---
 apiVersion: v1
@@ -99,6 +101,10 @@ data:
 ---
 # The pods of a dead node stay endpoints for most of a minute. Traefik retries only a request of which it has sent nothing.
 # All requests share one round robin, so each attempt can meet the dead pod again. Many short attempts fit into a visitor's patience.
+#
+# Traefik cannot tell whether an Ingress has a certificate, so Ingresses serve HTTPS unless they ask for the entry point "web".
+# HTTP that matches no route is redirected. A name is redirected even past a default backend, whose priority is -2147483648, because
+# that name can have a certificate.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -112,6 +118,23 @@ data:
           retry:
             attempts: 14
             initialInterval: 40ms
+        https:
+          redirectScheme:
+            scheme: https
+            permanent: true
+      routers:
+        redirect-names:
+          entryPoints: [web]
+          rule: "!HostRegexp(`^[0-9.]+$`)"
+          priority: -1
+          middlewares: [https]
+          service: noop@internal
+        redirect-addresses:
+          entryPoints: [web]
+          rule: "PathPrefix(`/`)"
+          priority: -2147483649
+          middlewares: [https]
+          service: noop@internal
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -152,7 +175,6 @@ spec:
             - --entrypoints.web.transport.respondingtimeouts.readtimeout=30m
             - --entrypoints.websecure.transport.respondingtimeouts.readtimeout=30m
             - --entrypoints.web.address=:80
-            - --entrypoints.web.asdefault=true
             - --entrypoints.websecure.address=:443
             - --entrypoints.websecure.asdefault=true
             - --entrypoints.websecure.http.tls=true

@@ -245,6 +245,7 @@ public sealed class ClusterChangeService
         plan = await LeftBehind.AnnounceAsync(cluster, plan, _clusters, cancellationToken);
         await _services.Encryption.CheckAsync(cluster, planner.Kind, plan, cancellationToken);
         await PullGuard.CheckAsync(_services, record, change, plan, cancellationToken);
+        await PlainIngresses.CheckAsync(_services, cluster, change, plan, cancellationToken);
         var masters = plan.Spec.ControlPlane.Count();
         var advice = masters == cluster.Spec.ControlPlane.Count() ? null : MasterCount.Advice(masters);
         var replacedWarning = planner.Kind.SupersedesStopped() ? WarningAboutSuperseded(current, cluster) : null;

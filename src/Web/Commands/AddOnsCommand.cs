@@ -31,6 +31,7 @@ internal sealed class AddOnsCommand(ClientCommands commands)
             addOns = line.GetValue(_names),
             packageId = package?.Id,
             overwrite = line.GetValue(_overwrite),
+            accept = session.Accepted,
         };
         await session.ChangeAsync($"/clusters/{cluster.Id}/add-ons", body);
     }

@@ -76,6 +76,7 @@ internal static class ShellTexts
             ["found-network-objects"] = Core.Changes.UpdatePodNetworkPlanner.ReadScript(Upgrades.NetworkSamples.Update().Added),
             ["found-panel-files"] = Core.Changes.NewerFlags.Script,
             ["found-image-users"] = Core.Changes.ImageUsers.Script,
+            ["found-plain-ingresses"] = Core.Changes.PlainIngresses.Script,
             ["found-kubelet-copy"] = ShellScript.Text("copy-kubelet-configuration", ("COPY", ConfigureKubelet.Copy)),
             ["found-registries"] = ShellScript.Text("registries-as-left", ("RUNTIME", "containerd")),
             ["found-proxy"] = ShellScript.Text("proxy-as-left", ("RUNTIME", "containerd")),

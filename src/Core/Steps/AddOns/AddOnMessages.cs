@@ -8,6 +8,10 @@ internal static class AddOnMessages
 {
     private static readonly MessageCatalog Texts = new(nameof(AddOnMessages));
 
+    public static Message IngressesRedirect(IEnumerable<string> names, int count) => Texts.Get([names, count]);
+
+    public static Message ReadIngresses => Texts.Get();
+
     public static Message CheckRunning => Texts.Get();
     public static Message Running => Texts.Get();
     public static Message WhyNotRunning => Texts.Get();

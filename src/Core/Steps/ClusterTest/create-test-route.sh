@@ -4,12 +4,12 @@ host='@HOST@'
 owners=$(k get pods -l @LABEL@ \
   -o 'jsonpath={range .items[*]}{"{"}apiVersion: v1, kind: Pod, name: {.metadata.name}, uid: {.metadata.uid}{"}, "}{end}')
 [ "$owners" ] || exit 0
-metadata="{name: @NAME@, ownerReferences: [$owners]}"
+metadata="name: @NAME@, ownerReferences: [$owners]"
 k delete service @NAME@ --ignore-not-found
 k create -f - <<YAML
 apiVersion: v1
 kind: Service
-metadata: $metadata
+metadata: {$metadata}
 spec: {selector: {@LABEL@: pod}, ports: [{port: 80, targetPort: @PORT@}]}
 YAML
 [ "$host" ] || exit 0
@@ -17,7 +17,7 @@ k delete ingress @NAME@ --ignore-not-found
 k create -f - <<YAML
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: $metadata
+metadata: {$metadata, annotations: {traefik.ingress.kubernetes.io/router.entrypoints: web}}
 spec:
   ingressClassName: traefik
   rules: [{host: $host, http: {paths: [{path: /, pathType: Prefix, backend: {service: {name: @NAME@, port: {number: 80}}}}]}}]

@@ -27,11 +27,13 @@ internal sealed partial class AddOnFiles
 
         var (images, policies) = (new HashSet<string>(), new HashSet<string>());
         var (chart, isGateway) = (new RenderedChart(), false);
+        var redirects = false;
         using var reader = new StreamReader(data, leaveOpen: true);
         while (reader.ReadLine() is { } line)
         {
             chart.Read(line);
             isGateway |= line.AsSpan().TrimStart().StartsWith(AddOn.GatewayLabel + ":", StringComparison.Ordinal);
+            redirects |= line.AsSpan().TrimStart().StartsWith(AddOn.RedirectLabel + ":", StringComparison.Ordinal);
             foreach (var field in FieldPattern().Matches(line.AsSpan().TrimStart() is ['#', ..] ? "" : line).Take(Most))
             {
                 (field.Groups["policy"].Success ? policies : images).Add(field.Groups["value"].Value);
@@ -40,11 +42,17 @@ internal sealed partial class AddOnFiles
 
         List<string> full = [.. images.Select(ImageName.Full).Distinct().Take(Most)];
         var pulls = policies.Count == 0 ? full.Exists(i => i.EndsWith(":latest", StringComparison.Ordinal)) : policies.Contains("Always");
-        _found[name.Groups[1].Value] = new(full, pulls, isGateway, [.. chart.Notes(file)]);
+        _found[name.Groups[1].Value] = new(full, pulls, isGateway, [.. chart.Notes(file)]) { RedirectsHttp = redirects };
     }
 
     public IReadOnlyList<AddOn> In(IReadOnlyList<string> images) =>
-        [.. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)]) { IsGateway = f.Value.IsGateway })];
+        [
+            .. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)])
+            {
+                IsGateway = f.Value.IsGateway,
+                RedirectsHttp = f.Value.RedirectsHttp,
+            }),
+        ];
 
     public IEnumerable<Message> Notes(IReadOnlyList<string> images)
     {
@@ -77,5 +85,8 @@ internal sealed partial class AddOnFiles
     [GeneratedRegex("""(?:^[ -]*|[{,] *)"?image(?<policy>PullPolicy)?"?: *["']?(?<value>\w[\w./:@-]{0,511})""", RegexOptions.ECMAScript)]
     private static partial Regex FieldPattern();
 
-    private sealed record Found(List<string> Images, bool Pulls, bool IsGateway, List<Message> Warnings);
+    private sealed record Found(List<string> Images, bool Pulls, bool IsGateway, List<Message> Warnings)
+    {
+        public bool RedirectsHttp { get; init; }
+    }
 }

@@ -8,10 +8,17 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="AddOns">Names from the package's addOns.</param>
 /// <param name="PackageId">ID of a package of the cluster's version, which becomes the cluster's. Default: the current one.</param>
 /// <param name="Overwrite">True to overwrite the changes of others that the previous attempt has named.</param>
-internal sealed record ChosenAddOns(string? PlanHash, IReadOnlyList<string>? AddOns, Guid? PackageId, bool? Overwrite) : IChangeBody;
+/// <param name="Accept">Names of the risks that you accept, also in the dry run.</param>
+internal sealed record ChosenAddOns(
+    string? PlanHash,
+    IReadOnlyList<string>? AddOns,
+    Guid? PackageId,
+    bool? Overwrite,
+    IReadOnlyList<string>? Accept
+) : IChangeBody;
 
 internal sealed class ApplyAddOnsApi() : ChangeApi<ChosenAddOns>("/add-ons", "Apply add-ons of a package, and wait until they run")
 {
     protected override ClusterChange Change(Cluster cluster, ChosenAddOns body) =>
-        new ApplyAddOns(cluster.Id, body.AddOns ?? [], body.PackageId, body.Overwrite == true);
+        new ApplyAddOns(cluster.Id, body.AddOns ?? [], body.PackageId, body.Overwrite == true) { Accepted = body.Accept ?? [] };
 }

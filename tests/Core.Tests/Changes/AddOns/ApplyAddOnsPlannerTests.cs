@@ -35,6 +35,26 @@ public sealed class ApplyAddOnsPlannerTests
     }
 
     [Theory]
+    [InlineData(false, "shop/web\nblog/web\n", true)]
+    [InlineData(false, "", false)]
+    [InlineData(true, "shop/web\n", false)]
+    public async Task PreviewAsync_GatewayBeginsToRedirect_IsARiskThatNamesTheIngresses(bool hasRedirected, string ingresses, bool isRisk)
+    {
+        var gateway = new Core.Packages.AddOn("traefik", []) { IsGateway = true, RedirectsHttp = true };
+        var package = Samples.OtherPackage(Samples.OldVersion, m => m with { AddOns = [gateway] });
+        _bench.Packages.Packages.Add(package);
+        _bench.Cluster.Spec = _bench.Cluster.Spec with { AddOns = [gateway with { RedirectsHttp = hasRedirected }] };
+        _bench.Sessions.Respond = (_, command, _) =>
+            Task.FromResult(FakeSessions.Ok(command.Script == PlainIngresses.Script ? ingresses : ""));
+        var change = new ApplyAddOns(Samples.ClusterId, ["traefik"], package.Id);
+
+        var refusal = (ConflictException?)await Record.ExceptionAsync(() => _bench.PlanAsync(change));
+
+        Assert.Equal(isRisk, refusal?.Risks[0].What.English.Contains("shop/web, blog/web (2 in all)", StringComparison.Ordinal) == true);
+        Assert.NotNull(await _bench.PlanAsync(change with { Accepted = isRisk ? ["https-redirect"] : [] }));
+    }
+
+    [Theory]
     [InlineData("v1.20.3", "amd64", "a", "packageId")]
     [InlineData(Samples.OldVersion, "arm64", "a", "packageId")]
     [InlineData(Samples.OldVersion, "amd64", "c", "addOns")]

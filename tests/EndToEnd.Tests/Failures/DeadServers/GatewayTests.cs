@@ -31,7 +31,10 @@ public sealed class GatewayTests
         string[] routes = [.. from scheme in (string[])["http", "https"] from path in (string[])["", "route"] select Url(scheme, path)];
         string[] urls = [.. routes, Url("http", "ping")];
 
-        var update = await VisitAsync(lab, urls, () => user.SucceedsAsync("add-ons", "traefik", "--pkg-url", present, "--yes"), after: 5);
+        await lab.RunAsync("h1", $"{Life.Kubectl} create ingress changes --rule 'changes.test/*=application:80'");
+        string[] command = ["add-ons", "traefik", "--pkg-url", present, "--yes"];
+        Assert.Matches("(?s)default/changes.*https-redirect", (await user.RunAsync(command)).Output);
+        var update = await VisitAsync(lab, urls, () => user.SucceedsAsync([.. command, "--accept", "https-redirect"]), after: 5);
         await user.NoteAsync($"the update\n{Visitors.Describe(update)}");
         await ShowAsync(scenario, gateway.Address);
         await UnusualRequestsWorkAsync(lab, gateway.Address);

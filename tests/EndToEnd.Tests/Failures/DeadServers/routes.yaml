@@ -43,7 +43,9 @@ endpoints:
 ---
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: shop}
+metadata:
+  name: shop
+  annotations: {traefik.ingress.kubernetes.io/router.entrypoints: "web,websecure"}
 spec:
   ingressClassName: traefik
   defaultBackend: {service: {name: application, port: {number: 80}}}
@@ -51,7 +53,9 @@ spec:
 # Traefik ignores the default backend of an Ingress with rules.
 apiVersion: networking.k8s.io/v1
 kind: Ingress
-metadata: {name: others}
+metadata:
+  name: others
+  annotations: {traefik.ingress.kubernetes.io/router.entrypoints: "web,websecure"}
 spec:
   ingressClassName: traefik
   rules:

@@ -5,6 +5,8 @@ namespace ClusterPanel.EndToEnd.Tests.Fixtures;
 /// <summary>The owner's application with one client: <c>lab/application</c>.</summary>
 internal sealed class LabApplication(LabHosts lab, string client)
 {
+    private const string EntryPoints = "traefik.ingress.kubernetes.io/router.entrypoints";
+
     /// <summary>The clock of the requests, in seconds.</summary>
     public static double Now => double.Parse(File.ReadAllText("/proc/uptime").Split(' ')[0], CultureInfo.InvariantCulture);
 
@@ -28,7 +30,10 @@ internal sealed class LabApplication(LabHosts lab, string client)
     public static async Task PublishAsync(LabHosts lab)
     {
         await RunAsync(lab, "h1", "start");
-        await lab.RunAsync("h1", $"{Life.Kubectl} create ingress application --rule '/*=application:80'");
+        await lab.RunAsync(
+            "h1",
+            $"{Life.Kubectl} create ingress application --rule '/*=application:80' --annotation {EntryPoints}=web,websecure"
+        );
     }
 
     /// <summary>Waits for the end of a period, and returns the requests that began in it, with their seconds since its start.</summary>
