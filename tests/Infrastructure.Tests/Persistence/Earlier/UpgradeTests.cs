@@ -65,10 +65,10 @@ public abstract class UpgradeTests(IDatabases databases, string tables, bool thr
     {
         var store = Panel.Get<ITokenStore>();
         var tokens = await store.ListAsync(null, Stop);
-        Assert.Equal(
-            [("accounts", !through4534669), ("of a former administrator", false), ("pipeline", !through4534669)],
-            tokens.Select(t => (t.Name, t.ManagesAccounts))
-        );
+        Assert.Equal([("accounts", !through4534669), ("pipeline", !through4534669)], tokens.Select(t => (t.Name, t.ManagesAccounts)));
+
+        // The list omits the token of the former administrator, whose account is blocked.
+        Assert.False((await store.FindAsync(new string('1', 64), Stop))!.ManagesAccounts);
 
         await store.SetManagesAccountsAsync(tokens[0].Id, false, TestPanel.Seeded, Stop);
         await using var restarted = await TestPanel.StartAsync(_settings!);
