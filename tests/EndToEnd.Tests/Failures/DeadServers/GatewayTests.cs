@@ -36,6 +36,7 @@ public sealed class GatewayTests
         Assert.Matches("(?s)default/changes.*https-redirect", (await user.RunAsync(command)).Output);
         var update = await VisitAsync(lab, urls, () => user.SucceedsAsync([.. command, "--accept", "https-redirect"]), after: 5);
         await user.NoteAsync($"the update\n{Visitors.Describe(update)}");
+        await lab.RunAsync("h1", $"{Life.Kubectl} delete ingress changes");
         await ShowAsync(scenario, gateway.Address);
         await UnusualRequestsWorkAsync(lab, gateway.Address);
         Assert.DoesNotContain("not tested", await user.SucceedsAsync("doctor", "--test"), StringComparison.Ordinal);
