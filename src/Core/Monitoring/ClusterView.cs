@@ -106,7 +106,7 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
 
             if (what.Count > 0)
             {
-                drift.Add(new NodeDrift(member, what) { Faults = hostDrift?.Faults ?? NodeFaults.None });
+                drift.Add(new NodeDrift(member, what) { Causes = hostDrift?.Causes ?? [] });
             }
         }
 

@@ -15,9 +15,9 @@ internal static class HostsHealthScript
 {
     /// <summary>Script for all members: systemd units, the panel's lines in the hosts file, and the load balancer of a worker.</summary>
     public static string Node(ClusterSpec spec, ClusterMember member, ClusterView? last = null) =>
-        (spec.DataDirectory is { } data ? ShellScript.Text("data-disk-health", ("DIRECTORY", data)) + "\n" : "")
-        + ShellScript.Text(
+        ShellScript.Text(
             "node-health",
+            ("DATA_DISK", PartProbes.DataDiskScript(spec, member)),
             ("HAS_JOINED", StartNodeServices.HasJoined),
             ("UNITS", string.Join(' ', Units(spec, member))),
             (
@@ -30,7 +30,7 @@ internal static class HostsHealthScript
             ),
             ("PARTS", PartProbes.Script(spec, member, last)),
             ("PODS", PodProbes.Script(spec, member, last)),
-            ("CAUSES", NodeCauses.Script(spec, member)),
+            ("EXITS", ProgramExits.Script(spec, member)),
             ("INSTALLED", spec.Adopted is null ? InstalledOnNode.Script : ""),
             ("PUT_ASIDE", HostDirectories.PutAside),
             ("READ_LINES", HostsFile.Read)
@@ -64,17 +64,14 @@ internal static class HostsHealthScript
     // Causes come before the stopped units that follow from them.
     private static NodeReading WithCauses(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
     {
-        var (reading, faults) = (ParseNode(spec, member, lines), NodeCauses.Faults(spec, member, lines).ToList());
+        var failed = PartTests.Parse(spec, member, lines);
+        var causes = AllParts.Causes(failed.Where(f => f.Part is SettingPart));
+        var reading = causes is [{ Part: DataDiskPart }] ? Unread(spec, new(member, [])) : ParseNode(spec, member, lines);
         return reading with
         {
-            Drift = reading.Drift with
-            {
-                What = [.. faults.Select(f => f.Text), .. reading.Drift.What],
-                Faults = faults.Aggregate(reading.Drift.Faults, (all, f) => all | f.Fault),
-            },
-            Exits = NodeCauses.Exits(spec, member, lines),
-            OtherAddresses = NodeCauses.OtherAddresses(lines),
-            FailedParts = PartTests.Parse(spec, member, lines),
+            Drift = reading.Drift with { What = [.. causes.Select(f => f.Fault.Text), .. reading.Drift.What], Causes = causes },
+            Exits = ProgramExits.Parse(spec, member, lines),
+            FailedParts = [.. failed.Where(f => f.Part is not SettingPart)],
             Installed = InstalledOnNode.Parse(spec, member, lines),
             DnsPolicy = NetworkPolicies.Parse(lines),
             Peers = SharedBy(spec, member)
@@ -86,20 +83,14 @@ internal static class HostsHealthScript
         };
     }
 
+    private static NodeReading Unread(ClusterSpec spec, NodeDrift drift) =>
+        new(drift, spec.HasLoadBalancer(drift.Node) ? new BalancerState(drift.Node, "", []) : null);
+
     private static NodeReading ParseNode(ClusterSpec spec, ClusterMember member, ILookup<string, string> lines)
     {
-        var noBalancer = spec.HasLoadBalancer(member) ? new BalancerState(member, "", []) : null;
-        if (lines["disk"].Any() && spec.DataDirectory is { } directory)
-        {
-            var (what, faults) = lines["disk"].Contains("missing")
-                ? (DataDirectoryMessages.NotMounted(directory), NodeFaults.DataDisk)
-                : (DataDirectoryMessages.FoldersNotMounted(directory), NodeFaults.None);
-            return new(new NodeDrift(member, [what]) { Faults = faults }, noBalancer);
-        }
-
         if (lines["joined"].Any())
         {
-            return new(new NodeDrift(member, [HostStepMessages.NotJoined]) { CanBeRepaired = false }, noBalancer);
+            return Unread(spec, new(member, [HostStepMessages.NotJoined]) { CanBeRepaired = false });
         }
 
         var drift = new List<Message>();

@@ -175,6 +175,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             reading.Drift with
             {
                 What = [.. reading.Drift.What.Select(redactor.Clean)],
+Causes = [.. reading.Drift.Causes.Select(f => f.Clean(redactor))],
             },
             reading.Balancer is { } balancer
                 ? balancer with
@@ -196,8 +197,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
         {
             HasList = reading.HasList,
             Exits = [.. reading.Exits.Select(e => e with { Words = redactor.Clean(e.Words) })],
-            OtherAddresses = reading.OtherAddresses,
-            FailedParts = [.. reading.FailedParts.Select(f => f with { Fault = f.Fault with { Text = redactor.Clean(f.Fault.Text) } })],
+            FailedParts = [.. reading.FailedParts.Select(f => f.Clean(redactor))],
             DnsPolicy = reading.DnsPolicy is { } policy ? redactor.Clean(policy) : null,
             Installed = reading.Installed,
             Peers = reading.Peers,

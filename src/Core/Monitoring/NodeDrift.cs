@@ -10,6 +10,6 @@ public sealed record NodeDrift(ClusterMember Node, IReadOnlyList<Message> What)
     /// <summary>True if a repair can correct the differences.</summary>
     public bool CanBeRepaired { get; init; } = true;
 
-    /// <summary>The differences that need a stage of their own.</summary>
-    public NodeFaults Faults { get; init; }
+    /// <summary>The settings that fail their tests. Their texts begin <see cref="What"/>.</summary>
+    internal IReadOnlyList<FailedPart> Causes { get; init; } = [];
 }

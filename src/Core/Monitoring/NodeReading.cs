@@ -14,9 +14,6 @@ internal sealed record NodeReading(NodeDrift Drift, BalancerState? Balancer)
     /// <summary>Programs that should run, and do not.</summary>
     public IReadOnlyList<ProgramExit> Exits { get; init; } = [];
 
-    /// <summary>The addresses of a host that has lost the one of its node. Otherwise empty.</summary>
-    public IReadOnlyList<string> OtherAddresses { get; init; } = [];
-
     /// <summary>The addresses of the nodes with which it shares an address.</summary>
     public Dictionary<SharedIp, HashSet<string>> Peers { get; init; } = [];
 

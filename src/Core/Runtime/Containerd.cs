@@ -65,7 +65,12 @@ internal sealed class Containerd : IContainerRuntime
     // Kubernetes 1.24 deprecated paths without a scheme.
     public string Socket(KubernetesVersion version) => version.IsAtLeast(1, 24) ? "unix://" + Path : Path;
 
-    public string Health(ClusterSpec spec) => ShellScript.Text("containerd-health", ("CGROUP_DRIVER", NameOf(spec.CgroupDriver)));
+    public string Health(ClusterSpec spec) =>
+        ShellScript.Text(
+            "containerd-health",
+            ("CGROUP_DRIVER", NameOf(spec.CgroupDriver)),
+            ("HAS_OTHER_MAKER", spec.OtherMaker is null ? "false" : "true")
+        );
 
     /// <summary>Adapts the settings to kubelet again, after something else has replaced them.</summary>
     public static string Repair(ClusterSpec spec) =>

@@ -121,9 +121,9 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
 
         async Task<string> ChooseAsync(ClusterMember node, IHostSession session)
         {
-            var read = new HostCommand(MonitoringMessages.ReadNodeState, NodeCauses.AddressScript(node), TimeSpan.FromSeconds(30));
+            var read = new HostCommand(MonitoringMessages.ReadNodeState, NodeAddressPart.ListOthers(node), TimeSpan.FromSeconds(30));
             var output = (await session.RunAsync(read, cancellationToken)).Output;
-            var others = NodeCauses.OtherAddresses(HostAnswer.Read(node.HostName, MonitoringMessages.NodeAnswer, output, HostAnswer.Lines));
+            var others = HostAnswer.Read(node.HostName, MonitoringMessages.NodeAnswer, output, NodeAddressPart.ParseOthers);
             var free = others.Count == 0 ? [node.Address] : others.Except(spec.Members.Select(m => m.Address)).ToList();
             var wanted = chosen ?? (free is [var only] ? only : session.Host.Address);
             if (!free.Contains(wanted))

@@ -33,21 +33,21 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         var failed = reached.SelectMany(r => r.Answer!.FailedParts).ToList();
         var lacking = await LackingObjects.FindAsync(services.Members, cluster.Spec, failed, cancellationToken);
         var needs = new RepairNeeds(
-            [.. reached.Select(r => (r.Member, r.Answer!.Drift.Faults))],
             [.. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet))]
         )
         {
+            FailedSettings = [.. reached.SelectMany(r => r.Answer!.Drift.Causes)],
             LackingObjects = lacking.Objects,
             WithoutFirewallRules = [.. reached.Where(r => r.Answer!.Installed is { HasLostFirewallList: true }).Select(r => r.Member)],
             LeakingAddresses = [.. reached.Where(r => r.Answer!.Surroundings.HasLeakedAddresses).Select(r => r.Member)],
         };
-        if (needs.With(NodeFaults.Address) is [var moved, ..])
+        if (needs.FailedSettings.Concat(failed).FirstOrDefault(f => f.Fault.NeedsRebuild) is { } lost)
         {
-            throw new InvalidInputException("hosts", RepairMessages.AddressNeedsRebuild(moved.NodeName, moved.Address));
+            throw new InvalidInputException("hosts", RepairMessages.NeedsRebuild(lost.Node.NodeName, lost.Fault.Text));
         }
 
         var package =
-            needs.With(NodeFaults.Firewall) is [] && needs.WithoutFirewallRules is []
+            needs.Failing<FirewallPart>() is [] && needs.WithoutFirewallRules is []
                 ? null
                 : await services.Joining.PackageForFirewallsAsync(cluster.Spec, cancellationToken);
         // Without a package, the repair still does the rest, and its last test names the missing images.
@@ -80,10 +80,8 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         return RepairNodesPlan.Build(new PlanInput(cluster.Id, spec, package), nodes, edits, needs) with
         {
             Warning = ChangesMessages.Together([
-                Naming(NodeFaults.Containerd, RepairMessages.ContainerdFileReplaced),
+                .. needs.FailedSettings.GroupBy(f => (SettingPart)f.Part).Select(same => same.Key.Warning([.. same])),
                 .. lacking.Notices,
-                Naming(NodeFaults.Swap, RepairMessages.FstabEdited),
-                .. reached.Select(r => r.Answer!.Drift).Where(d => d.Faults.HasFlag(NodeFaults.Kernel)).Select(HealthMessages.NodeDrifted),
                 .. installed.Where(n => OtherImages(n).Any()).Select(n => InstalledMessages.RemovesImages(n.Node.NodeName, OtherImages(n))),
                 needs.WithoutSettings.Count > 0
                     ? InstalledMessages.KubeletRewritten(needs.WithoutSettings.Select(n => n.NodeName), ConfigureKubelet.Copy)
@@ -102,8 +100,5 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
             record.HasDisputedImages ? [] : node.Images.Except(InstalledOnNode.ImagesOf(spec)).Select(i => i.Name);
 
         IEnumerable<SharedIp> StrayAddresses(InstalledOnNode node) => node.StrayAddresses(spec).Except(record.DisputedAddresses);
-
-        Message? Naming(NodeFaults fault, Func<IEnumerable<string>, Message> text) =>
-            needs.With(fault) is [_, ..] some ? text(some.Select(n => n.NodeName)) : null;
     }
 }

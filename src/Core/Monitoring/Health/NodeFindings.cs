@@ -96,7 +96,7 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         return failed.Select(_exits.Of).FirstOrDefault(e => e is { Words.Length: > 0 }) is { } exit
             ? outage with
             {
-                Text = outage.Text + " " + CauseMessages.OnMaster(exit.Node.NodeName, _exits.Describe(exit)),
+                Text = outage.Text + " " + CauseMessages.OnNode(exit.Node.NodeName, _exits.Describe(exit)),
                 Remedy = outage.Remedy == Remedy.Diagnose && _exits.RemedyOf(exit) == Remedy.Rebuild ? Remedy.Backups : outage.Remedy,
             }
             : outage;
@@ -245,12 +245,25 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
     private ProgramExit? Crash(ClusterMember member) => _exits.Of(member) is { IsStaticPod: false, Words.Length: > 0 } exit ? exit : null;
 
     // A repair starts a stopped unit. One that exits by itself needs more, unless the repair removes the cause.
-    private Remedy RemedyOf(NodeDrift drift) =>
-        !drift.CanBeRepaired ? Remedy.Remove
-        : drift.Faults.HasFlag(NodeFaults.DataDisk) ? Remedy.Diagnose
-        : drift.Faults.HasFlag(NodeFaults.Address) || drift.What.Contains(MonitoringMessages.EtcdMemberMissing) ? Rebuild(drift.Node)
-        : (drift.Faults & ~NodeFaults.Kernel) == NodeFaults.None && Crash(drift.Node) is { } exit ? RemedyOf(exit)
-        : Remedy.Repair;
+    private Remedy RemedyOf(NodeDrift drift)
+    {
+        if (!drift.CanBeRepaired)
+        {
+            return Remedy.Remove;
+        }
+
+        if (drift.Causes.Any(c => c.Fault.NeedsOwner))
+        {
+            return Remedy.Diagnose;
+        }
+
+        if (drift.Causes.Any(c => c.Fault.NeedsRebuild) || drift.What.Contains(MonitoringMessages.EtcdMemberMissing))
+        {
+            return Rebuild(drift.Node);
+        }
+
+        return drift.Causes.All(c => c.Part is KernelPart) && Crash(drift.Node) is { } exit ? RemedyOf(exit) : Remedy.Repair;
+    }
 
     private Remedy RemedyOf(ProgramExit exit, bool hasLasted = false) =>
         _exits.RemedyOf(exit, hasLasted) is var remedy && remedy == Remedy.Rebuild ? Rebuild(exit.Node) : remedy;

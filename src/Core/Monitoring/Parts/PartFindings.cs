@@ -26,9 +26,7 @@ internal sealed class PartFindings(Readings readings)
     public List<FailedPart> Of(ClusterMember node)
     {
         var own = (readings.View.Health?.FailedParts ?? []).Where(f => f.Node.HostId == node.HostId && IsFinding(f));
-        var lasting = own.OrderBy(f => AllParts.InOrder.TakeWhile(part => part != f.Part).Count()).Where(Counts).ToList();
-        var cause = lasting.FindIndex(f => f.Fault.ExplainsLaterParts);
-        return cause < 0 ? lasting : lasting[..(cause + 1)];
+        return AllParts.Causes(own.Where(Counts));
     }
 
     /// <summary>What helps with these failures of one node.</summary>
@@ -38,6 +36,11 @@ internal sealed class PartFindings(Readings readings)
         if (failures.FirstOrDefault(f => !f.Fault.NeedsOwner) is not { } first)
         {
             return Remedy.Diagnose;
+        }
+
+        if (first.Fault.NeedsRebuild)
+        {
+            return rebuild;
         }
 
         return readings.RepairOr(first.Part.RebuildCanHelp ? rebuild : Remedy.Diagnose, key, first.Node);

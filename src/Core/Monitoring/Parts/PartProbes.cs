@@ -15,12 +15,16 @@ internal static class PartProbes
             from node in SharedIp.All.SelectMany(ip => ip.NodesIn(spec)).Prepend(member).DistinctBy(m => m.HostId)
             from part in AllParts.On(spec, node)
 
-            where part is not EtcdPart && (asksForCluster || !part.IsOfCluster)
+            where part is not (EtcdPart or DataDiskPart) && (asksForCluster || !part.IsOfCluster)
             where part.Testers(spec, node).FirstOrDefault(m => m == member || Responds(m, view))?.HostId == member.HostId
             select (part, node);
         var script = PartTests.Script(spec, tests);
         return asksForCluster && MissesDnsPods(view) ? $"{script}\n(\n{NetworkPolicies.OfDns}\n) &" : script;
     }
+
+    /// <summary>The one test that also runs on a host without kubelet's files.</summary>
+    public static string DataDiskScript(ClusterSpec spec, ClusterMember member) =>
+        AllParts.On(spec, member).OfType<DataDiskPart>().FirstOrDefault() is { } part ? PartTests.Script(spec, [(part, member)]) : "";
 
     private static ClusterMember? AsksForCluster(ClusterSpec spec, ClusterView view) =>
         spec.ControlPlane.FirstOrDefault(m => view.ProbeOf(m)?.IsGood != false);

@@ -4,12 +4,8 @@ using ClusterPanel.Core.Steps;
 namespace ClusterPanel.Core.Plans;
 
 /// <summary>What the readings of nodes add to their repair, so that its plan names only the files that it replaces.</summary>
-/// <param name="Faults">The faults of each node.</param>
 /// <param name="ExpiredKubelets">The nodes with an expired certificate of kubelet.</param>
-public sealed record RepairNeeds(
-    IReadOnlyList<(ClusterMember Node, NodeFaults Faults)> Faults,
-    IReadOnlyList<ClusterMember> ExpiredKubelets
-)
+public sealed record RepairNeeds(IReadOnlyList<ClusterMember> ExpiredKubelets)
 {
     /// <summary>The nodes on which pods that are gone still hold addresses.</summary>
     public IReadOnlyList<ClusterMember> LeakingAddresses { get; init; } = [];
@@ -50,6 +46,9 @@ public sealed record RepairNeeds(
     /// <summary>The addresses whose units stay as they are, because they can be newer than the record.</summary>
     internal IReadOnlyList<SharedIp> LeftAddresses { get; init; } = [];
 
-    /// <summary>The nodes with a fault.</summary>
-    public IReadOnlyList<ClusterMember> With(NodeFaults fault) => [.. Faults.Where(d => d.Faults.HasFlag(fault)).Select(d => d.Node)];
+    /// <summary>The settings that fail their tests.</summary>
+    internal IReadOnlyList<FailedPart> FailedSettings { get; init; } = [];
+
+    internal IReadOnlyList<ClusterMember> Failing<T>()
+        where T : SettingPart => [.. FailedSettings.Where(f => f.Part is T).Select(f => f.Node).Distinct()];
 }

@@ -12,7 +12,7 @@ public static class RepairNodesPlan
     /// <summary>Computes the plan.</summary>
     public static Plan Build(PlanInput input, IReadOnlyList<ClusterMember> nodes, EditHandling? edits = null, RepairNeeds? needs = null)
     {
-        needs ??= new([], []);
+        needs ??= new([]);
         var plan = new PlanBuilder(input);
         // This step comes first because it refuses hosts that never joined. They have no record of their original state.
         plan.Run(new StartNodeServices()).On(nodes);
@@ -26,15 +26,15 @@ public static class RepairNodesPlan
         // Most repairs need no tools, so a disk that is too full for the tools must not stop the plan.
         plan.Run(new InstallTools()).On(nodes).Optional();
         plan.ReplaceAdminKubeconfig(needs.WithRevokedAdmin, withNewGroup: false);
-        plan.Run(new DisableSwap()).On(needs.With(NodeFaults.Swap));
-        plan.Run(new KeepNodeName()).On(needs.With(NodeFaults.Hostname));
+        plan.Correct<SwapPart>(needs);
+        plan.Correct<HostnamePart>(needs);
         plan.Repair<RuntimePart>(nodes);
         plan.BringImagesBack(needs.WithoutImages);
 
-        plan.Run(new RepairContainerd()).On(needs.With(NodeFaults.Containerd));
-        plan.Run(new OpenFirewall()).On(needs.With(NodeFaults.Firewall).Union(needs.WithoutFirewallRules));
+        plan.Correct<ContainerdSettingsPart>(needs);
+        plan.Correct<FirewallPart>(needs, needs.WithoutFirewallRules);
         plan.Run(new ListMembersInFirewall()).On(needs.WithOtherMembers);
-        plan.Run(new AcceptPodPackets()).On(needs.With(NodeFaults.Forwarding));
+        plan.Correct<ForwardingPart>(needs);
         plan.Run(new FreePodAddresses()).On(needs.LeakingAddresses);
         plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))
             .On(needs.ExpiredKubelets)
@@ -117,6 +117,9 @@ public static class RepairNodesPlan
             plan.FreeDisks(nodes);
         }
     }
+
+    private static void Correct<T>(this PlanBuilder plan, RepairNeeds needs, params IReadOnlyList<ClusterMember> others)
+        where T : SettingPart, new() => plan.Run(new T().Correction!).On(needs.Failing<T>().Union(others));
 
     private static void Repair<T>(this PlanBuilder plan, IReadOnlyList<ClusterMember> nodes)
         where T : NodePart

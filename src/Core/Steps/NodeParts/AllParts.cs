@@ -8,6 +8,14 @@ internal static class AllParts
     /// <summary>Each part can need those before it. Add new parts here.</summary>
     public static IReadOnlyList<NodePart> InOrder { get; } =
     [
+        new DataDiskPart(),
+        new NodeAddressPart(),
+        new HostnamePart(),
+        new SwapPart(),
+        new ContainerdSettingsPart(),
+        new KernelPart(),
+        new FirewallPart(),
+        new ForwardingPart(),
         new DiskPart(),
         new RuntimePart(),
         new KubeletPart(),
@@ -26,7 +34,15 @@ internal static class AllParts
 
     public static IEnumerable<NodePart> On(ClusterSpec spec, ClusterMember node) => InOrder.Where(part => Has(spec, node, part));
 
+    /// <summary>Failures in the order in which one can cause the next, up to the first that explains the others.</summary>
+    public static List<FailedPart> Causes(IEnumerable<FailedPart> failures)
+    {
+        var ordered = failures.OrderBy(f => InOrder.TakeWhile(part => part != f.Part).Count()).ToList();
+        var cause = ordered.FindIndex(f => f.Fault.ExplainsLaterParts);
+        return cause < 0 ? ordered : ordered[..(cause + 1)];
+    }
+
     /// <summary>The simulator's other programs have no endpoints.</summary>
     public static bool Has(ClusterSpec spec, ClusterMember node, NodePart part) =>
-        part.IsOn(spec, node) && (!spec.IsSimulator || part is DnsPart);
+        part.IsOn(spec, node) && (!spec.IsSimulator || part is SettingPart or DnsPart);
 }

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -7,4 +8,6 @@ internal sealed record FailedPart(ClusterMember Node, NodePart Part, PartFault F
 {
     /// <summary>When the reading began. A slow host keeps its previous reading.</summary>
     public DateTimeOffset SeenAt { get; init; }
+
+    public FailedPart Clean(Redactor redactor) => this with { Fault = Fault with { Text = redactor.Clean(Fault.Text) } };
 }

@@ -119,4 +119,20 @@ internal static class NodePartMessages
     public static Message GrantsAgain(string addOn, IEnumerable<string> objects) => Texts.Get([addOn, objects]);
 
     public static Message LackingUnknown(Message why) => Texts.Get([why]);
+
+    public static Message DataDisk => Texts.Get();
+
+    public static Message NodeAddress => Texts.Get();
+
+    public static Message Hostname => Texts.Get();
+
+    public static Message Swap => Texts.Get();
+
+    public static Message ContainerdSettings => Texts.Get();
+
+    public static Message Kernel => Texts.Get();
+
+    public static Message Firewall => Texts.Get();
+
+    public static Message Forwarding => Texts.Get();
 }

@@ -16,6 +16,9 @@ internal sealed record PartFault(Message Text)
     /// <summary>True if the panel has no remedy for it.</summary>
     public bool NeedsOwner { get; init; }
 
+    /// <summary>True if a repair cannot help, but a rebuild can.</summary>
+    public bool NeedsRebuild { get; init; }
+
     /// <summary>The address whose holder is at fault, if the test cannot tell that from the tested node. Otherwise null.</summary>
     public SharedIp? OfHolder { get; init; }
 }

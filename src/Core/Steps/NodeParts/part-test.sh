@@ -1,3 +1,3 @@
 (
 @TEST@
-) 2> /dev/null | cut -c 1-300 | sed 's/^/part @PART@ @NODE@ /' &
+) 2> /dev/null | while read -r line; do printf 'part @PART@ @NODE@ %.300s\n' "$line"; done &

@@ -18,7 +18,7 @@ internal sealed class AwaitRepair : IStep
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            ReadExits.Plan(RepairMessages.FindExits, NodeCauses.ExitsScript(input.Spec, target)),
+            ReadExits.Plan(RepairMessages.FindExits, ProgramExits.Script(input.Spec, target)),
             ApiReady.Plan(input.Spec).OnAnyMaster(),
             ReadCondition.Plan(NodeStepMessages.ReadNodeState, KubeadmText.NodeScript("node-condition", target)).OnAnyMaster(),
         ];
@@ -61,7 +61,7 @@ internal sealed class AwaitRepair : IStep
     {
         var result = await context.FetchAsync(ReadExits);
         var exits = HostAnswer.Read(context.Target.HostName, RepairMessages.FindExits, result.Redactor.Clean(result.Output), text =>
-            NodeCauses.Exits(context.Spec, context.Target, HostAnswer.Lines(text))
+            ProgramExits.Parse(context.Spec, context.Target, HostAnswer.Lines(text))
         );
         return exits.FirstOrDefault(e => !e.IsStaticPod || (e.Program == ChangedComponents.Etcd && e.Words.Length > 0));
     }

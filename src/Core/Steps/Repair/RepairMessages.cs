@@ -38,8 +38,6 @@ internal static class RepairMessages
 
     public static Message NextStep => Texts.Get();
 
-    public static Message AddressNeedsRebuild(string node, string address) => Texts.Get([node, address]);
-
     public static Message OnlyMaster => Texts.Get();
 
     public static Message WithoutQuorum(Message why) => Texts.Get([why]);
@@ -77,4 +75,6 @@ internal static class RepairMessages
     public static Message VerifyKubeletPortTitle => Texts.Get();
 
     public static Message KubeletResponse(string node) => Texts.Get([node]);
+
+    public static Message NeedsRebuild(string node, Message why) => Texts.Get([node, why]);
 }

@@ -72,12 +72,13 @@ public sealed class AdoptedClusterTests
     [Fact]
     public void Health_WorkerWithoutThePanelsFiles_HasNoDrift()
     {
-        const string Answer = "unit containerd.service active enabled\nunit kubelet.service active enabled\nfirewall ufw\n";
+        const string Answer = "unit containerd.service active enabled\nunit kubelet.service active enabled\n";
 
         var reading = HostsHealthScript.ParseNode(_bench.Cluster.Spec, _bench.Cluster.Spec.Workers.First(), Answer);
 
         Assert.Empty(reading.Drift.What);
         Assert.Null(reading.Balancer);
+        Assert.DoesNotContain(Core.Steps.AllParts.On(_bench.Cluster.Spec, reading.Drift.Node), part => part is Core.Steps.FirewallPart);
     }
 
     [Theory]

@@ -49,6 +49,7 @@ public sealed class RemedyPlannerTests
 
         string[] order =
         [
+            "allow-joins",
             "room-for-etcd",
             "remove-etcd-member",
             "set-etcd-aside",
@@ -56,6 +57,7 @@ public sealed class RemedyPlannerTests
             "delete-node",
             "keep-kubelet-flags",
             "join-control-plane",
+            "judge-remedy",
         ];
         Assert.Equal(order, plan.Stages.Select(s => s.Step).Where(order.Contains));
         Assert.Equal(_bench.Cluster.Spec.Members, plan.Spec.Members);
@@ -105,8 +107,9 @@ public sealed class RemedyPlannerTests
     }
 
     [Theory]
-    [InlineData("containerd cri", "repair-containerd", "/etc/containerd/config.toml")]
-    [InlineData("swap on", "swap-off", "/etc/fstab")]
+    [InlineData("part containerd-settings h4 containerd cri", "repair-containerd", "/etc/containerd/config.toml")]
+    [InlineData("part kubelet-state h4 damaged /var/lib/kubelet/cpu_manager_state", "set-kubelet-state-aside", "exclusive CPUs")]
+    [InlineData("part swap h4 on", "swap-off", "/etc/fstab")]
     public async Task Repair_FileOfTheOwner_IsOnlyChangedIfThePlanNamesIt(string line, string step, string file)
     {
         var repair = new RepairNodes(Samples.ClusterId, [Samples.HostId(4)]);
@@ -117,6 +120,20 @@ public sealed class RemedyPlannerTests
 
         Assert.Contains(plan.Stages, s => s.Step == step);
         Assert.Contains(file, plan.Warning!.English, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("part runtime h4 layers /var/lib/containerd/snapshots")]
+    [InlineData("part node-address h4 gone 10.0.0.14")]
+    public async Task Repair_OnlyARebuildCanHelp_IsRefusedBeforeItRestartsAnything(string line)
+    {
+        HostsSay(line);
+
+        var e = await Assert.ThrowsAsync<InvalidInputException>(() =>
+            _bench.PlanAsync(new RepairNodes(Samples.ClusterId, [Samples.HostId(4)]))
+        );
+
+        Assert.Contains("rebuild the node", e.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -12,16 +12,16 @@ public sealed class CauseTests
 
     [Theory]
     [InlineData(
-        "sysctl net.ipv4.ip_forward /etc/sysctl.conf",
+        "part kernel h4 net.ipv4.ip_forward /etc/sysctl.conf",
         "ip_forward is not 1, so its pods reach no other node. Remove the setting from /etc/sysctl.conf",
         Remedy.Repair
     )]
-    [InlineData("hostname h4.novalocal", "has changed to h4.novalocal", Remedy.Repair)]
-    [InlineData("containerd cri", "disables containerd's CRI", Remedy.Repair)]
-    [InlineData("forward dropped", "FORWARD chain", Remedy.Repair)]
-    [InlineData("firewall ufw", "The firewall ufw is on", Remedy.Repair)]
-    [InlineData("swap on\nunit kubelet.service activating enabled\nexits kubelet no swap", "Swap is on", Remedy.Repair)]
-    [InlineData("addresses 10.0.0.54", "no longer has the node's address 10.0.0.14", Remedy.Rebuild)]
+    [InlineData("part hostname h4 changed h4.novalocal", "has changed to h4.novalocal", Remedy.Repair)]
+    [InlineData("part containerd-settings h4 containerd cri", "disables containerd's CRI", Remedy.Repair)]
+    [InlineData("part forwarding h4 dropped", "FORWARD chain", Remedy.Repair)]
+    [InlineData("part firewall h4 closed ufw", "The firewall ufw is on", Remedy.Repair)]
+    [InlineData("part swap h4 on\nunit kubelet.service activating enabled\nexits kubelet no swap", "Swap is on", Remedy.Repair)]
+    [InlineData("part node-address h4 gone 10.0.0.14", "no longer has the node's address 10.0.0.14", Remedy.Rebuild)]
     [InlineData("unit kubelet.service activating enabled\nexits kubelet bad file", "kubelet exits with \"bad file\"", Remedy.Rebuild)]
     [InlineData("unit kubelet.service activating enabled\nexits kubelet no space left on device", "no space left", Remedy.Diagnose)]
     public void Judge_HostReportsACause_NamesItWithTheButtonThatHelps(string lines, string cause, Remedy remedy)
@@ -36,8 +36,8 @@ public sealed class CauseTests
     }
 
     [Theory]
-    [InlineData("disk missing", "Mount it, and then repair the node.", Remedy.Diagnose)]
-    [InlineData("disk unused", "lack their data.", Remedy.Repair)]
+    [InlineData("part data-disk h4 missing /data\njoined not", "Mount it, and then repair the node.", Remedy.Diagnose)]
+    [InlineData("part data-disk h4 unused /data\njoined not", "lack their data.", Remedy.Repair)]
     public void Judge_DataDirectoryIsNotMounted_OffersARepairOnceItsDiskIsBack(string line, string end, Remedy remedy)
     {
         var spec = _cluster.Cluster.Spec with { DataDirectory = "/data" };

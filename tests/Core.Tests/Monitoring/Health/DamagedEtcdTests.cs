@@ -38,9 +38,9 @@ public sealed class DamagedEtcdTests
         File.SetLastWriteTimeUtc(Log("9", string.Concat(Enumerable.Repeat("{}\n", 3000)) + older), DateTime.UnixEpoch);
         Log("10", newer);
 
-        var result = await box.RunAsync(NodeCauses.ExitsScript(_cluster.Cluster.Spec, _cluster[2]));
+        var result = await box.RunAsync(ProgramExits.Script(_cluster.Cluster.Spec, _cluster[2]));
 
-        var exits = NodeCauses.Exits(_cluster.Cluster.Spec, _cluster[2], HostAnswer.Lines(result.Output));
+        var exits = ProgramExits.Parse(_cluster.Cluster.Spec, _cluster[2], HostAnswer.Lines(result.Output));
         Assert.Equal((0, words), (result.ExitCode, exits.FirstOrDefault(e => e.Program == "etcd")?.Words));
 
         string Log(string start, string text) =>

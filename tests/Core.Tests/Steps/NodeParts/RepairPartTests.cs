@@ -106,6 +106,10 @@ public sealed class RepairPartTests
         var bench = new StepBench("test-repaired-parts", "h4")
             .On("h4", "test-disk", "")
             .On("h4", "test-runtime", "part runtime h4 silent containerd");
+        foreach (var setting in AllParts.InOrder.OfType<SettingPart>())
+        {
+            bench.On("h4", "test-" + setting.Key, "");
+        }
 
         var failure = bench.RunFails();
 

@@ -32,7 +32,7 @@ internal static class CauseMessages
 
     public static Message Edited(Message edit) => Texts.Get([edit]);
 
-    public static Message OnMaster(string name, Message what) => Texts.Get([name, what]);
+    public static Message OnNode(string name, Message what) => Texts.Get([name, what]);
 
     public static Message NoScheduler => Texts.Get();
 

@@ -1,10 +1,10 @@
-. environment.sh
 . read-containerd-function.sh
 read_containerd
 case $unfit in
   '') [ "$driver" = @CGROUP_DRIVER@ ] || echo "containerd cgroups" ;;
   'without CRI') echo "containerd cri" ;;
-  'with another bin_dir') echo "containerd plugins" ;;
+  ## Another tool can have put the plugins where its containerd looks for them.
+  'with another bin_dir') @HAS_OTHER_MAKER@ || echo "containerd plugins" ;;
 esac
 . sandbox-image-function.sh
 ## Running pods keep their sandboxes, so an image that an offline site cannot pull would show only at the next start of a pod. The file

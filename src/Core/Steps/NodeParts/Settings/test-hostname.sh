@@ -1,0 +1,2 @@
+name=$(uname -n | tr '[:upper:]' '[:lower:]')
+[ "$name" = @NODE@ ] || grep -qs hostname-override= /var/lib/kubelet/kubeadm-flags.env || echo "changed $name"
