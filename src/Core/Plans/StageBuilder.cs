@@ -53,6 +53,9 @@ internal sealed class StageBuilder(
 
     public StageBuilder MayRepeat() => Set(_stage with { MayRepeat = true });
 
+    /// <inheritdoc cref="Stage.FollowsChange"/>
+    public StageBuilder FollowsChange(bool follows = true) => Set(_stage with { FollowsChange = follows });
+
     /// <inheritdoc cref="Stage.After"/>
     public StageBuilder After(string? key) => Set(_stage with { After = key });
 

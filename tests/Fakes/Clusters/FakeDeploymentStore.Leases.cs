@@ -38,6 +38,13 @@ public sealed partial class FakeDeploymentStore
         return Task.CompletedTask;
     }
 
+    public Task CompleteAsync(Lease lease, ClusterSpec spec, CancellationToken cancellationToken)
+    {
+        Require(lease);
+        Spec = spec;
+        return Task.CompletedTask;
+    }
+
     public Task SucceedAsync(Lease lease, ClusterSpec spec, Message? reason, CancellationToken cancellationToken)
     {
         Require(lease);

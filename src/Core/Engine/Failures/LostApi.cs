@@ -17,9 +17,13 @@ internal static partial class LostApi
 
     [GeneratedRegex(
         """
-            \A(The connection to .* was refused|Unable to connect .*(timeout|deadline|EOF|reset)|Error .*etcdserver: (request timed|leader))
+            \A(The\ connection\ to\ .*\ was\ refused
+            |Unable\ to\ connect\ .*(timeout|deadline|EOF|reset)
+            |Error\ .*etcdserver:\ (request\ timed|leader)
+            |Error\ from\ server\ \(Timeout\)
+            |[Ee]rror.*Client\.Timeout\ exceeded)
             """,
-        RegexOptions.CultureInvariant
+        RegexOptions.CultureInvariant | RegexOptions.IgnorePatternWhitespace
     )]
     private static partial Regex Error();
 }

@@ -44,6 +44,10 @@ public interface IDeploymentLeases
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
     Task ReachAsync(Lease lease, ClusterSpec spec, Guid? neededPackageId, CancellationToken cancellationToken);
 
+    /// <summary>Stores that the change of the cluster is complete, although the deployment does not succeed.</summary>
+    /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
+    Task CompleteAsync(Lease lease, ClusterSpec spec, CancellationToken cancellationToken);
+
     /// <summary>Stores any result except success, or that the deployment waits, and ends the lease.</summary>
     /// <exception cref="LeaseLostException">Another process holds the lease. Nothing was written.</exception>
     Task FinishAsync(Lease lease, DeploymentStatus status, Message? reason, CancellationToken cancellationToken);

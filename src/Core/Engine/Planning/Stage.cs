@@ -64,6 +64,13 @@ public sealed record Stage(string Key, string Step, Message Title, int Width, IR
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool MayRepeat { get; init; }
 
+    /// <summary>
+    /// True if the cluster has the plan's spec when this stage begins. If the deployment fails or is stopped from here on, the record gets
+    /// that spec, so that the cluster can be used and changed.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool FollowsChange { get; init; }
+
     /// <summary>True if the stage runs on the host.</summary>
     public bool Includes(ClusterMember host) => Hosts.Any(h => h.Member.HostId == host.HostId);
 }

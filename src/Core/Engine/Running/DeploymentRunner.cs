@@ -148,7 +148,13 @@ public sealed class DeploymentRunner(
         }
 
         RepeatUndone(plan, run);
-        var reason = await RunStagesAsync(run, plan, new(run, plan, cluster.Spec, steps), reached, cancellationToken);
+        var record = new RecordKeeper(run, plan, cluster.Spec, steps);
+        var reason = await RunStagesAsync(run, plan, record, reached, cancellationToken);
+        if (reason is not null || requests.CanceledBy is not null)
+        {
+            await record.AfterFailureAsync(cancellationToken);
+        }
+
         if (requests.CanceledBy is { } by)
         {
             await EndAsync(lease, log, DeploymentStatus.Canceled, EngineMessages.DeploymentStopped(by, run.NotStopped), cancellationToken);
@@ -289,35 +295,10 @@ public sealed class DeploymentRunner(
     // From now on, the plan's spec is the cluster's.
     private async Task SucceedAsync(DeploymentRun run, Plan plan, IReadOnlyList<Attempt> earlier, CancellationToken cancellationToken)
     {
-        var skipped = plan.Members().Where(m => run.Requests.SkippedBy(m.HostId) is not null).ToList();
-        var remaining = skipped.Where(m => plan.RemainsWhenSkipped(m, s => run.HasSucceeded(s, m))).ToList();
-        // A host can be skipped while it is cordoned for the second time.
-        var succeeded = earlier.Where(a => a.Status == StepStatus.Succeeded).Select(a => (a.Stage, a.HostId)).ToHashSet();
-        var cordoned = skipped
-            .Where(m => plan.LeavesCordoned(m, s => run.HasSucceeded(s, m) || succeeded.Contains((s.Key, m.HostId))))
-            .ToList();
-        List<Message> remarks = skipped.Count == 0 ? [] : [EngineMessages.HostsSkipped(skipped)];
-        remarks.AddRange(remaining.Select(EngineMessages.NodeRemains));
-        remarks.AddRange(cordoned.Select(EngineMessages.NodeCordoned));
-        foreach (var stage in plan.Stages.Where(s => s.Optional))
-        {
-            remarks.AddRange(
-                stage
-                    .Hosts.Select(h => (Host: h, Last: run.LastAttempt(stage.Key, h.Member.HostId)))
-                    .Where(h => h.Last is { Status: StepStatus.Failed })
-                    .Select(h => EngineMessages.StepFailedOnHost(stage, h.Host, h.Last!))
-            );
-        }
-
-        var last = plan.Stages.SelectMany(s => s.Hosts.Select(h => run.LastAttempt(s.Key, h.Member.HostId)));
-        List<Message> lines = remarks.Count == 0 ? [] : [Message.Join(" ", remarks)];
-        lines.AddRange(last.Where(a => a?.Status == StepStatus.Succeeded).Select(a => a!.Activity).OfType<Message>());
-        // Each node repeats what could not be tested in the whole cluster.
-        lines = [.. lines.DistinctBy(line => line.English)];
-        var reason = lines.Count == 0 ? null : run.Log.Redactor.Clean(Message.Join("\n", lines));
+        var result = new DeploymentResult(run, plan);
+        var reason = result.Remarks(earlier);
         await SayEndAsync(run.Log, DeploymentStatus.Succeeded, reason, cancellationToken);
-        var behind = plan.Spec.Workers.Where(m => plan.LeavesWithoutSettings(m, skipped.Contains(m), s => run.HasSucceeded(s, m)));
-        await leases.SucceedAsync(run.Lease, plan.Spec.WithSkipped(skipped, remaining).Missing(behind), reason, cancellationToken);
+        await leases.SucceedAsync(run.Lease, result.Spec, reason, cancellationToken);
     }
 
     // A group consists of a stage and the following ones with WithPrevious.

@@ -34,6 +34,15 @@ internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec rec
         return null;
     }
 
+    /// <summary>Completes the record if only stages that follow the change have failed, or were stopped.</summary>
+    public async Task AfterFailureAsync(CancellationToken cancellationToken)
+    {
+        if (run.HasBegun(plan.Stages.Where(s => s.FollowsChange)))
+        {
+            await run.Leases.CompleteAsync(run.Lease, new DeploymentResult(run, plan).Spec, cancellationToken);
+        }
+    }
+
     private bool Replaces(Stage stage) => steps.ImpactOf(stage) == StepImpact.ReplacesControlPlane;
 
     // True if the first such stage is about to begin.

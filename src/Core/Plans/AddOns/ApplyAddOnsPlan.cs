@@ -16,17 +16,23 @@ internal static class ApplyAddOnsPlan
         plan.Run(new ImportImages()).On(input.Spec.Members).Optional(!isNewPackage);
         plan.FreeDisks(input.Spec.Members);
         plan.Run(new OpenFirewall()).On(Traefik.NodesIn(input.Spec)).Optional(!isNewPackage).When(addOns.Any(a => a.IsGateway));
-        plan.ThenApply(addOns, master, overwrite, optional: false);
+        plan.ThenApply(addOns, master, overwrite, followsChange: false);
         return plan.Build(AddOnMessages.Plan(addOns, input.Spec));
     }
 
     /// <summary>Applies the add-ons one after the other, because an add-on can need the CRDs or webhooks of another.</summary>
-    public static void ThenApply(this PlanBuilder plan, IReadOnlyList<AddOn> addOns, ClusterMember master, bool overwrite, bool optional)
+    public static void ThenApply(
+        this PlanBuilder plan,
+        IReadOnlyList<AddOn> addOns,
+        ClusterMember master,
+        bool overwrite,
+        bool followsChange
+    )
     {
         foreach (var (index, addOn) in addOns.Index())
         {
             var stage = plan.Then().Run(new ApplyAddOn(), new AddOnOptions(addOn.Name, overwrite)).On(master).OneByOne();
-            stage.Named($"add-on-{index + 1}").Titled(AddOnMessages.Stage(addOn)).Optional(optional);
+            stage.Named($"add-on-{index + 1}").Titled(AddOnMessages.Stage(addOn)).FollowsChange(followsChange);
         }
     }
 }

@@ -54,8 +54,8 @@ public static class CreateClusterPlan
         plan.ThenAddTo(SharedIp.Api, masters);
         plan.ThenSpreadDns().When(!spreadsEarly);
         plan.Then().Run(new VerifyCluster()).On(masters[0]).OneByOne();
-        // Add-ons are optional, because only a complete cluster can get a corrected add-on, or a worker to run it.
-        plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, optional: true);
+        // The cluster is complete even if an add-on fails, because only then can it get a corrected add-on, or a worker to run it.
+        plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, followsChange: true);
         plan.ThenAddTo(SharedIp.Gateway, all);
         return plan.Build(PlanMessages.CreateCluster(input.Spec));
     }

@@ -18,6 +18,9 @@ apply_manifest() {
       # An object needs a CRD, webhook, Namespace or account of the same manifest. Later conflicts are with the controllers that start now.
       *'no matches for kind'* | *'could not find the requested resource'* | *'failed calling webhook'* | *'" not found'*)
         again=true force=true ;;
+      # The API server or etcd is busy, or restarts.
+      *[Tt]imeout* | *'timed out'* | *'deadline exceeded'* | *'was refused'* | *'connection re'* | *'leader changed'* | \
+        *'unable to handle the request'* | *'oo many requests'* | *': EOF'* | *'connection lost'*) again=true ;;
     esac
     if ! "$again" || [ "$(date +%s)" -gt "$deadline" ]; then
       printf '%s\n' "$out" >&2

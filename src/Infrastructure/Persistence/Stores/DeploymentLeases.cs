@@ -84,6 +84,20 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
             cancellationToken
         );
 
+    public Task CompleteAsync(Lease lease, ClusterSpec spec, CancellationToken cancellationToken) =>
+        factory.WriteAsync(
+            lease,
+            async db =>
+            {
+                var cluster = await db.Clusters.SingleAsync(c => c.Id == lease.ClusterId, cancellationToken);
+                var isNew = cluster.Status == ClusterStatus.Creating;
+                cluster.Succeed(spec, time.GetUtcNow());
+                await db.SaveChangesAsync(cancellationToken);
+                await (isNew ? db.ScheduleFirstBackupAsync(cluster.Id, time, cancellationToken) : Task.CompletedTask);
+            },
+            cancellationToken
+        );
+
     public Task FinishAsync(Lease lease, DeploymentStatus status, Message? reason, CancellationToken cancellationToken)
     {
         if (

@@ -52,10 +52,8 @@ internal static class DueBackups
         var now = time.GetUtcNow();
         switch (ended)
         {
-            // However long the creation has taken, its first backup is not overdue.
             case { Kind: DeploymentKind.CreateCluster, Status: DeploymentStatus.Succeeded }:
-                await SetDueAsync(db.BackupSchedules.Where(s => s.ClusterId == ended.ClusterId), now, cancellationToken);
-                await db.AddMissingSchedulesAsync(ended.ClusterId, time, cancellationToken);
+                await db.ScheduleFirstBackupAsync(ended.ClusterId, time, cancellationToken);
                 break;
             case { Kind: DeploymentKind.Restore, Status: DeploymentStatus.Succeeded }:
                 await SetDueAsync(db.BackupSchedules.Where(s => s.ClusterId == ended.ClusterId && s.DueAt == null), now, cancellationToken);
@@ -65,6 +63,18 @@ internal static class DueBackups
                 await db.BackUpByAsync(ended.ClusterId, now + AfterFailure, cancellationToken);
                 break;
         }
+    }
+
+    /// <summary>However long the creation has taken, its first backup is not overdue.</summary>
+    public static async Task ScheduleFirstBackupAsync(
+        this AppDbContext db,
+        Guid clusterId,
+        TimeProvider time,
+        CancellationToken cancellationToken
+    )
+    {
+        await SetDueAsync(db.BackupSchedules.Where(s => s.ClusterId == clusterId), time.GetUtcNow(), cancellationToken);
+        await db.AddMissingSchedulesAsync(clusterId, time, cancellationToken);
     }
 
     /// <summary>Makes the next backup due at a time, unless it is due earlier or the schedule is switched off.</summary>

@@ -78,7 +78,7 @@ public sealed class ApplyAddOnsPlannerTests
     }
 
     [Fact]
-    public void Build_NewClusterWithAnAddOn_AppliesItLastAndSucceedsWithoutIt()
+    public void Build_NewClusterWithAnAddOn_AppliesItLastAndIsUsableWithoutIt()
     {
         var (creation, package) = (new ClusterSpecBench { Request = { AddOns = ["b"] } }, Register());
 
@@ -86,7 +86,11 @@ public sealed class ApplyAddOnsPlannerTests
             new(Samples.ClusterId, ClusterSpecBuilder.Build(creation.Request, creation.Hosts, package, []), package)
         );
 
-        Assert.Equal([("Verify cluster", false), ("Apply add-on b", true)], plan.Stages.TakeLast(2).Select(s => (s.Title, s.Optional)));
+        Assert.Equal(
+            [("Verify cluster", false), ("Apply add-on b", true)],
+            plan.Stages.TakeLast(2).Select(s => (s.Title, s.FollowsChange))
+        );
+        Assert.False(plan.Stages[^1].Optional);
     }
 
     private static IEnumerable<string> Required(Plan plan) => plan.Stages.Where(s => !s.Optional).Select(s => $"{s.Key} {s.Hosts.Count}");
