@@ -150,6 +150,7 @@ internal static class Samples
         IStep[] steps =
         [
             new KeepNodeName(),
+            new SetKubeletStateAside(),
             new RepairContainerd(),
             new AcceptPodPackets(),
             new FreePodAddresses(),
@@ -214,7 +215,7 @@ internal static class Samples
 
         var withGateway = odd with { AddOns = [new("traefik", []) { IsGateway = true }] };
         var gateway = plan.For(new(ClusterId, withGateway, input.Package));
-        foreach (var part in AllParts.InOrder.Where(p => p is AddOnsPart or KeepalivedPart or AddressPart))
+        foreach (var part in AllParts.InOrder.Where(p => p is GatewayPortsPart or AddOnsPart or KeepalivedPart or AddressPart))
         {
             gateway.Run(new RepairPart(part)).On(odd.Members[0]);
         }

@@ -14,7 +14,7 @@ last_words='
       return
     }
     if (line ~ /^([Ee]rror: |panic: |F[0-9]+ |flag provided but not defined|invalid .* for (flag )?-)|^[-0-9]+ [0-9:.]+ C [|] / ||
-      line ~ /^(fatal error|SIG[A-Z]+): / ||
+      line ~ /^(fatal error|SIG[A-Z]+): |"Failed to start (ContainerManager|cAdvisor)"/ ||
       line ~ /"command failed"|"level":"(fatal|panic)"|verify(ing)? flags|"Failed to [a-z]+ kubelet|"Error starting controllers"/) {
       fatal[start] = 1
     } else if (line ~ /^([IWE][0-9]+ |[0-9{[ ]|raft[0-9]|Flag .* deprecated)/) line = ""

@@ -41,6 +41,9 @@ public sealed record HostsHealth(
     /// <summary>The parts that have failed their tests.</summary>
     internal IReadOnlyList<FailedPart> FailedParts { get; init; } = [];
 
+    /// <summary>How many tests have failed because of a setting of kubelet, which somebody may have edited.</summary>
+    public int WrongKubeletSettings => FailedParts.Count(f => f.Fault.KubeletField is not null);
+
     /// <summary>What the panel has put on the responding members.</summary>
     internal IReadOnlyList<InstalledOnNode> Installed { get; init; } = [];
 

@@ -80,7 +80,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             Returned = [.. notCleaned.Select(l => l.Answer).OfType<ReturnedHost>()],
             MayBeOff = [.. nodes.Where(n => n.Error is { MayBeOff: true }).Select(n => n.Member.HostId)],
             Exits = [.. readings.SelectMany(n => n.Exits)],
-            FailedParts = [.. readings.SelectMany(n => n.FailedParts, (n, failed) => failed with { SeenAt = n.BeganAt })],
+            FailedParts = [.. readings.SelectMany(n => n.FailedParts, (n, failed) => failed.OnItsNode(spec) with { SeenAt = n.BeganAt })],
             Installed = [.. readings.Where(n => n.Installed is not null).Select(n => n.Installed! with { SeenAt = n.BeganAt })],
             DnsPolicy = readings.Select(n => n.DnsPolicy).FirstOrDefault(policy => policy is not null),
             GatewayIpHolders = [.. readings.Where(n => n.Holds.Contains(SharedIp.Gateway)).Select(n => n.Drift.Node)],

@@ -71,6 +71,7 @@ public static class AllSteps
             new FinishRejoin(),
             new StartNodeServices(),
             new KeepNodeName(),
+new SetKubeletStateAside(),
             new RepairContainerd(),
             new AcceptPodPackets(),
             new FreePodAddresses(),

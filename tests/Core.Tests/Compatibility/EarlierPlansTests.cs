@@ -16,6 +16,8 @@ public sealed class EarlierPlansTests
 
     public static TheoryData<string> Releases => [.. Stages.Releases];
 
+    private static IEnumerable<string> PartTestKeys => AllParts.InOrder.Select(part => $"test-{part.Key}");
+
     // If this fails, a step has got a command that stored plans lack. Raise Plan.CurrentFormat, and add a placeholder to EarlierCommands.
     [Theory]
     [MemberData(nameof(Releases))]
@@ -26,10 +28,11 @@ public sealed class EarlierPlansTests
 
             var needed = Commands(stage, new PlanInput(Samples.ClusterId, plan.Spec, package));
 
-            // Their steps run these commands only if the plan has them.
-            var required = needed.Where(c =>
-                (stage.Step, c.Key) is not (("save-backup", "joined") or ("verify-node", "trial-pod" or "policy"))
-            );
+            // Their steps run these commands only if the plan has them, or if a test that came with them fails.
+            var required = needed
+                .Where(c => (stage.Step, c.Key) is not (("save-backup", "joined") or ("verify-node", "trial-pod" or "policy")))
+                .Where(c => (stage.Step, c.Key) is not ("repair-part-pod-network", "attach"))
+                .Where(c => stage.Step is not ("test-parts" or "test-repaired-parts") || !PartTestKeys.Contains(c.Key));
             Assert.Empty(Names(required).Except(Names(stage.Hosts[0].Commands)));
         });
 

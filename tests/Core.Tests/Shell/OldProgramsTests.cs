@@ -15,7 +15,7 @@ public sealed partial class OldProgramsTests
         systemd-run p quiet unit
         ss alnptu
         ip 46do
-        iptables ACDISjmpw comment
+        iptables ACDFISjmptw comment
         flock nsuwx
         umount cfil
         unshare imnu

@@ -1,4 +1,6 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Edits;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
@@ -38,6 +40,11 @@ internal sealed class PartFindings(Readings readings)
             return Remedy.Diagnose;
         }
 
+        if (first.Fault.KubeletField is not null)
+        {
+            return EditOf(first) is null ? Remedy.Diagnose : Remedy.RevertEdits;
+        }
+
         if (first.Fault.NeedsRebuild)
         {
             return rebuild;
@@ -51,11 +58,19 @@ internal sealed class PartFindings(Readings readings)
     private HealthFinding Finding(string key, List<FailedPart> failures)
     {
         var node = failures[0].Node;
-        var what = failures.ConvertAll(f => f.Fault.Text);
+        var what = failures.ConvertAll(f => EditOf(f) is { } edit ? f.Fault.Text + " " + CauseMessages.Edited(edit.Text) : f.Fault.Text);
         var text = failures[0].Part.IsOfCluster ? Message.Join(" ", what) : HealthMessages.NodeDrifted(new(node, what));
         var remedy = RemedyOf(key, failures, new ControlPlaneHealth(readings).RebuildOf(node));
         return new(key, HealthLevel.Degraded, text) { Remedy = remedy, HostId = node.HostId };
     }
+
+    private HandEdit? EditOf(FailedPart failure) =>
+        readings.View.Edits?.All.FirstOrDefault(edit =>
+            failure.Fault.KubeletField is { } field
+            && edit.Target == KubeadmPatches.Kubelet
+            && edit.Field.StartsWith(field, StringComparison.Ordinal)
+            && edit.Nodes.Contains(failure.Node.NodeName)
+        );
 
     // A deployment does not explain the cause in a node's earlier finding.
     private bool Counts(FailedPart failure)

@@ -39,6 +39,7 @@ public static class RepairNodesPlan
         plan.Run(new IssueKubeletCertificates(), new CertificateRenewal([RenewableCertificate.Kubelet]))
             .On(needs.ExpiredKubelets)
             .Suffixed("-expired");
+        plan.Correct<KubeletStatePart>(needs);
         plan.Repair<KubeletPart>(nodes);
         // A master that lacks a change of settings does not have its files either.
         var asBefore = plan.For(input.With(needs.Settings?.Before ?? input.Spec));
@@ -67,9 +68,12 @@ public static class RepairNodesPlan
             .Optional()
             .When(!needs.LeavesImages);
         plan.Repair<KubeProxyPart>(nodes);
+        plan.Repair<PodResolverPart>(nodes);
         plan.Repair<PodNetworkPart>(nodes);
         plan.Repair<DnsPart>(nodes);
-        plan.Repair(new AddOnsPart { Lacking = needs.LackingObjects }, nodes);
+        plan.Repair<GatewayPortsPart>(nodes);
+        var addOns = new AddOnsPart { Lacking = needs.LackingObjects };
+        plan.Run(new RepairPart(addOns)).On(nodes).OneByOne().When(AllParts.Has(input.Spec, input.Spec.ControlPlane.First(), addOns));
         plan.Repair<KeepalivedPart>(nodes);
         foreach (var ip in SharedIp.All.Except(needs.LeftAddresses))
         {
@@ -126,11 +130,8 @@ public static class RepairNodesPlan
     {
         foreach (var part in AllParts.InOrder.OfType<T>())
         {
-            plan.Repair(part, nodes);
+            // Nodes are repaired one by one, so that no two masters or holders of an address restart together.
+            plan.Run(new RepairPart(part)).On(nodes.Where(node => AllParts.Has(plan.Input.Spec, node, part))).OneByOne();
         }
     }
-
-    // Nodes are repaired one by one, so that no two masters or holders of an address restart together.
-    private static void Repair(this PlanBuilder plan, NodePart part, IReadOnlyList<ClusterMember> nodes) =>
-        plan.Run(new RepairPart(part)).On(nodes.Where(node => AllParts.Has(plan.Input.Spec, node, part))).OneByOne();
 }

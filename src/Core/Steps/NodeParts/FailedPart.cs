@@ -9,5 +9,12 @@ internal sealed record FailedPart(ClusterMember Node, NodePart Part, PartFault F
     /// <summary>When the reading began. A slow host keeps its previous reading.</summary>
     public DateTimeOffset SeenAt { get; init; }
 
+    /// <summary>A master tests the parts of the whole cluster, but their failure belongs to the node that it names.</summary>
+    public FailedPart OnItsNode(ClusterSpec spec) =>
+        this with
+        {
+            Node = spec.Members.FirstOrDefault(m => m.NodeName == Fault.OnNode) ?? Node,
+        };
+
     public FailedPart Clean(Redactor redactor) => this with { Fault = Fault with { Text = redactor.Clean(Fault.Text) } };
 }

@@ -135,4 +135,32 @@ internal static class NodePartMessages
     public static Message Firewall => Texts.Get();
 
     public static Message Forwarding => Texts.Get();
+
+    public static Message RefusedByApi(string program) => Texts.Get([program]);
+
+    public static Message LayersLost(string folder) => Texts.Get([folder]);
+
+    public static Message KubeletState => Texts.Get();
+
+    public static Message KubeletStateDamaged(string file) => Texts.Get([file]);
+
+    public static Message PodResolver => Texts.Get();
+
+    public static Message PodResolverWrong(string field, string given, string right) => Texts.Get([field, given, right]);
+
+    public static Message PodsDetached => Texts.Get();
+
+    public static Message AttachPods => Texts.Get();
+
+    public static Message GatewayPorts => Texts.Get();
+
+    public static Message GatewayPortTaken(string program, string port) => Texts.Get([program, port]);
+
+    public static Message HostPortTakesGateway(string chain, IEnumerable<string> ports, string pod) => Texts.Get([chain, ports, pod]);
+
+    public static Message HostPortStale(string chain, IEnumerable<string> ports, string pod) => Texts.Get([chain, ports, pod]);
+
+    public static Message DropStaleHostPorts => Texts.Get();
+
+    public static Message AddOnPodFails(string pod, string addOn, string node, string why) => Texts.Get([pod, addOn, node, why]);
 }

@@ -71,7 +71,8 @@ internal static class PartTests
     }
 
     /// <summary>Repeats a test until it passes, or until the time is over. Returns its last faults.</summary>
-    public static async Task<IReadOnlyList<PartFault>> WatchAsync(StepContext context, NodePart part, TimeSpan patience)
+    /// <param name="isRepair">True to leave out what fails on other nodes.</param>
+    public static async Task<IReadOnlyList<PartFault>> WatchAsync(StepContext context, NodePart part, TimeSpan patience, bool isRepair)
     {
         var start = context.Time.GetTimestamp();
         IReadOnlyList<PartFault> faults = [];
@@ -79,12 +80,14 @@ internal static class PartTests
         var wait = new Wait(NodePartMessages.PassesTest(part.Name), patience + LongestTest, NodePartMessages.NextIsDiagnosis);
         await context.UntilAsync(wait, async () =>
         {
-            var isLast = context.Time.GetElapsedTime(start) >= patience;
-            faults = await part.TestAsync(context);
-            return faults is [var first, ..] && !isLast ? first.Text : null;
+            faults = [.. (await part.TestAsync(context)).Where(fault => !isRepair || IsOfTarget(context, part, fault))];
+            return faults is [var first, ..] && context.Time.GetElapsedTime(start) < patience ? first.Text : null;
         });
         return faults;
     }
+
+    private static bool IsOfTarget(StepContext context, NodePart part, PartFault fault) =>
+        fault.OnNode is { } name ? name == context.Target.NodeName : part.IsOn(context.Spec, context.Target);
 
     private static ReadCommand CommandOf(NodePart part) => new($"test-{part.Key}");
 }

@@ -3,7 +3,7 @@ using ClusterPanel.Core.Engine;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>Applies the remedy of a part that fails its test. A later stage can still heal it, so <see cref="TestParts"/> judges.</summary>
+/// <summary>Applies the remedy of a part that fails its test. If a later stage can still heal it, <see cref="TestParts"/> judges.</summary>
 internal sealed class RepairPart(NodePart part) : IStep
 {
     // The part may just have started.
@@ -20,7 +20,7 @@ internal sealed class RepairPart(NodePart part) : IStep
 
     public async Task RunAsync(StepContext context)
     {
-        var faults = await PartTests.WatchAsync(context, part, Grace);
+        var faults = await PartTests.WatchAsync(context, part, Grace, isRepair: true);
         if (faults.Count == 0)
         {
             await context.SayAsync(NodePartMessages.Passes);
@@ -28,7 +28,15 @@ internal sealed class RepairPart(NodePart part) : IStep
         }
 
         await context.SayAsync(Message.Join(" ", faults.Select(f => f.Text)));
-        await part.RemedyAsync(context, faults);
-        await PartTests.WatchAsync(context, part, part.Recovery);
+        if (faults.Any(f => f.IsForRepair))
+        {
+            await part.RemedyAsync(context, faults);
+            faults = await PartTests.WatchAsync(context, part, part.Recovery, isRepair: true);
+        }
+
+        if (faults.FirstOrDefault(f => f.EndsRepair) is { } lasting)
+        {
+            throw TestParts.StillBroken(context, [new(context.Target, part, lasting)]);
+        }
     }
 }

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
+using ClusterPanel.Core.Hosts;
 
 namespace ClusterPanel.Core.Steps;
 
@@ -27,7 +28,7 @@ internal sealed class TestParts(bool endsRepair) : IStep
         List<FailedPart> failed = [];
         foreach (var part in PartsOf(context.Spec, context.Target).Where(part => PartTests.IsPlanned(context, part)))
         {
-            var faults = await PartTests.WatchAsync(context, part, Patience);
+            var faults = await PartTests.WatchAsync(context, part, Patience, endsRepair);
             failed.AddRange(faults.Select(fault => new FailedPart(context.Target, part, fault)));
             if (faults.Any(f => f.ExplainsLaterParts))
             {
@@ -40,16 +41,24 @@ internal sealed class TestParts(bool endsRepair) : IStep
             return;
         }
 
-        var what = Message.Join(" ", failed.Select(f => f.Fault.Text));
-        throw endsRepair
-            ? context.Failure(RepairMessages.StillBroken, what + " " + NextRemedy(failed[0]), Hosts.FailureKind.Configuration)
-            : new TestFailedException(context.Target.HostName, what);
+        throw endsRepair ? StillBroken(context, failed) : new TestFailedException(context.Target.HostName, Describe(failed));
     }
+
+    /// <summary>The failure of a repair, with the next remedy.</summary>
+    public static CommandFailedException StillBroken(StepContext context, IReadOnlyList<FailedPart> failed) =>
+        context.Failure(RepairMessages.StillBroken, Describe(failed) + " " + NextRemedy(failed[0]), FailureKind.Configuration);
+
+    private static Message Describe(IEnumerable<FailedPart> failed) => Message.Join(" ", failed.Select(f => f.Fault.Text));
 
     // A pod resolves a name instead, because a NetworkPolicy can keep the host from it.
     private static IEnumerable<NodePart> PartsOf(ClusterSpec spec, ClusterMember node) =>
         AllParts.On(spec, node).Where(part => part is not DnsPart);
 
     private static Message NextRemedy(FailedPart failed) =>
-        failed.Part.RebuildCanHelp ? RepairMessages.NextStep : NodePartMessages.NextIsDiagnosis;
+        failed switch
+        {
+            { Fault.KubeletField: not null } => RepairMessages.NextIsRevert,
+            { Fault.NeedsRebuild: true } or { Part.RebuildCanHelp: true } => RepairMessages.NextStep,
+            _ => NodePartMessages.NextIsDiagnosis,
+        };
 }

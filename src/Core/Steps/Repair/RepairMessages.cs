@@ -77,4 +77,12 @@ internal static class RepairMessages
     public static Message KubeletResponse(string node) => Texts.Get([node]);
 
     public static Message NeedsRebuild(string node, Message why) => Texts.Get([node, why]);
+
+    public static Message SetKubeletStateAsideTitle => Texts.Get();
+
+    public static Message MoveKubeletState => Texts.Get();
+
+    public static Message KubeletStateSetAside(IEnumerable<string> nodes) => Texts.Get([nodes]);
+
+    public static Message NextIsRevert => Texts.Get();
 }

@@ -74,7 +74,7 @@ internal static class TrialPod
         return failure.ExitCode switch
         {
             HasObstacle => new() { NotTested = Obstacle(words, node) },
-            DoesNotStart => new() { Failure = TrialMessages.DoesNotStart(node.NodeName, words) },
+            DoesNotStart => new() { Failure = TrialMessages.DoesNotStart(node.NodeName, words), HasNotStarted = true },
             _ => new() { Failure = TrialMessages.DoesNotResolve(node.NodeName, Ipv4Networks.IsIPv4(words) ? words : "kube-dns") },
         };
     }

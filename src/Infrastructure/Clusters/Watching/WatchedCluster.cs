@@ -319,8 +319,8 @@ internal sealed class WatchedCluster(
     private static IEnumerable<(string, bool?)> Readiness(ClusterView view) =>
         view is { Error: null, State: { } state } ? state.Nodes.Select(n => (n.Name, n.Ready)) : [];
 
-    private static (int, int, int, int) Faults(HostsHealth health) =>
-        (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters, health.Exits.Count);
+    private static (int, int, int, int, int) Faults(HostsHealth health) =>
+        (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters, health.Exits.Count, health.WrongKubeletSettings);
 
     private async Task<Plan?> ReadPlanAsync(Guid id, CancellationToken cancellationToken)
     {

@@ -120,7 +120,7 @@ public sealed class PartFindingsTests
         _cluster.Is(
             Degraded,
             "Worker h4: It holds the gateway IP 10.0.0.101, but other machines get no answer there on these ports: 80, 443. "
-                + "Check its firewall."
+                + "Look for a rule that drops or redirects them."
         );
     }
 

@@ -25,6 +25,10 @@ internal sealed class AddOnsPart : NodePart
 
     public override bool IsOn(ClusterSpec spec, ClusterMember node) => node.Role == NodeRole.ControlPlane && spec.AddOns is [_, ..];
 
+    // The repair of a worker replaces the pods that fail there.
+    public override IEnumerable<ClusterMember> Testers(ClusterSpec spec, ClusterMember node) =>
+        node.Role == NodeRole.ControlPlane ? [node] : spec.ControlPlane;
+
     public override string Test(ClusterSpec spec, ClusterMember node) =>
         ShellScript.Text(
             "test-add-ons",
@@ -45,34 +49,46 @@ internal sealed class AddOnsPart : NodePart
                 Subject = name,
                 CanFollowFromOtherNodes = true,
             },
+            ("pod", [var name, var what]) when what.Split(' ') is [var node, var pod, var why] => new(
+                NodePartMessages.AddOnPodFails(pod, name, node, why)
+            )
+            {
+                Subject = name,
+                OnNode = node,
+                CanFollowFromOtherNodes = true,
+            },
             _ => null,
         };
 
     public override IReadOnlyList<PlannedCommand> PlanRemedy(ClusterSpec spec, ClusterMember node) =>
         [
-            Remedy.Plan(
-                NodePartMessages.RestoreAddOn,
-                ShellScript.Text(
-                    "restore-add-on",
-                    [
-                        .. LackingObject.Arguments(spec),
-                        ("NAMED", ShellText.Quote(string.Join('\n', Lacking.Select(o => o.ToLine())))),
-                        ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
-                        ("GATEWAY", Gateway(spec)),
-                    ]
-                ),
-                minutes: 10,
-                input: NodePartMessages.AddOnInput
-            ),
+            .. node.Role == NodeRole.Worker ? [ApiReady.Plan(spec).OnAnyMaster()] : Array.Empty<PlannedCommand>(),
+            Remedy
+                .Plan(
+                    NodePartMessages.RestoreAddOn,
+                    ShellScript.Text(
+                        "restore-add-on",
+                        [
+                            .. LackingObject.Arguments(spec),
+                            ("NAMED", ShellText.Quote(string.Join('\n', Lacking.Select(o => o.ToLine())))),
+                            ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
+                            ("GATEWAY", Gateway(spec)),
+                        ]
+                    ),
+                    minutes: 10,
+                    input: NodePartMessages.AddOnInput
+                )
+                .OnAnyMaster(),
         ];
 
     public override async Task RemedyAsync(StepContext context, IReadOnlyList<PartFault> faults)
     {
+        var master = context.Target.Role == NodeRole.ControlPlane ? context.Target : await context.HealthyControlPlaneAsync();
         foreach (var name in Names(context.Spec).Intersect(faults.Select(f => f.Subject)))
         {
             // Only the fault of pods that are not Ready has this mark. The test omits it while a node is down.
             var replacesPods = faults.Any(f => f.Subject == name && f.CanFollowFromOtherNodes);
-            await context.ChangeAsync(Remedy, input: Encoding.UTF8.GetBytes($"{name}\n{(replacesPods ? "yes" : "no")}\n"));
+            await context.ChangeAsync(Remedy, master, Encoding.UTF8.GetBytes($"{name}\n{(replacesPods ? "yes" : "no")}\n"));
         }
     }
 

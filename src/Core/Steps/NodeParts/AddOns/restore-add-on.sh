@@ -25,7 +25,13 @@ failing_pods() {
 }
 restart() { k -n "$namespace" rollout restart "$kind/$workload"; }
 # The test that follows says whether the remedy has helped.
-await() { k -n "$namespace" rollout status "$kind/$workload" --timeout 120s || :; }
+await() {
+  for _ in $(seq 12); do
+    ! k -n "$namespace" rollout status "$kind/$workload" --timeout 10s || break
+    # A pod that backs off makes no progress.
+    ! k -n "$namespace" get pods --no-headers | grep -qE "^$workload-[^ ]* .*(BackOff|Err)" || break
+  done
+}
 
 # Before anything is created, because new pods are not Ready either.
 failing=$([ "$replaces_pods" != yes ] || each_workload failing_pods)

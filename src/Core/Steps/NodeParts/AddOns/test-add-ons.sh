@@ -14,6 +14,17 @@ forbidden_routes() {
     echo "$allowed" | grep -qE "^($resource|\*\.\*) .*(watch|\*)" || echo "${resource%%.*}"
   done | xargs
 }
+## "failing_pods KIND NAME NAMESPACE" prints "NODE POD WORDS" for a pod on each of the first nodes where the workload is not Ready.
+failing_pods() {
+  state='.status.containerStatuses[0]'
+  row="{.metadata.name}|{.spec.nodeName}|{.status.conditions[?(@.type==\"Ready\")].status}|{.metadata.deletionTimestamp}"
+  row="$row|{.metadata.ownerReferences[0].name}|{.metadata.labels.pod-template-hash}|{$state.lastState.terminated.reason}"
+  timeout 8 @KUBECTL@ -n "$3" get pods -o "jsonpath={range .items[*]}$row|{$state.state.waiting.reason}{\"\\n\"}{end}" |
+    awk -F '|' -v kind="$1" -v name="$2" '
+      $5 == (kind == "Deployment" ? name "-" $6 : name) && $2 && $3 != "True" && !$4 && !seen[$2]++ {
+        print $2, $1, ($7 == "Error" ? "CrashLoopBackOff" : $7 ? $7 : $8 ? $8 : "NotReady")
+      }' | head -n 3
+}
 names='@NAMES@' gateway=@GATEWAY@
 for name in $names; do
   wanted=$(objects_of "$(manifest_of "$name")" < /dev/null)
@@ -27,7 +38,9 @@ for name in $names; do
       $1 == "DaemonSet" && $9 == "traefik-providers" { sub(/.*=|<none>/, "", $10); if ($10 != address) print "publishes", name }'
   fi
   echo "$wanted" | awk '{ print $2, $3 }' | grep -vxF "$(echo "$found" | awk '{ print $1, $2 }')" | sed "s/^/missing $name /; q"
-  short=$(echo "$found" | awk '$7 + $8 < $5 + $6 { print $1, $2; exit }')
   ## No restart brings back the pods of a node that is down.
-  [ -z "$short" ] || timeout 8 @KUBECTL@ get nodes | grep -q NotReady || echo "short $name $short"
+  echo "$found" | awk '$7 + $8 < $5 + $6 { print $1, $2, $3; exit }' | while read -r kind workload namespace; do
+    ! timeout 8 @KUBECTL@ get nodes | grep -q NotReady || break
+    failing_pods "$kind" "$workload" "$namespace" | sed "s|^|pod $name |" | grep . || echo "short $name $kind $workload"
+  done
 done

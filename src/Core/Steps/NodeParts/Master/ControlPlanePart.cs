@@ -6,7 +6,7 @@ using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>The API server, controller manager and scheduler pass their health checks. The remedy restarts those that fail.</summary>
+/// <summary>The API server, controller manager and scheduler pass their checks, and are not refused. The remedy is a restart.</summary>
 internal sealed class ControlPlanePart : NodePart
 {
     private static readonly string[] Components = [ChangedComponents.ApiServer, "kube-controller-manager", "kube-scheduler"];
@@ -30,16 +30,22 @@ internal sealed class ControlPlanePart : NodePart
         ShellScript.Text("test-control-plane", ("ADDRESS", node.Address), ("PORT", spec.ApiServerPort));
 
     public override PartFault? Explain(string word, string details) =>
-        word == "unhealthy" && Components.Contains(details) ? new(NodePartMessages.FailsHealthCheck(details)) { Subject = details } : null;
+        word switch
+        {
+            _ when !Components.Contains(details) => null,
+            "unhealthy" => new(NodePartMessages.FailsHealthCheck(details)) { Subject = details },
+            "refused" => new(NodePartMessages.RefusedByApi(details)) { Subject = details },
+            _ => null,
+        };
 
     public override IReadOnlyList<PlannedCommand> PlanRemedy(ClusterSpec spec, ClusterMember node) =>
         [.. Components.Select(component => PlanRestart(RestartOf(component), component))];
 
     public override async Task RemedyAsync(StepContext context, IReadOnlyList<PartFault> faults)
     {
-        foreach (var fault in faults)
+        foreach (var component in faults.Select(f => f.Subject).Distinct())
         {
-            await context.ChangeAsync(RestartOf(fault.Subject));
+            await context.ChangeAsync(RestartOf(component));
         }
     }
 

@@ -7,7 +7,7 @@ using ClusterPanel.Core.Runtime;
 
 namespace ClusterPanel.Core.Steps;
 
-/// <summary>The container runtime answers a request. Its remedy is a restart.</summary>
+/// <summary>The container runtime answers a request, and has the layers of its containers. Its remedy is a restart.</summary>
 internal sealed class RuntimePart : NodePart
 {
     public override string Key => "runtime";
@@ -27,7 +27,17 @@ internal sealed class RuntimePart : NodePart
         );
 
     public override PartFault? Explain(string word, string details) =>
-        word == "silent" ? new(NodePartMessages.DoesNotRespond(details)) { ExplainsLaterParts = true } : null;
+        word switch
+        {
+            "silent" => new(NodePartMessages.DoesNotRespond(details)) { ExplainsLaterParts = true },
+            "layers" => new(NodePartMessages.LayersLost(details))
+            {
+                ExplainsLaterParts = true,
+                NeedsRebuild = true,
+                EndsRepair = true,
+            },
+            _ => null,
+        };
 
     public override IReadOnlyList<PlannedCommand> PlanRemedy(ClusterSpec spec, ClusterMember node)
     {
