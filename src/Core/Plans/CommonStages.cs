@@ -95,6 +95,10 @@ internal static class CommonStages
     public static void CheckBeforeJoin(this PlanBuilder plan, params IReadOnlyList<ClusterMember> nodes) =>
         plan.Run(new CheckSettings(), SettingsCheck.Join).On(plan.Input.Spec.KubeadmConfiguration is null ? nodes.Masters() : nodes);
 
+    /// <summary>Before hosts join, and before a node leaves to join again. The simulator has no permissions.</summary>
+    public static StageBuilder AllowJoins(this PlanBuilder plan, IEnumerable<ClusterMember> hosts) =>
+        plan.Run(new AllowJoins()).On(hosts.Take(1)).When(!plan.Input.Spec.IsSimulator);
+
     /// <summary>Hosts copy one by one, because a master exports the images. If the copy fails, a node can still pull them.</summary>
     public static PlanBuilder CopyImagesTo(this PlanBuilder plan, params IReadOnlyList<ClusterMember> hosts)
     {

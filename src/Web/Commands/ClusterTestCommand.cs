@@ -57,8 +57,8 @@ internal static class ClusterTestCommand
 
     private static void Print(List<TestAnswer> results)
     {
-        var columns = results.Select(r => r.Test.ToUpperInvariant()).Distinct();
-        var rows = results.GroupBy(r => r.Node, r => WordOf(r.Outcome)).Select(row => (object?[])[row.Key, .. row]);
+        var columns = results.Select(r => r.Test.ToUpperInvariant()).Distinct().ToList();
+        var rows = results.GroupBy(r => r.Node, r => WordOf(r.Outcome)).Select(row => (object?[])[row.Key, .. row, .. Enumerable.Repeat("", columns.Count - row.Count())]);
         Terminal.PrintTable(string.Join(' ', columns.Prepend("NODE")), rows);
         foreach (var same in results.Where(r => r.Why is not null).GroupBy(r => (r.Outcome, r.Test, r.Why), r => r.Node))
         {

@@ -11,8 +11,10 @@ public sealed partial class RecursiveDeletionTests
           delete-functions.sh: rm -rf --one-file-system -- "$deleted"
         The same script has made the folder with mktemp.
           api-request.sh: rm -rf "$d"
+          create-join-objects.sh: rm -rf "$work"
           network-functions.sh: rm -rf "$work"
           render-settings.sh: rm -rf "$work"
+          try-join-token.sh: rm -rf "$work"
         The folder is the panel's, has a fixed name, and only exists while a step runs.
           VerifyBackup.cs: rm -rf {Work}"
           WriteMasterFiles.cs: rm -rf {Staged}"

@@ -1,12 +1,7 @@
 ## "render_add_on KUBEADM NAME CONFIGURATION FOLDER" writes the objects that kubeadm creates for an add-on, without the API server. Each
 ## file is named for its target of patches, such as corednsservice.yaml.
-## "phases_except KUBEADM PHASE" prints all other phases of kubeadm init, for --skip-phases.
 . with-folder-function.sh
-phases_except() {
-  # The help of older versions hides wait-control-plane.
-  others=$("$1" init --help | sed -n '/^preflight/,/^Usage/s/^\([a-z][a-z-]*\) .*/\1/p' | grep -vx "$2" | tr '\n' ,)
-  echo "${others:?}wait-control-plane"
-}
+. phases-except-function.sh
 render_add_on() {
   mkdir -p "$4" && grep -v '^  disabled: true' "$3" > "$4/.configuration" || return
   if ! "$1" init phase addon "$2" --print-manifest --config "$4/.configuration" > "$4/.objects" 2> "$4/.errors"; then

@@ -103,6 +103,12 @@ public static class RestorePlan
             var names = then.OutsideNames();
             plan.Then().Run(new UpdateApiServerNames(), names).On(first).When(!spec.OutsideNames().SequenceEqual(names));
             plan.Run(new UpdateEtcdQuotaConfiguration()).On(first).When(spec.EtcdQuotaGiB != then.EtcdQuotaGiB);
+        }
+
+        // The backup can be from a time when no node could join. Commands for the last master run on one that has started.
+        plan.Then().AllowJoins([spec.ControlPlane.Last()]).When(joining.Count > 0);
+        if (built.Count == 0)
+        {
             plan.Then().Renew(nodes.Cleaned, renewed);
         }
 

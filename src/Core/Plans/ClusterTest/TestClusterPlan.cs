@@ -21,6 +21,10 @@ internal static class TestClusterPlan
         plan.Run(new TestService(throughGateway: true)).On(all).Optional().When(Traefik.NodesIn(input.Spec).Count > 0);
         plan.Then().Run(new EndTestPod()).On(all).Optional();
         plan.Run(new DeleteTestRoute()).On(master).Optional();
+
+        // These test the whole cluster, so they are the last columns, and only one row has them.
+        plan.Run(new TestScheduling()).On(master).Optional().When(!input.Spec.IsSimulator);
+        plan.Run(new TestJoin()).On(master).Optional().When(input.Spec is { IsSimulator: false, Adopted: null });
         plan.Then().Run(new JudgeTests()).On(master);
         return plan.Build(DeploymentKind.TestCluster.Text(input.Spec.Name));
     }

@@ -23,6 +23,7 @@ public static class AddNodesPlan
         plan.Then().Prepare(added);
         plan.StoreEdits(edits, added[0]);
         plan.AdmitInFirewalls(members);
+        plan.Then().AllowJoins(added);
         plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
         plan.Then().Join(added, members);
         plan.FreeDisks(added);

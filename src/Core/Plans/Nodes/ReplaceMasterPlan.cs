@@ -53,7 +53,8 @@ public static class ReplaceMasterPlan
         var both = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = [old, .. input.Spec.Members] }, input.Package));
         both.AdmitInFirewalls(order == ReplacedMaster.LeavesAfterJoin ? [old, .. without.Spec.Members] : without.Spec.Members);
         // The check needs the cluster's API, which can depend on the removal of a master that is off or has wrong data.
-        plan.Then().CopyImagesTo(added).CheckBeforeJoin(added);
+        plan.Then().AllowJoins([added]);
+        plan.CopyImagesTo(added).CheckBeforeJoin(added);
         if (order == ReplacedMaster.LeavesAfterPreparation)
         {
             plan.Then().For(without).Remove([old], drain);

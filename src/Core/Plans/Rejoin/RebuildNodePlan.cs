@@ -29,6 +29,7 @@ public static class RebuildNodePlan
         var master = new[] { old }.Masters();
         var plan = new PlanBuilder(input);
         var leaving = plan.For(new PlanInput(input.ClusterId, input.Spec with { Members = others }, null));
+        plan.AllowJoins([old]);
         plan.SendPackageAhead([old], hasRoom ? [old] : []);
         // The check needs a runtime that works, and reads ConfigMaps that kept edits would still change.
         var canCheckAhead = hasRoom && drain is not null && edits is not { Values.Count: > 0 };

@@ -53,6 +53,7 @@ public static class RepairNodesPlan
         plan.Run(new AwaitRepair()).On(nodes);
         plan.Run(new RegisterNode()).On(nodes);
         plan.Label(nodes);
+        plan.AllowJoins(nodes);
         // If a deployment was stopped after a join, clients on the master still use another API server.
         plan.Run(new UseOwnApiServer()).On(nodes.Masters());
         plan.Run(new IssueKubeletCertificates()).On(nodes);

@@ -196,4 +196,16 @@ internal static class NodeStepMessages
     public static Message UseOwnApiServerTitle => Texts.Get();
     public static Message VerifyClusterTitle => Texts.Get();
     public static Message VerifyNodeTitle => Texts.Get();
+
+    public static Message AllowJoinsTitle => Texts.Get();
+
+    public static Message TryJoinToken => Texts.Get();
+
+    public static Message JoinTokenRefused(string words) => Texts.Get([words]);
+
+    public static Message CreateJoinObjects => Texts.Get();
+
+    public static Message JoinPermissions => Texts.Get();
+
+    public static Message JoinPermissionsTaken => Texts.Get();
 }

@@ -89,4 +89,20 @@ internal static class TrialMessages
     public static Message LastTestFailed(Message summary) => Texts.Get([summary]);
 
     public static Message Column(string test) => Texts.Variant(test);
+
+    public static Message RepairCreatesJoinObjects => Texts.Get();
+
+    public static Message SchedulingTitle => Texts.Get();
+
+    public static Message Schedule => Texts.Get();
+
+    public static Message JobRefused(string words) => Texts.Get([words]);
+
+    public static Message NoNodeFits(string words) => Texts.Get([words]);
+
+    public static Message PlacedPodWaits(string node) => Texts.Get([node]);
+
+    public static Message PodNotScheduled => Texts.Get();
+
+    public static Message PodNotCreated => Texts.Get();
 }

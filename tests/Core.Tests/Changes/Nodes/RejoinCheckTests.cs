@@ -31,7 +31,7 @@ public sealed class RejoinCheckTests
     {
         (_hosts.MoreFacts, _hosts.Lines) = ("runtime containerd 1.6.20 stopped", $"containerd {RejoiningHosts.Driver}");
 
-        Assert.Equal("send-package", (await _bench.PlanAsync(Rebuild)).Stages[0].Step);
+        Assert.Equal("send-package", (await _bench.PlanAsync(Rebuild)).Stages[1].Step);
     }
 
     [Fact]
@@ -42,7 +42,10 @@ public sealed class RejoinCheckTests
 
         var plan = await _bench.PlanAsync(Rebuild with { HostId = master.HostId });
 
-        Assert.Equal(["send-package", "check-settings", "room-for-etcd", "snapshot-etcd"], plan.Stages.Take(4).Select(s => s.Step));
+        Assert.Equal(
+            ["allow-joins", "send-package", "check-settings", "room-for-etcd", "snapshot-etcd"],
+            plan.Stages.Take(5).Select(s => s.Step)
+        );
         Assert.Distinct(plan.Stages.Select(s => s.Key));
     }
 
@@ -55,7 +58,7 @@ public sealed class RejoinCheckTests
         _hosts.PodsMiB = 5000;
         var plan = await _bench.PlanAsync(Rebuild);
 
-        Assert.Equal("split-package", plan.Stages[0].Step);
+        Assert.Equal("split-package", plan.Stages[1].Step);
         Assert.DoesNotContain(plan.Stages.TakeWhile(s => s.Step != "reset-node"), s => s.Step == "send-package");
     }
 
@@ -69,7 +72,7 @@ public sealed class RejoinCheckTests
         (_hosts.MoreFacts, _hosts.Lines) = (facts, lines);
 
         Assert.Equal(risk, Assert.Single((await RefusalAsync()).Risks).Name);
-        Assert.Equal(first, (await _bench.PlanAsync(Rebuild with { Accepted = [risk] })).Stages[0].Step);
+        Assert.Equal(first, (await _bench.PlanAsync(Rebuild with { Accepted = [risk] })).Stages[1].Step);
     }
 
     [Fact]

@@ -66,7 +66,7 @@ public sealed class ClusterTestTests
 
         var results = Core.Steps.TestResult.Of(test, plan, attempts);
 
-        Assert.Equal(["parts", "pod", "name", "transfer", "service"], results.Select(r => r.Test).Distinct());
+        Assert.Equal(["parts", "pod", "name", "transfer", "service", "scheduling", "join"], results.Select(r => r.Test).Distinct());
         Assert.Equal(
             [TestOutcome.Passed, TestOutcome.NotTested, TestOutcome.Failed, TestOutcome.Pending],
             results.Where(r => r.Test == "pod").Take(4).Select(r => r.Outcome)
