@@ -97,4 +97,6 @@ internal static class EditMessages
     public static Message ManifestNeeded => Texts.Get();
 
     public static Message EtcdDeleted => Texts.Get();
+
+    public static Message Harmful(Message edit, string id) => Texts.Get([edit, id]);
 }

@@ -236,6 +236,22 @@ public sealed class EditPlanningTests
     }
 
     [Fact]
+    public async Task Repair_ProgramExitsWithAnEdit_NamesItAndKeepsNoSetting()
+    {
+        _hosts.Flags["h2"] += " --no-such-flag=1";
+        var other = _bench.Sessions.Respond;
+        _bench.Sessions.Respond = (host, command, stop) =>
+            host.Name == "h2" && command.Summary == MonitoringMessages.ReadNodeState
+                ? Task.FromResult(FakeSessions.Ok("exits kube-apiserver unknown flag"))
+                : other(host, command, stop);
+
+        var plan = await _bench.PlanAsync(new RepairNodes(Samples.ClusterId, [Samples.HostId(2)]));
+
+        Assert.Null(plan.Spec.Patches);
+        Assert.Contains("--no-such-flag", plan.Warning!.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task File_OtherContentOnAllMasters_IsKeptOrReverted()
     {
         _hosts.AddEverywhere("--oidc-ca-file=/etc/kubernetes/pki/oidc.pem");

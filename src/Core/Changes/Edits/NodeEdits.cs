@@ -46,7 +46,8 @@ internal static class NodeEdits
         var cluster = found.Cluster;
         // A join can have stopped before kubelet got its patches.
         var unpatched = cluster.Edits.Where(d => d is { Target: KubeadmPatches.Kubelet, Expected: not null } && EditPatch.MaySet(spec, d));
-        var kept = await found.KeepAsync(InEffect(cluster).Except(unpatched), spec.Version, cancellationToken);
+        var harmful = await HarmfulEdits.FindAsync(services.Health, cluster, change is RepairNodes, cancellationToken);
+        var kept = await found.KeepAsync(InEffect(cluster).Except(unpatched).Except(harmful), spec.Version, cancellationToken);
         List<ClusterMember> masters = [.. spec.ControlPlane.Where(m => m == rebuilt || !present.Contains(m))];
         if (masters.Count > 0)
         {
@@ -61,8 +62,9 @@ internal static class NodeEdits
         var lost = found
             .Refused.IntersectBy(ofRebuilt, d => d.Id)
             .Where(d => KubeadmPatches.StaticPods.Contains(d.Target) && !d.IsDeletedManifest);
+        var unkept = harmful.Select(d => EditMessages.Harmful(cluster.Describe(d).Text, d.Id));
         var edits = found.Complete(kept with { Spec = kept.Spec with { Members = spec.Members } }, []);
-        return edits with { Notice = ChangesMessages.Together([edits.Notice, .. lost.Select(d => found.Loss(d).What)]) };
+        return edits with { Notice = ChangesMessages.Together([edits.Notice, .. lost.Select(d => found.Loss(d).What), .. unkept]) };
     }
 
     /// <summary>An edit of a ConfigMap that nodes have yet to get stays there. As a setting, it would make them look edited.</summary>

@@ -45,6 +45,10 @@ public static class DeploymentKinds
                 or DeploymentKind.ResetCluster
             );
 
+    /// <summary>True if the edits by hand stay on their nodes while it runs, so that they become settings only if it succeeds.</summary>
+    public static bool LeavesEditsInPlace(this DeploymentKind kind) =>
+        kind is DeploymentKind.RepairNodes or DeploymentKind.AddNodes or DeploymentKind.ReplaceMaster or DeploymentKind.RecoverEtcd;
+
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>
         kind

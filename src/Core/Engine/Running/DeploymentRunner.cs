@@ -101,6 +101,7 @@ public sealed class DeploymentRunner(
 
         using var requests = new RunRequests(store, lease.DeploymentId);
         await requests.ReadAsync(cancellationToken);
+        var deployment = await store.FindAsync(lease.DeploymentId, cancellationToken);
         var run = new DeploymentRun
         {
             Lease = lease,
@@ -122,7 +123,8 @@ public sealed class DeploymentRunner(
             Kubeconfigs = kubeconfigs,
             Pieces = pieces,
             Images = images,
-            RequestedAt = (await store.FindAsync(lease.DeploymentId, cancellationToken))?.CreatedAt ?? default,
+            RequestedAt = deployment?.CreatedAt ?? default,
+            Kind = deployment?.Kind ?? default,
             Log = log,
             Sessions = pool,
             Requests = requests,

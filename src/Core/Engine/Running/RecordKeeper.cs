@@ -18,7 +18,7 @@ internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec rec
             var spec = plan.Stages.Any(Replaces) ? recorded with { Members = plan.Spec.Members, HasKeptMasters = false } : plan.Spec;
             try
             {
-                await run.Leases.BeginAsync(run.Lease, spec, plan.NeededPackageId(), cancellationToken);
+                await run.Leases.BeginAsync(run.Lease, WithoutKeptEdits(spec), plan.NeededPackageId(), cancellationToken);
             }
             catch (ConflictException e)
             {
@@ -39,9 +39,21 @@ internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec rec
     {
         if (run.HasBegun(plan.Stages.Where(s => s.FollowsChange)))
         {
-            await run.Leases.CompleteAsync(run.Lease, new DeploymentResult(run, plan).Spec, cancellationToken);
+            await run.Leases.CompleteAsync(run.Lease, WithoutKeptEdits(new DeploymentResult(run, plan).Spec), cancellationToken);
         }
     }
+
+    // An upgrade or a rebuild overwrites the edits, and can stop at a moment when only its plan has them.
+    private ClusterSpec WithoutKeptEdits(ClusterSpec spec) =>
+        run.Kind.LeavesEditsInPlace()
+            ? spec with
+            {
+                Patches = recorded.Patches,
+                Files = recorded.Files,
+                KubeadmConfiguration = recorded.KubeadmConfiguration,
+                KeptEdits = recorded.KeptEdits,
+            }
+            : spec;
 
     private bool Replaces(Stage stage) => steps.ImpactOf(stage) == StepImpact.ReplacesControlPlane;
 

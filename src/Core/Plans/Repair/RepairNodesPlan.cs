@@ -82,9 +82,9 @@ public static class RepairNodesPlan
         }
 
         plan.Repair<AddressPart>(nodes);
-        plan.StoreEdits(edits, nodes[0]);
         if (needs.Settings is { } unfinished)
         {
+            plan.StoreEdits(edits, nodes[0]);
             plan.CompleteSettings(unfinished);
         }
 
@@ -92,6 +92,9 @@ public static class RepairNodesPlan
         plan.Run(new TestParts(endsRepair: true)).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);
         plan.ThenSpreadDns();
+
+        // Last, so that a repair that fails leaves no edit in kubeadm's ConfigMaps.
+        plan.StoreEdits(needs.Settings is null ? edits : null, nodes[0]);
         return plan.Build(PlanMessages.RepairNodes(nodes, input.Spec));
     }
 
