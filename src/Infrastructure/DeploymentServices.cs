@@ -42,6 +42,7 @@ public static class DeploymentServices
         services.AddSingleton(EarlierPlans.Catalog);
         services.AddSingleton(new RsaKeys());
         services.AddScoped<DeploymentRunner>();
+        services.AddScoped<IHealthVerdicts, HealthVerdicts>();
         services.AddSingleton<WaitingDeployments>();
         services.AddScoped<QueueingService>();
         services.AddScoped<DeploymentService>();

@@ -33,6 +33,10 @@ internal sealed record PlannerServices(
     public Task<FoundEdits> ReadEditsAsync(Guid clusterId, ClusterSpec spec, CancellationToken cancellationToken) =>
         FoundEdits.ReadAsync(clusterId, spec, Members, Secrets, cancellationToken);
 
+    /// <summary>True if a remedy must repeat the test of the cluster.</summary>
+    public async Task<bool> HasFailedTestAsync(Guid clusterId, CancellationToken cancellationToken) =>
+        await FailedTest.FindAsync(clusterId, null, Deployments, cancellationToken) is not null;
+
     /// <summary>A master that the panel cannot read can still serve the cluster, so a witness tries it too.</summary>
     public async Task ThrowIfUnreadRespondAsync(HostsHealth health, ClusterMember witness, CancellationToken cancellationToken)
     {

@@ -45,6 +45,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The health that follows from the readings.</summary>
     public HealthReport Report { get; init; } = HealthReport.NotRead;
 
+    /// <summary>True for the readings at the end of a remedy. Each trouble in them counts at once, and a repair is no remedy for it.</summary>
+    internal bool EndsRemedy { get; init; }
+
     /// <summary>True if the panel has tried to see the cluster, and cannot.</summary>
     public bool IsUnseen => Report is { Level: HealthLevel.Unknown, Findings: [_, ..] };
 
@@ -68,6 +71,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>True if a page need not ask for another reading, which logs in to every host. Large clusters are read less often.</summary>
     public bool HasFreshHosts(ClusterSpec spec, DateTimeOffset now) =>
         Health?.ReadAt >= now - TimeSpan.FromSeconds(Math.Max(10, spec.Members.Count));
+
+    /// <summary>True if its report rests on no reading that began before this time.</summary>
+    public bool IsReadSince(DateTimeOffset time) => Report.ReadAt >= time && NodesBeganAt >= time && Health?.BeganAt >= time;
 
     /// <summary>The masters that held the floating IP at their last probe.</summary>
     public IReadOnlyList<ClusterMember> FloatingIpHolders => [.. Probes.Where(p => p.HoldsFloatingIp).Select(p => p.Master)];

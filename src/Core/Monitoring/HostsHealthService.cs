@@ -10,12 +10,16 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
 {
     /// <summary>Reads all hosts in parallel. Lists those that do not respond, with the reason.</summary>
     /// <param name="last">The previous result, or null.</param>
-    public async Task<HostsHealth> ReadAsync(Cluster cluster, HostsHealth? last, CancellationToken cancellationToken)
+    public Task<HostsHealth> ReadAsync(Cluster cluster, HostsHealth? last, CancellationToken cancellationToken) =>
+        ReadAsync(cluster, last, null, cancellationToken);
+
+    /// <summary>With a view, the hosts also try the pods and kubelets that it names.</summary>
+    internal async Task<HostsHealth> ReadAsync(Cluster cluster, HostsHealth? last, ClusterView? view, CancellationToken cancellationToken)
     {
         var spec = cluster.Spec;
         var etcd = RunAsync(spec.ControlPlane, MonitoringMessages.ReadEtcdMembers, _ => EtcdHealthScript.Text, cancellationToken);
         var left = ReadReturnedAsync(cluster, spec.NotCleaned, cancellationToken);
-        var nodes = await ReadNodesAsync(spec, spec.Members, cancellationToken);
+        var nodes = await ReadNodesAsync(spec, spec.Members, view, cancellationToken);
         return Combine(spec, last, nodes, await etcd, await left, time.GetUtcNow());
     }
 
@@ -37,12 +41,13 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
     internal Task<IReadOnlyList<(ClusterMember Member, NodeReading? Answer, HostException? Error)>> ReadNodesAsync(
         ClusterSpec spec,
         IEnumerable<ClusterMember> members,
+        ClusterView? view,
         CancellationToken cancellationToken
     ) =>
         reader.RunAsync(
             members,
             MonitoringMessages.ReadNodeState,
-            m => HostsHealthScript.Node(spec, m),
+            m => HostsHealthScript.Node(spec, m, view),
             (m, r) => ReadNode(spec, m, r),
             cancellationToken
         );
@@ -175,7 +180,7 @@ public sealed class HostsHealthService(MemberReader reader, TimeProvider time)
             reading.Drift with
             {
                 What = [.. reading.Drift.What.Select(redactor.Clean)],
-Causes = [.. reading.Drift.Causes.Select(f => f.Clean(redactor))],
+                Causes = [.. reading.Drift.Causes.Select(f => f.Clean(redactor))],
             },
             reading.Balancer is { } balancer
                 ? balancer with

@@ -56,6 +56,9 @@ internal sealed class StageBuilder(
     /// <inheritdoc cref="Stage.FollowsChange"/>
     public StageBuilder FollowsChange(bool follows = true) => Set(_stage with { FollowsChange = follows });
 
+    /// <inheritdoc cref="Stage.JudgesFrom"/>
+    public StageBuilder JudgesFrom(string key) => Set(_stage with { JudgesFrom = key });
+
     /// <inheritdoc cref="Stage.After"/>
     public StageBuilder After(string? key) => Set(_stage with { After = key });
 

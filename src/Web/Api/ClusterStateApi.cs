@@ -38,17 +38,15 @@ internal static class ClusterStateApi
         var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
         // While no page shows the cluster, its edits are read much less often than its nodes.
         var recently = time.GetUtcNow().AddMinutes(-2);
-        var view = await clusters.FirstViewAsync(
-            cluster,
-            v =>
-                v.Error is not null
-                || (
-                    v is { State: not null, Report.ReadAt: not null }
-                    && (quick == true || (v.Edits?.ReadAt > recently && v.Edits.ClusterVersion >= cluster.Version))
-                ),
-            cancellationToken
-        );
-        return StateAnswer.Of(cluster.Spec, view);
+        var changedAt = await clusters.FindLastChangeAsync(id, cancellationToken);
+        var view = await clusters.FirstViewAsync(cluster, v => IsRead(v) && (quick == true || IsCurrent(v)), cancellationToken);
+        return StateAnswer.Of(cluster.Spec, view, view.IsReadSince(changedAt));
+
+        static bool IsRead(ClusterView view) => view.Error is not null || view is { State: not null, Report.ReadAt: not null };
+
+        bool IsCurrent(ClusterView view) =>
+            (changedAt == DateTimeOffset.MinValue || view.IsReadSince(changedAt))
+            && (view.Error is not null || (view.Edits?.ReadAt > recently && view.Edits.ClusterVersion >= cluster.Version));
     }
 
     private static async Task<IReadOnlyList<LabelsAnswer>> LabelsAsync(

@@ -154,12 +154,12 @@ internal sealed class DoctorCommand(ClientCommands commands)
         }
     }
 
-    // A panel that has just started has not judged the cluster yet.
+    // A panel that has just started has not judged the cluster yet, and its readings can be from before a deployment.
     private static async Task<(ClusterAnswer, StateAnswer?)> ReadAsync(Session session)
     {
         var cluster = await session.ClusterAsync();
         StateAnswer? state = null;
-        for (var i = 0; i < Attempts && cluster.Status == ClusterStatus.Ready && (i == 0 || cluster.Health.ReadAt is null); i++)
+        for (var i = 0; i < Attempts && cluster.Status == ClusterStatus.Ready && (state is not { Current: true } || cluster.Health.ReadAt is null); i++)
         {
             await (i == 0 ? Task.CompletedTask : session.Api.PauseAsync());
             state = await Terminal.WaitAsync(
@@ -169,6 +169,8 @@ internal sealed class DoctorCommand(ClientCommands commands)
             cluster = await session.Api.GetAsync<ClusterAnswer>($"/clusters/{cluster.Id}");
         }
 
-        return (cluster, state);
+        return state is { Current: false } && cluster.Health.ReadAt is not null
+            ? throw new CommandException("The panel has not read the cluster since its last deployment. Try again.", CommandException.Failed)
+            : (cluster, state);
     }
 }

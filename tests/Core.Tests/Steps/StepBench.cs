@@ -63,6 +63,8 @@ internal sealed class StepBench
 
     public FakeImageStore Images { get; } = new();
 
+    public FakeHealthVerdicts Verdicts { get; } = new();
+
     public FakeSessions Sessions { get; } = new();
 
     /// <summary>The hosts that the plan adds to the cluster.</summary>
@@ -175,6 +177,7 @@ internal sealed class StepBench
                 Kubeconfigs = Kubeconfigs,
                 Pieces = Pieces,
                 Images = Images,
+                Verdicts = Verdicts,
                 Log = log,
                 Sessions = pool,
                 Requests = requests,

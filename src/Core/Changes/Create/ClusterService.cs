@@ -17,6 +17,8 @@ public sealed class ClusterService(
     TimeProvider time
 )
 {
+    private const int RecentDeployments = 20;
+
     // Longer than the 30 s after which a read over SSH stops.
     private static readonly TimeSpan FirstReadTimeout = TimeSpan.FromSeconds(40);
 
@@ -77,6 +79,17 @@ public sealed class ClusterService(
         {
             return views.Of(cluster.Id);
         }
+    }
+
+    /// <summary>When the last deployment that can change the cluster's health has ended. The earliest time if none has.</summary>
+    /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
+    public async Task<DateTimeOffset> FindLastChangeAsync(Guid id, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        var recent = await deployments.ListAsync(id, RecentDeployments, cancellationToken);
+
+        // The clock of another panel can be ahead.
+        return recent.Where(d => d.Kind != DeploymentKind.BackUp && d.EndedAt <= time.GetUtcNow()).Max(d => d.EndedAt) ?? DateTimeOffset.MinValue;
     }
 
     /// <summary>The current labels and taints of all nodes by name, as <see cref="Kubernetes.NodeLabel"/> writes them.</summary>

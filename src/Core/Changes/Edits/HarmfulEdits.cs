@@ -1,7 +1,6 @@
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Monitoring;
-using Clusters;
 
 namespace ClusterPanel.Core.Changes;
 
@@ -19,7 +18,7 @@ internal static class HarmfulEdits
     )
     {
         var places = cluster.Edits.SelectMany(d => cluster.ById[d.Id]).Where(d => d.Node is not null).ToList();
-        var readings = await health.ReadNodesAsync(cluster.Spec, places.Select(d => d.Node!).Distinct(), cancellationToken);
+        var readings = await health.ReadNodesAsync(cluster.Spec, places.Select(d => d.Node!).Distinct(), null, cancellationToken);
         var harmful =
             from place in places
             from reading in readings

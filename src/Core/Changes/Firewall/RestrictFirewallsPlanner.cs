@@ -13,7 +13,7 @@ internal sealed class RestrictFirewallsPlanner(PlannerServices services)
         cluster.ThrowUnlessReady();
         var spec = cluster.Spec;
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
-        var readings = await services.Health.ReadNodesAsync(spec, spec.Members, cancellationToken);
+        var readings = await services.Health.ReadNodesAsync(spec, spec.Members, null, cancellationToken);
         var open = readings.Where(r => r.Answer?.Installed is { HasOpenFirewall: true }).Select(r => r.Member).ToList();
         if (open.Count == 0)
         {

@@ -33,7 +33,8 @@ internal sealed class ReplaceMasterPlanner(PlannerServices services)
             await Task.WhenAll(powerCheck, ordering);
             var order = await ordering;
             await services.Joining.CheckNodesAsync(cluster, input.Spec, [.. input.Spec.Members.Except(spec.Members)], cancellationToken);
-            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, order, edits) with
+            var repeatsTest = await services.HasFailedTestAsync(cluster.Id, cancellationToken);
+            return ReplaceMasterPlan.Build(without, input, old[0], change.Drain, order, edits, repeatsTest) with
             {
                 Warning = ChangesMessages.Together(
                     order == ReplacedMaster.LeavesAfterPreparation ? WhyLeavesFirst(old[0], hasTwin) : null,

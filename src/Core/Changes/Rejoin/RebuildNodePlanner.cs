@@ -54,7 +54,8 @@ internal sealed class RebuildNodePlanner(PlannerServices services) : ChangePlann
         var lost = await new StoredRequests(services.Deployments, cluster.Id).FindLostLabelsAsync(old.HostId, cancellationToken);
         var present = await services.Running.ReadLabelsAsync(cluster, old, cancellationToken);
         var labels = Labels(old, [.. present, .. lost]);
-        return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, withRoom.Count > 0, edits) with
+        var tester = await services.HasFailedTestAsync(cluster.Id, cancellationToken) ? state.RespondingMaster(input.Spec) : null;
+        return RebuildNodePlan.Build(input, old, labels, isReady ? change.Drain : null, withRoom.Count > 0, edits, tester) with
         {
             Warning = ChangesMessages.Together(
                 node.Address == old.Address ? null : RepairMessages.NewAddress(old.NodeName, old.Address, node.Address),

@@ -27,14 +27,14 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
     )
     {
         var nodes = cluster.Spec.Members.Where(m => change.HostIds.Contains(m.HostId)).ToList();
-        var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, cancellationToken);
+        var readings = await services.Health.ReadNodesAsync(cluster.Spec, nodes, null, cancellationToken);
         var reached = readings.Where(r => r.Answer is not null).ToList();
         var expired = await ExpiredCertificates.ReadAsync(services, reached.Select(r => r.Member), cancellationToken);
         var failed = reached.SelectMany(r => r.Answer!.FailedParts).ToList();
         var lacking = await LackingObjects.FindAsync(services.Members, cluster.Spec, failed, cancellationToken);
-        var needs = new RepairNeeds(
-            [.. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet))]
-        )
+        var needs = new RepairNeeds([
+            .. nodes.Where(n => expired.Any(c => c.HostId == n.HostId && c.RenewedAs == RenewableCertificate.Kubelet)),
+        ])
         {
             FailedSettings = [.. reached.SelectMany(r => r.Answer!.Drift.Causes)],
             LackingObjects = lacking.Objects,
@@ -68,6 +68,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         needs = needs with
         {
             Settings = settings,
+            Tester = await services.HasFailedTestAsync(cluster.Id, cancellationToken) ? Responding(spec, record) : null,
             WithoutSettings = [.. installed.Where(n => n.HasMissedSettings(edits.Spec)).Select(n => n.Node)],
             WithRevokedAdmin = [.. installed.Where(n => n.HasRevokedAdmin(record.Nodes)).Select(n => n.Node)],
             WithOtherMembers = [.. installed.Where(n => n.AdmitsOthersThan(FirewallMembers.Checksum(spec.Members))).Select(n => n.Node)],
@@ -101,4 +102,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
 
         IEnumerable<SharedIp> StrayAddresses(InstalledOnNode node) => node.StrayAddresses(spec).Except(record.DisputedAddresses);
     }
+
+    private static ClusterMember Responding(ClusterSpec spec, CaughtUpRecord record) =>
+        spec.ControlPlane.MaxBy(master => record.Nodes.Any(n => n.Node.HostId == master.HostId))!;
 }

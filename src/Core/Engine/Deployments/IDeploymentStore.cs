@@ -10,6 +10,9 @@ namespace ClusterPanel.Core.Engine;
 /// </summary>
 public interface IDeploymentStore
 {
+    /// <summary>Key of the stage that ends a test of the cluster.</summary>
+    const string VerdictOfTest = "judge-tests";
+
     /// <summary>Stores a new cluster together with its first deployment, which is queued, and its schedule of backups.</summary>
     /// <exception cref="ConflictException">Another cluster has this name, or a host belongs to another cluster.</exception>
     Task CreateClusterAsync(
@@ -35,7 +38,7 @@ public interface IDeploymentStore
     /// <summary>The <see cref="Deployment.Current"/> deployment of a cluster, or null.</summary>
     Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken);
 
-    /// <summary>The newest test of a cluster that has succeeded or failed, or null.</summary>
+    /// <summary>The newest test of a cluster that has succeeded or failed, or the later remedy that has repeated it. Otherwise null.</summary>
     Task<Deployment?> FindLastTestAsync(Guid clusterId, CancellationToken cancellationToken);
 
     /// <summary>Deployments of one cluster or of all clusters, newest first.</summary>

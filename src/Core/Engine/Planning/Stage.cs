@@ -71,6 +71,10 @@ public sealed record Stage(string Key, string Step, Message Title, int Width, IR
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool FollowsChange { get; init; }
 
+    /// <summary>Key of the first of the optional stages whose failures this one sums up, or null. Its retry repeats them.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? JudgesFrom { get; init; }
+
     /// <summary>True if the stage runs on the host.</summary>
     public bool Includes(ClusterMember host) => Hosts.Any(h => h.Member.HostId == host.HostId);
 }

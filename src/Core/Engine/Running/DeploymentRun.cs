@@ -55,6 +55,8 @@ internal sealed class DeploymentRun
 
     public required IImageStore Images { get; init; }
 
+    public required IHealthVerdicts Verdicts { get; init; }
+
     public DeploymentKind Kind { get; init; }
 
     public DateTimeOffset RequestedAt { get; init; }

@@ -27,7 +27,8 @@ public sealed class DeploymentRunner(
     BackupVault backups,
     IKubeconfigStore kubeconfigs,
     IPackagePieces pieces,
-    IImageStore images
+    IImageStore images,
+    IHealthVerdicts verdicts
 )
 {
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);
@@ -123,6 +124,7 @@ public sealed class DeploymentRunner(
             Kubeconfigs = kubeconfigs,
             Pieces = pieces,
             Images = images,
+            Verdicts = verdicts,
             RequestedAt = deployment?.CreatedAt ?? default,
             Kind = deployment?.Kind ?? default,
             Log = log,
@@ -150,6 +152,7 @@ public sealed class DeploymentRunner(
         }
 
         RepeatUndone(plan, run);
+        RepeatJudged(plan, run);
         var record = new RecordKeeper(run, plan, cluster.Spec, steps);
         var reason = await RunStagesAsync(run, plan, record, reached, cancellationToken);
         if (reason is not null || requests.CanceledBy is not null)
@@ -286,6 +289,20 @@ public sealed class DeploymentRunner(
                 {
                     run.Repeat(undone);
                 }
+            }
+        }
+    }
+
+    // The stages that a judge sums up are optional, so a retry would only repeat its verdict.
+    private static void RepeatJudged(Plan plan, DeploymentRun run)
+    {
+        foreach (var judge in plan.Stages.Where(s => s.JudgesFrom is not null && !s.Hosts.All(h => run.HasSucceeded(s, h.Member))))
+        {
+            var judged = plan.Stages.SkipWhile(s => s.Key != judge.JudgesFrom).TakeWhile(s => s.Key != judge.Key);
+            var attempts = judged.SelectMany(s => s.Hosts.Select(h => run.LastAttempt(s.Key, h.Member.HostId))).OfType<Attempt>();
+            foreach (var attempt in attempts.Where(_ => run.HasBegun([judge])))
+            {
+                run.Repeat(attempt);
             }
         }
     }

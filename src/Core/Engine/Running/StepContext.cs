@@ -94,16 +94,22 @@ public sealed class StepContext
     public bool HasYetToJoin(ClusterMember member) =>
         _scope.Run.Stages.Any(s => s.Effect == StageEffect.MakesNode && s.Includes(member) && !_scope.Run.HasSucceeded(s, member));
 
-    /// <summary>The failures of optional stages so far, in the order of the plan.</summary>
+    /// <summary>
+    /// The failures of the optional stages that this one judges (<see cref="Stage.JudgesFrom"/>), in the order of the plan.
+    /// </summary>
     public IReadOnlyList<(ClusterMember Host, Message Why)> Failures =>
         [
-            .. from stage in _scope.Run.Stages
+            .. from stage in _scope.Run.Stages.SkipWhile(s => _scope.Stage.JudgesFrom is { } first && s.Key != first)
             where stage.Optional
             from host in stage.Hosts
             let failure = _scope.Run.LastAttempt(stage.Key, host.Member.HostId)?.Failure
             where failure is not null
             select (host.Member, failure.Message),
         ];
+
+    /// <inheritdoc cref="IHealthVerdicts.ReadAsync"/>
+    public Task<IReadOnlyList<RemainingFinding>> ReadFindingsAsync(IReadOnlyList<ClusterMember> nodes) =>
+        _scope.Run.Verdicts.ReadAsync(_scope.Run.Lease.ClusterId, Spec, nodes, Stopped);
 
     /// <summary>All hosts of the inventory.</summary>
     public Task<IReadOnlyList<Host>> ListHostsAsync() => _scope.Run.Hosts.ListAsync(Stopped);

@@ -28,7 +28,10 @@ internal static class FloatingIpFindings
             )
             {
                 var name = stranger.NameAmong(readings.Spec.Members.Concat(readings.Spec.NotCleaned));
-                yield return new(key, HealthLevel.Degraded, FloatingIpMessages.StrangerAnswers(ip.Text, address, name));
+                yield return new(key, HealthLevel.Degraded, FloatingIpMessages.StrangerAnswers(ip.Text, address, name))
+                {
+                    Nodes = ip.NodesIn(readings.Spec),
+                };
             }
         }
     }
@@ -56,7 +59,12 @@ internal static class FloatingIpFindings
         var first = holders is [var holder, ..] ? holder : probes.First(p => p.Error is null).Master;
         return
         [
-            new(key, HealthLevel.Degraded, text) { Remedy = holders.Count == 0 ? Remedy.Repair : Remedy.Diagnose, HostId = first.HostId },
+            new(key, HealthLevel.Degraded, text)
+            {
+                Remedy = holders.Count == 0 ? Remedy.Repair : Remedy.Diagnose,
+                HostId = first.HostId,
+                Nodes = SharedIp.Api.NodesIn(readings.Spec),
+            },
         ];
     }
 
@@ -80,7 +88,7 @@ internal static class FloatingIpFindings
             nodes.Count == 0 ? FloatingIpMessages.NoNodeForGateway
             : holders.Count == 0 ? FloatingIpMessages.NoGatewayHolder(address, nodes.Select(m => m.NodeName))
             : FloatingIpMessages.GatewayHolders(address, holders.Select(m => m.NodeName));
-        HealthFinding finding = new(key, HealthLevel.Degraded, text);
+        HealthFinding finding = new(key, HealthLevel.Degraded, text) { Nodes = nodes };
         return
         [
             holders.Concat(nodes).FirstOrDefault() is { } first

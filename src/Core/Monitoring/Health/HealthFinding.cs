@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using ClusterPanel.Core.Clusters;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -39,6 +40,9 @@ public sealed record HealthFinding(string Key, HealthLevel Level, Message Text)
 
     /// <summary>The host that it is about, or null.</summary>
     public Guid? HostId { get; init; }
+
+    /// <summary>All nodes that it is about, or that run the failing part, if they are more than that host.</summary>
+    internal IReadOnlyList<ClusterMember> Nodes { get; init; } = [];
 
     /// <summary>True if that host is dead, or is a master whose API server or etcd fails.</summary>
     public bool IsHostLost { get; init; }

@@ -80,7 +80,7 @@ public static class HealthJudge
             var workers = readings.Spec.Workers.Select(nodes.Of).OfType<HealthFinding>();
             return masters.PlannedCauses() is [_, ..] causes
                 ? PlannedOutage(readings, causes)
-                : [nodes.WithCause(outage), .. EtcdFindings.Of(readings), .. workers];
+                : [nodes.WithCause(outage) with { Nodes = readings.Spec.Members }, .. OfEtcd(readings), .. workers];
         }
 
         if (masters.Probes.Any(p => p.Error is null))
@@ -98,7 +98,7 @@ public static class HealthJudge
     {
         var view = readings.View;
         var blind = JudgeUnreadCluster(readings, masters);
-        List<HealthFinding> found = [.. EtcdFindings.Of(readings), .. JudgeNodes(readings, masters, blind is null ? view.State : null)];
+        List<HealthFinding> found = [.. OfEtcd(readings), .. JudgeNodes(readings, masters, blind is null ? view.State : null)];
         if (blind is not null)
         {
             found.Add(blind);
@@ -106,7 +106,7 @@ public static class HealthJudge
 
         if (found.All(f => f.Level != HealthLevel.Down) && EtcdFindings.Unexplained(readings) is { } unexplained)
         {
-            found.Add(unexplained);
+            found.Add(unexplained with { Nodes = [.. readings.Spec.ControlPlane] });
         }
 
         if (found.All(f => f.Level == HealthLevel.Healthy) && EtcdFindings.Unread(readings) is { } unread)
@@ -127,6 +127,9 @@ public static class HealthJudge
             && (view.Report.ReadAt is not null || readings.Memory.Suspicions.Count == 0);
         return isComplete || found.Any(f => f.Level != HealthLevel.Healthy) ? found : null;
     }
+
+    private static IEnumerable<HealthFinding> OfEtcd(Readings readings) =>
+        EtcdFindings.Of(readings).Select(finding => finding with { Nodes = [.. readings.Spec.ControlPlane] });
 
     private static HealthFinding? JudgeUnreadCluster(Readings readings, ControlPlaneHealth masters)
     {

@@ -96,4 +96,17 @@ internal static class HealthMessages
     public static Message BackupsOnPanelNode(ClusterMember node) => Texts.Get([node.NodeName]);
 
     public static Message EtcdUnsteady(ClusterMember master) => Texts.Get([master.NodeName]);
+
+    public static Message NextRemedy(Remedy? remedy, string node) =>
+        remedy switch
+        {
+            Remedy.Rebuild => Texts.Variant("Rebuild", [node]),
+            Remedy.Replace => Texts.Variant("Replace", [node]),
+            Remedy.Remove => Texts.Variant("Remove", [node]),
+            Remedy.RevertEdits => Texts.Variant("Revert"),
+            Remedy.RenewCertificates or Remedy.ExtendCas => Texts.Variant("Renew"),
+            Remedy.FreeSpace => Texts.Variant("FreeSpace"),
+            Remedy.Backups => Texts.Variant("Restore"),
+            _ => Texts.Variant("Diagnose", [node]),
+        };
 }

@@ -35,6 +35,7 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
             {
                 Remedy = readings.RepairOr(Remedy.Diagnose, StalledKey, stalled[0]),
                 HostId = stalled[0].HostId,
+                Nodes = stalled,
             };
         }
 
@@ -48,7 +49,12 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
         if (cut.Count > 0 && !readings.IsFromDeployment(BalancersKey, seenAt))
         {
             var text = HealthMessages.BalancersCut(cut.Select(c => c.Worker), cut.Select(c => c.Master), readings.Spec.ApiServerPort);
-            yield return new(BalancersKey, HealthLevel.Degraded, text) { Remedy = Remedy.Diagnose, HostId = cut[0].Worker.HostId };
+            yield return new(BalancersKey, HealthLevel.Degraded, text)
+            {
+                Remedy = Remedy.Diagnose,
+                HostId = cut[0].Worker.HostId,
+                Nodes = [.. cut.Select(c => c.Worker), .. cut.Select(c => c.Master)],
+            };
         }
     }
 
@@ -75,7 +81,11 @@ internal sealed class NetworkFindings(Readings readings, IReadOnlySet<string> fa
                 : readings.HasLasted(key, seenAt, PodDelay);
             if (counts)
             {
-                yield return new(key, HealthLevel.Degraded, Message.Join(" ", Describe(workload))) { Remedy = Remedy.Diagnose };
+                yield return new(key, HealthLevel.Degraded, Message.Join(" ", Describe(workload)))
+                {
+                    Remedy = Remedy.Diagnose,
+                    Nodes = [.. readings.Spec.Members.Where(m => workload.Ready == 0 || workload.FailingNodes.Contains(m.NodeName))],
+                };
             }
         }
     }

@@ -63,6 +63,11 @@ internal sealed class Readings
     /// <summary>Notes a trouble. True if all readings have shown it for a time.</summary>
     public bool HasLasted(string key, DateTimeOffset seenAt, TimeSpan time)
     {
+        if (View.EndsRemedy)
+        {
+            return true;
+        }
+
         var since = Memory.Suspicions[key] = Before.Suspicions.GetValueOrDefault(key, seenAt);
         return IsAlarm(key) || seenAt - since >= time;
     }
@@ -85,7 +90,7 @@ internal sealed class Readings
             View.Deployment is { Deployment: { Kind: DeploymentKind.RepairNodes, Status: DeploymentStatus.Failed } repair, Plan: { } plan }
             && plan.Stages[0].Includes(node)
             && since <= repair.EndedAt;
-        if (!hasJustFailed && !Before.Unrepaired.Contains(key))
+        if (!View.EndsRemedy && !hasJustFailed && !Before.Unrepaired.Contains(key))
         {
             return Remedy.Repair;
         }

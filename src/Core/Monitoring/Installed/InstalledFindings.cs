@@ -41,7 +41,12 @@ internal static class InstalledFindings
             if (!readings.IsFromDeployment(key, seenAt))
             {
                 var text = Message.Join(" ", [InstalledMessages.Differ(same.Take(MaxNamed).Select(n => n.Node.NodeName)), .. what]);
-                yield return new(key, HealthLevel.Degraded, text) { Remedy = Remedy.Repair, HostId = first.HostId };
+                yield return new(key, HealthLevel.Degraded, text)
+                {
+                    Remedy = Remedy.Repair,
+                    HostId = first.HostId,
+                    Nodes = [.. same.Select(n => n.Node)],
+                };
             }
         }
 

@@ -23,17 +23,21 @@ public sealed record FailedTest(Guid DeploymentId, Message Summary)
         CancellationToken cancellationToken
     )
     {
-        if (await store.FindLastTestAsync(clusterId, cancellationToken) is not { Status: DeploymentStatus.Failed } test)
+        var test = await store.FindLastTestAsync(clusterId, cancellationToken);
+        if (test is null or { Kind: DeploymentKind.TestCluster, Status: DeploymentStatus.Succeeded })
         {
             return null;
         }
 
-        if (known?.DeploymentId == test.Id)
+        // The retry of a remedy repeats its test.
+        if (known?.DeploymentId == test.Id && test.Kind == DeploymentKind.TestCluster)
         {
             return known;
         }
 
         var attempts = await store.ListAttemptsAsync(test.Id, cancellationToken);
-        return new(test.Id, attempts.LastOrDefault(a => a.Stage == new JudgeTests().Key)?.Failure?.Message ?? test.Reason ?? "");
+        var verdict = attempts.LastOrDefault(a => a is { Stage: IDeploymentStore.VerdictOfTest, EndedAt: not null });
+        var summary = verdict is { Status: StepStatus.Succeeded } ? verdict.Activity : verdict?.Failure?.Message ?? test.Reason ?? "";
+        return summary is null ? null : new(test.Id, summary);
     }
 }

@@ -33,6 +33,6 @@ internal static class PartProbes
         view?.Health?.Unreachable.Any(u => u.Host.HostId == member.HostId) != true;
 
     // A finding needs a second reading, which can then look for a policy.
-    private static bool MissesDnsPods(ClusterView? view) =>
+    public static bool MissesDnsPods(ClusterView? view) =>
         view?.Health is { } hosts && (hosts.WithoutDns.Count > 0 || hosts.Surroundings.Any(s => s.Pods.Any(p => !p.IsReached)));
 }

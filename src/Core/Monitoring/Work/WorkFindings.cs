@@ -28,7 +28,10 @@ internal static partial class WorkFindings
                 if (!readings.IsFromDeployment($"leader/{name}", work.ReadAt))
                 {
                     var text = name == ClusterWork.Scheduler ? CauseMessages.NoScheduler : CauseMessages.NoControllerManager;
-                    yield return Degraded($"leader/{name}", text);
+                    yield return Degraded($"leader/{name}", text) with
+                    {
+                        Nodes = [.. readings.Spec.ControlPlane],
+                    };
                 }
             }
 
@@ -64,6 +67,7 @@ internal static partial class WorkFindings
                 {
                     Remedy = readings.RepairOr(Remedy.Diagnose, DnsKey, first),
                     HostId = first.HostId,
+                    Nodes = nodes,
                 };
             }
         }

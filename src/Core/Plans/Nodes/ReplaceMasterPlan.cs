@@ -17,13 +17,15 @@ public static class ReplaceMasterPlan
     /// <param name="drain">How the old master is drained.</param>
     /// <param name="order">When the old master leaves.</param>
     /// <param name="edits">What happens to edits by hand.</param>
+    /// <param name="repeatsTest">True if the cluster's last test has failed.</param>
     public static Plan Build(
         PlanInput without,
         PlanInput input,
         ClusterMember old,
         DrainOptions drain,
         ReplacedMaster order,
-        EditHandling? edits = null
+        EditHandling? edits = null,
+        bool repeatsTest = false
     )
     {
         var added = input.Spec.ControlPlane.Single(m => without.Spec.Members.All(o => o.HostId != m.HostId));
@@ -74,6 +76,7 @@ public static class ReplaceMasterPlan
         plan.FreeDisks([added]);
         plan.ThenPruneFirewalls();
         plan.ThenSpreadDns();
+        plan.ThenJudge([added], repeatsTest ? added : null, changesMembers: true);
         return plan.Build(PlanMessages.ReplaceMaster(old, added, input.Spec));
     }
 }

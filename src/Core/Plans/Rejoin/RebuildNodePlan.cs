@@ -15,13 +15,15 @@ public static class RebuildNodePlan
     /// <param name="drain">How it is drained. Null if its kubelet could not end the pods.</param>
     /// <param name="hasRoom">True if the host can take the package before it is cleaned.</param>
     /// <param name="edits">What happens to edits by hand.</param>
+    /// <param name="tester">A master that responds, if the cluster's last test has failed. Otherwise null.</param>
     public static Plan Build(
         PlanInput input,
         ClusterMember old,
         string? labels,
         DrainOptions? drain,
         bool hasRoom = false,
-        EditHandling? edits = null
+        EditHandling? edits = null,
+        ClusterMember? tester = null
     )
     {
         var others = input.Spec.Members.Where(m => m.HostId != old.HostId).ToList();
@@ -52,6 +54,7 @@ public static class RebuildNodePlan
         plan.Run(new FinishRejoin()).On(node);
         plan.FreeDisks([node]);
         plan.ThenSpreadDns();
+        plan.ThenJudge([node], tester, changesMembers: true);
         return plan.Build(RepairMessages.Rebuild(old.NodeName, input.Spec.Name));
     }
 }

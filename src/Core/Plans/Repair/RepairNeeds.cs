@@ -37,6 +37,9 @@ public sealed record RepairNeeds(IReadOnlyList<ClusterMember> ExpiredKubelets)
     /// <summary>A change of settings that has stopped halfway, which the repair completes on all nodes. Null if there is none.</summary>
     public SettingsChange? Settings { get; init; }
 
+    /// <summary>A master that responds, if the cluster's last test has failed and the repair repeats it. Otherwise null.</summary>
+    public ClusterMember? Tester { get; init; }
+
     /// <summary>The addresses that nodes share, although the record has another or none.</summary>
     internal IReadOnlyList<(ClusterMember Node, SharedIp Ip)> StrayAddresses { get; init; } = [];
 

@@ -92,6 +92,7 @@ public static class RepairNodesPlan
         plan.Run(new TestParts(endsRepair: true)).On(nodes);
         plan.Run(new VerifyNode()).On(nodes);
         plan.ThenSpreadDns();
+        plan.ThenJudge(nodes, needs.Tester, changesMembers: false);
 
         // Last, so that a repair that fails leaves no edit in kubeadm's ConfigMaps.
         plan.StoreEdits(needs.Settings is null ? edits : null, nodes[0]);

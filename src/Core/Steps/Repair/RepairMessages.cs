@@ -85,4 +85,8 @@ internal static class RepairMessages
     public static Message KubeletStateSetAside(IEnumerable<string> nodes) => Texts.Get([nodes]);
 
     public static Message NextIsRevert => Texts.Get();
+
+    public static Message JudgeRemedyTitle => Texts.Get();
+
+    public static Message EndOfFindings => Texts.Get();
 }

@@ -132,6 +132,7 @@ internal sealed class WatchedCluster(
             Nodes.Request();
             Hosts.Request();
             Files.Request();
+            Deployment.Request();
             if (now - Edits.Began >= AskedEdits)
             {
                 Edits.Request();

@@ -83,8 +83,11 @@ internal sealed class DeploymentStore(
         await using var db = await factory.CreateDbContextAsync(cancellationToken);
         return await db
             .Deployments.AsNoTracking()
-            .Where(d => d.ClusterId == clusterId && d.Kind == DeploymentKind.TestCluster)
-            .Where(d => d.Status == DeploymentStatus.Succeeded || d.Status == DeploymentStatus.Failed)
+            .Where(d => d.ClusterId == clusterId && (d.Status == DeploymentStatus.Succeeded || d.Status == DeploymentStatus.Failed))
+            .Where(d =>
+                d.Kind == DeploymentKind.TestCluster
+                || (d.Kind != DeploymentKind.BackUp && db.Attempts.Any(a => a.DeploymentId == d.Id && a.Stage == IDeploymentStore.VerdictOfTest))
+            )
             .OrderByDescending(d => d.CreatedAt)
             .FirstOrDefaultAsync(cancellationToken);
     }

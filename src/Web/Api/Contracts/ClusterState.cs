@@ -8,6 +8,7 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Drift">Nodes with configuration drift.</param>
 /// <param name="Silent">Members that do not respond to SSH. Their configuration is unknown.</param>
 /// <param name="Edits">Edits by hand, or null if the cluster has not been compared yet.</param>
+/// <param name="Current">True if the panel has read the masters, the nodes and the hosts since the last deployment has ended.</param>
 internal sealed record StateAnswer(
     IReadOnlyList<NodeState>? Nodes,
     string? Error,
@@ -15,10 +16,11 @@ internal sealed record StateAnswer(
     IReadOnlyList<string> Concerns,
     IReadOnlyList<DriftAnswer> Drift,
     IReadOnlyList<SilentAnswer> Silent,
-    EditsAnswer? Edits
+    EditsAnswer? Edits,
+    bool Current
 )
 {
-    public static StateAnswer Of(Core.Clusters.ClusterSpec spec, Core.Monitoring.ClusterView view) =>
+    public static StateAnswer Of(Core.Clusters.ClusterSpec spec, Core.Monitoring.ClusterView view, bool isCurrent) =>
         new(
             view.State?.Nodes.Select(ContractMapping.ToContract).ToList(),
             view.Error?.English,
@@ -32,7 +34,8 @@ internal sealed record StateAnswer(
             ],
             [.. view.Drift(spec).Select(d => new DriftAnswer(d.Node.HostName, [.. d.What.Select(m => m.English)], d.CanBeRepaired))],
             [.. view.Unreachable(spec).Select(s => new SilentAnswer(s.Host.HostName, s.Why.English))],
-            view.Edits?.ToContract()
+            view.Edits?.ToContract(),
+            isCurrent
         );
 }
 

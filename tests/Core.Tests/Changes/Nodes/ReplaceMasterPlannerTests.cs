@@ -84,8 +84,9 @@ public sealed class ReplaceMasterPlannerTests
                 "delete-staged-files",
                 "firewall-members-at-end",
                 "spread-dns",
+                "judge-remedy",
             ],
-            plan.Stages.Select(s => s.Key).TakeLast(8)
+            plan.Stages.Select(s => s.Key).TakeLast(9)
         );
         Assert.Equal(plan.Stages.Count, plan.Stages.Select(s => s.Key).Distinct().Count());
         Assert.Equal(["h1", "h3", "h6"], plan.Spec.ControlPlane.Select(m => m.HostName));

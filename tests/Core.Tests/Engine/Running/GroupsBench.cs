@@ -52,6 +52,7 @@ internal sealed class GroupsBench
             Kubeconfigs = new FakeKubeconfigStore(),
             Pieces = new FakePackagePieces(),
             Images = new FakeImageStore(),
+            Verdicts = new FakeHealthVerdicts(),
             Log = log,
             Sessions = pool,
             Requests = requests,

@@ -103,6 +103,13 @@ internal sealed class RunnerBench
         return this;
     }
 
+    /// <summary>Changes the last stage.</summary>
+    public RunnerBench Change(Func<Stage, Stage> change)
+    {
+        _stages[^1] = change(_stages[^1]);
+        return this;
+    }
+
     /// <summary>Makes the last stage one that cordons its hosts.</summary>
     public RunnerBench Cordoning()
     {
@@ -199,7 +206,8 @@ internal sealed class RunnerBench
             Backups.SampleBackup.Vault(),
             new FakeKubeconfigStore(),
             new FakePackagePieces(),
-            new FakeImageStore()
+            new FakeImageStore(),
+            new FakeHealthVerdicts()
         );
         Virtual.Run(Time, () => runner.RunAsync(Lease, Time.GetTimestamp(), shutdown));
     }

@@ -34,7 +34,8 @@ internal static class EarlierDatabase
             new(new FakeBackupStore(), new MemoryFolder(), TimeProvider.System),
             panel.Get<IKubeconfigStore>(),
             new FakePackagePieces(),
-            new FakeImageStore()
+            new FakeImageStore(),
+            new FakeHealthVerdicts()
         );
 
         await runner.RunAsync(lease, TimeProvider.System.GetTimestamp(), Stop);
