@@ -2,7 +2,6 @@ using ClusterPanel.Core.Backups;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Kubernetes;
-using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Monitoring;
 
@@ -45,7 +44,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The health that follows from the readings.</summary>
     public HealthReport Report { get; init; } = HealthReport.NotRead;
 
-    /// <summary>True for the readings at the end of a remedy. Each trouble in them counts at once, and a repair is no remedy for it.</summary>
+    /// <summary>
+    /// True for the readings at the end of a remedy. Each trouble in them counts at once, and a repair is no remedy for it.
+    /// </summary>
     internal bool EndsRemedy { get; init; }
 
     /// <summary>True if the panel has tried to see the cluster, and cannot.</summary>
@@ -74,6 +75,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
 
     /// <summary>True if its report rests on no reading that began before this time.</summary>
     public bool IsReadSince(DateTimeOffset time) => Report.ReadAt >= time && NodesBeganAt >= time && Health?.BeganAt >= time;
+
+    /// <inheritdoc cref="CurrentDeployment.MovingAt"/>
+    public IReadOnlyDictionary<Guid, bool> MovingAt(DateTimeOffset seenAt) => Deployment?.MovingAt(seenAt) ?? new Dictionary<Guid, bool>();
 
     /// <summary>The masters that held the floating IP at their last probe.</summary>
     public IReadOnlyList<ClusterMember> FloatingIpHolders => [.. Probes.Where(p => p.HoldsFloatingIp).Select(p => p.Master)];

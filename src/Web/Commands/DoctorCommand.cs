@@ -56,7 +56,7 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.RecoverEtcd => "recover-etcd",
             Remedy.FreeSpace => "free-etcd",
             Remedy.Upgrade => $"upgrade --version {cluster.Version}",
-            Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey ? "resume" : "logs -f",
+            Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey || finding.Code == "Health.LeftOutside" ? "resume" : "logs -f",
             Remedy.Backups => finding.Code switch
             {
                 "Health.BackupFailed" or "Health.BackupOverdue" or "Hardening.KeyWithoutBackup" => "backups create",

@@ -109,4 +109,10 @@ internal static class HealthMessages
             Remedy.Backups => Texts.Variant("Restore"),
             _ => Texts.Variant("Diagnose", [node]),
         };
+
+    public static Message LeftOutside(Deployment deployment, ClusterMember member) => Texts.Get([deployment.Kind.Text(), Node(member)]);
+
+    public static Message JoinsAgain(ClusterMember member) => Texts.Get([Node(member)]);
+
+    public static Message BeingReplaced(ClusterMember old, ClusterMember successor) => Texts.Get([old.NodeName, successor.NodeName]);
 }

@@ -24,6 +24,18 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
     public HealthFinding? Of(ClusterMember member)
     {
+        var own = Judge(member);
+        if (new RejoinFindings(readings).Of(member, own) is not { } outside)
+        {
+            return own;
+        }
+
+        Restarting.Remove(member);
+        return outside;
+    }
+
+    private HealthFinding? Judge(ClusterMember member)
+    {
         var probe = masters.Probes.FirstOrDefault(p => p.Master.HostId == member.HostId);
         var node = _nodes[member.NodeName].FirstOrDefault();
         var hosts = readings.HostsSeenAt < probe?.Since ? null : readings.View.Health;
@@ -211,7 +223,12 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
 
         // The cluster does not miss a host that an incomplete change has not added.
         var isPending =
-            readings.View.Deployment is { Deployment.Status: not DeploymentStatus.Succeeded } && !readings.Existing.Contains(member);
+            readings.View.Deployment?.Deployment is { Status: not DeploymentStatus.Succeeded } deployment
+            && (
+                !deployment.IsFinished
+                || deployment.Kind is DeploymentKind.AddNodes or DeploymentKind.RemoveNodes or DeploymentKind.ReplaceMaster
+            )
+            && !readings.Existing.Contains(member);
         var finding = Degraded(
             member,
             Message.Join(" ", [HealthMessages.NodeDrifted(drift), .. Described(Crash(member))]),
@@ -220,9 +237,11 @@ internal sealed class NodeFindings(Readings readings, ControlPlaneHealth masters
         return isPending ? finding with { Level = HealthLevel.Healthy } : finding;
     }
 
-    // Nothing says that the node has failed. If nobody can see a master, that is a finding about the whole cluster.
+    // Nothing says that the node has failed. If nobody can see a master, that is a finding about the whole cluster. A host
+    // that its owner has declared to be off needs no access.
     private HealthFinding? JudgeUnreachable(ClusterMember member, MasterProbe? probe, NodeState? node, Message reason) =>
         probe?.Api == ApiServerState.Unknown
+        || readings.View.Deployment?.Plan?.Spec.IsNotCleaned(member.HostId) == true
         || readings.WorkOn(member, Readings.KeyOf(member), probe?.BeganAt ?? readings.HostsSeenAt, TimeSpan.Zero) is { MayBeOff: true }
             ? null
             : Degraded(member, HealthMessages.HostUnreachable(member, reason), Remedy.CheckAccess) with

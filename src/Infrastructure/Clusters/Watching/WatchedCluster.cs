@@ -294,8 +294,7 @@ internal sealed class WatchedCluster(
         CurrentDeployment? current = null;
         if (await deployments.FindCurrentAsync(Cluster.Id, cancellationToken) is { } found)
         {
-            var isOld = found.IsFinished && time.GetUtcNow() - found.EndedAt > CurrentDeployment.Recent;
-            var plan = isOld ? null : await ReadPlanAsync(found.Id, cancellationToken);
+            var plan = CurrentDeployment.IsOld(found, time.GetUtcNow()) ? null : await ReadPlanAsync(found.Id, cancellationToken);
             current = new(found, plan, plan is null ? [] : await deployments.ListAttemptsAsync(found.Id, cancellationToken));
         }
 

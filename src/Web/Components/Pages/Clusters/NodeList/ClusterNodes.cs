@@ -26,6 +26,7 @@ public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
     {
         var nodes = (view.State?.Nodes ?? []).ToLookup(n => n.Name);
         var drift = view.Drift(cluster.Spec).Where(d => d.CanBeRepaired && CanChange).ToLookup(d => d.Node.HostId);
+        var moving = view.MovingAt(view.NodesBeganAt);
         var joined = (busy ? cluster.Spec.Members : view.Existing(cluster.Spec)).ToHashSet();
         foreach (var member in cluster.Spec.Members)
         {
@@ -35,13 +36,22 @@ public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
                 yield return Row(member, node) with
                 {
                     Drift = drift[member.HostId].FirstOrDefault(),
-                    Remark =
-                        !joined.Contains(member) ? T("Not joined")
-                        : Show.Host(member.HostName) != member.NodeName ? T("on host {0}", member.HostName)
-                        : null,
+                    Remark = moving.TryGetValue(member.HostId, out var joins)
+                        ? VipPicture.Moving(joins)
+                        : RemarkOn(member, joined.Contains(member)),
                 };
             }
         }
+    }
+
+    private static string? RemarkOn(ClusterMember member, bool hasJoined)
+    {
+        if (!hasJoined)
+        {
+            return T("Not joined");
+        }
+
+        return Show.Host(member.HostName) == member.NodeName ? null : T("on host {0}", member.HostName);
     }
 
     private ListedNode Unmanaged(NodeState node) =>

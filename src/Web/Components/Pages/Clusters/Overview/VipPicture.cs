@@ -22,14 +22,23 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
         + string.Join(" ", Workers.Concat(Masters).Select(b => $"{b.Name}: {b.State}."));
 
     /// <summary>Creates the diagram of the last known state.</summary>
-    public static VipPicture Of(ClusterSpec spec, HostsHealth health)
+    /// <param name="moving">The hosts that join or leave, as in <see cref="CurrentDeployment.MovingAt"/>.</param>
+    public static VipPicture Of(ClusterSpec spec, HostsHealth health, IReadOnlyDictionary<Guid, bool>? moving = null)
     {
-        var workers = spec.Workers.Select(w => Worker(w, health)).ToList();
+        moving ??= new Dictionary<Guid, bool>();
+        var workers = spec
+            .Workers.Select(w =>
+                moving.TryGetValue(w.HostId, out var joins) ? new Box(w.NodeName, "", Moving(joins), Severity.Info) : Worker(w, health)
+            )
+            .ToList();
+
+        // Such a worker has no list yet, or none any more, which says nothing about the masters.
+        health = health with { Balancers = [.. health.Balancers.Where(b => !moving.ContainsKey(b.Worker.HostId))] };
         if (workers.Count > MaxWorkers)
         {
             var unhealthy = workers.Where(w => w.Severity != Severity.Success).Take(MaxWorkers - 1).ToList();
             var others = workers.Except(unhealthy).ToList();
-            var rest = others.Count(w => w.Severity != Severity.Success);
+            var rest = others.Count(w => w.Severity == Severity.Error);
             workers =
             [
                 .. unhealthy,
@@ -52,7 +61,12 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
                     .Select(m => (m.Address, Name: m.Address))
                     .Distinct()
             );
-        return new VipPicture(workers, [.. masters.Select(m => Master(m.Address, m.Name, health))]);
+        return new VipPicture(workers, [.. masters.Select(m => MovingMaster(m.Address) ?? Master(m.Address, m.Name, health))]);
+
+        Box? MovingMaster(string address) =>
+            spec.ControlPlane.FirstOrDefault(m => m.Address == address && moving.ContainsKey(m.HostId)) is { } master
+                ? new Box(master.NodeName, address, Moving(moving[master.HostId]), Severity.Info)
+                : null;
     }
 
     private static Box Worker(ClusterMember worker, HostsHealth health)
@@ -86,6 +100,9 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
             _ => new Box(name, below, Answer(seen[0].Answer), Severity.Error),
         };
     }
+
+    /// <summary>The state of a node that joins or leaves.</summary>
+    public static string Moving(bool joins) => joins ? T("joining") : T("leaving");
 
     /// <summary>The name of a load balancer's mode.</summary>
     public static string Mode(string mode) => mode == "ipvs" ? "IPVS" : mode;
