@@ -86,6 +86,8 @@ public static class DeploymentServices
         services.AddHostedService<ApplyWorker>();
         services.AddBackups();
         services.AddHostedService<BackupWorker>();
+        services.AddScoped<DailyTests>();
+        services.AddHostedService<DailyTestWorker>();
         services.AddHostedService<DeploymentWorker>();
         services.AddHostedService<WaitingDeploymentsCheck>();
         services.AddHostedService<LogRetention>();

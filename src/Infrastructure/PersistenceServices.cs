@@ -66,7 +66,7 @@ public static class PersistenceServices
         services.AddSingleton<BackupStore>();
         services.AddSingleton<IBackupStore>(provider => provider.GetRequiredService<BackupStore>());
         services.TryAddSingleton(new WorkScope());
-        services.AddSingleton<AutomaticBackups>();
+        services.AddSingleton<RoutineDeployments>();
         services.AddSingleton<IApplyStore, ApplyStore>();
         services.AddSingleton<IHostStore, HostStore>();
         services.AddSingleton<ICredentialStore, CredentialStore>();

@@ -24,6 +24,9 @@ public sealed class Cluster
     /// <summary>ID of the package that hosts still need, or null. Until then, it cannot be removed.</summary>
     public Guid? NeededPackageId { get; set; }
 
+    /// <summary>True if its owner has switched the daily test off. No plan depends on it, so it is not in the spec.</summary>
+    public bool SkipsDailyTest { get; set; }
+
     /// <summary>For optimistic concurrency. Every update increments it.</summary>
     public int Version { get; set; }
 

@@ -25,7 +25,7 @@ public sealed record Notification(string Type, DateTimeOffset At, Message Title,
     public static Notification? AboutEnd(Deployment deployment) =>
         deployment.Status switch
         {
-            _ when deployment.Kind == DeploymentKind.BackUp => null,
+            _ when deployment.Kind == DeploymentKind.BackUp || deployment.IsDailyTest => null,
             DeploymentStatus.Succeeded => Of(deployment, EventTypes.DeploymentSucceeded),
             DeploymentStatus.Failed or DeploymentStatus.Interrupted => Of(deployment, EventTypes.DeploymentFailed),
             _ => null,

@@ -31,4 +31,7 @@ internal static partial class Log
 
     [LoggerMessage(8, LogLevel.Error, "Could not continue to apply a cluster file; retrying.")]
     public static partial void NotApplied(ILogger logger, Exception exception);
+
+    [LoggerMessage(9, LogLevel.Error, "Could not start a daily test; retrying.")]
+    public static partial void TestNotStarted(ILogger logger, Exception exception);
 }

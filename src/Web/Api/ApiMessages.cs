@@ -100,4 +100,6 @@ internal static class ApiMessages
     public static Message KubernetesRoleUnknown(string roles) => Texts.Get([roles]);
 
     public static Message UploadIdMissing => Texts.Get();
+
+    public static Message EnabledMissing => Texts.Get();
 }

@@ -37,6 +37,7 @@ internal static class ApiRoutes
         ClusterStateApi.Map(clusters);
         KubeconfigsApi.Map(clusters);
         GrantsApi.Map(clusters);
+        DailyTestApi.Map(clusters);
         var cluster = api.MapGroup("/clusters/{id:guid}").WithTags("Nodes");
         NodesApi.Map(cluster);
         foreach (var change in typeof(ChangeApi).Assembly.GetTypes().Where(t => t.IsSubclassOf(typeof(ChangeApi)) && !t.IsAbstract))

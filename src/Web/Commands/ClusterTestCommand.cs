@@ -7,13 +7,32 @@ namespace ClusterPanel.Web.Commands;
 internal static class ClusterTestCommand
 {
     private const string Flag = "--test";
+    private const string DailyFlag = "--daily-test";
 
     public static Option<bool> NewOption() =>
-        Flags.Switch(Flag, "Instead, try new pods, names, pod traffic, a Service and the gateway on every node; exit with 1 if one fails");
+        Flags.Switch(Flag, "Instead, try new pods, names, pod traffic, a Service, the gateway and a join; exit with 1 if one fails");
+
+    public static Option<string> NewDailyOption() =>
+        Flags.New<string>(DailyFlag, "on|off", "Instead, switch the daily test of the cluster on or off").AcceptOnlyFromAmong("on", "off");
 
     /// <summary>Tests the cluster if the line has the flag, and otherwise runs the usual command.</summary>
     public static Func<Session, Task> Or(Func<Session, Task> usual) =>
-        session => session.Line.GetValue<bool>(Flag) ? RunAsync(session) : usual(session);
+        session =>
+        {
+            if (session.Line.GetValue<string>(DailyFlag) is { } daily)
+            {
+                return SwitchAsync(session, daily);
+            }
+
+            return session.Line.GetValue<bool>(Flag) ? RunAsync(session) : usual(session);
+        };
+
+    private static async Task SwitchAsync(Session session, string state)
+    {
+        var cluster = await session.ClusterAsync();
+        await session.Api.PutAsync<DailyTestAnswer>($"/clusters/{cluster.Id}/test/daily", new DailyTestBody(state == "on"));
+        Terminal.Print($"The daily test of {cluster.Name} is {state}.");
+    }
 
     // The flag is the consent, because the test changes nothing that stays.
     private static async Task RunAsync(Session session)
@@ -58,7 +77,9 @@ internal static class ClusterTestCommand
     private static void Print(List<TestAnswer> results)
     {
         var columns = results.Select(r => r.Test.ToUpperInvariant()).Distinct().ToList();
-        var rows = results.GroupBy(r => r.Node, r => WordOf(r.Outcome)).Select(row => (object?[])[row.Key, .. row, .. Enumerable.Repeat("", columns.Count - row.Count())]);
+        var rows = results
+            .GroupBy(r => r.Node, r => WordOf(r.Outcome))
+            .Select(row => (object?[])[row.Key, .. row, .. Enumerable.Repeat("", columns.Count - row.Count())]);
         Terminal.PrintTable(string.Join(' ', columns.Prepend("NODE")), rows);
         foreach (var same in results.Where(r => r.Why is not null).GroupBy(r => (r.Outcome, r.Test, r.Why), r => r.Node))
         {

@@ -22,7 +22,13 @@ internal sealed class DoctorCommand(ClientCommands commands)
         commands.New(
             "doctor",
             "Print what is wrong with a cluster and what heals it; exit with 1 unless it is healthy",
-            [_bundle, ClusterTestCommand.NewOption(), WhatIfCommand.NewOption(), commands.Flags.Cluster],
+            [
+                _bundle,
+                ClusterTestCommand.NewOption(),
+                ClusterTestCommand.NewDailyOption(),
+                WhatIfCommand.NewOption(),
+                commands.Flags.Cluster,
+            ],
             ClusterTestCommand.Or(WhatIfCommand.Or(RunAsync)),
             "doctor",
             "doctor --test",
@@ -56,7 +62,9 @@ internal sealed class DoctorCommand(ClientCommands commands)
             Remedy.RecoverEtcd => "recover-etcd",
             Remedy.FreeSpace => "free-etcd",
             Remedy.Upgrade => $"upgrade --version {cluster.Version}",
-            Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey || finding.Code == "Health.LeftOutside" ? "resume" : "logs -f",
+            Remedy.OpenDeployment => finding.Key == Core.Monitoring.HealthFinding.DeploymentKey || finding.Code == "Health.LeftOutside"
+                ? "resume"
+                : "logs -f",
             Remedy.Backups => finding.Code switch
             {
                 "Health.BackupFailed" or "Health.BackupOverdue" or "Hardening.KeyWithoutBackup" => "backups create",
@@ -159,7 +167,11 @@ internal sealed class DoctorCommand(ClientCommands commands)
     {
         var cluster = await session.ClusterAsync();
         StateAnswer? state = null;
-        for (var i = 0; i < Attempts && cluster.Status == ClusterStatus.Ready && (state is not { Current: true } || cluster.Health.ReadAt is null); i++)
+        for (
+            var i = 0;
+            i < Attempts && cluster.Status == ClusterStatus.Ready && (state is not { Current: true } || cluster.Health.ReadAt is null);
+            i++
+        )
         {
             await (i == 0 ? Task.CompletedTask : session.Api.PauseAsync());
             state = await Terminal.WaitAsync(
@@ -170,7 +182,10 @@ internal sealed class DoctorCommand(ClientCommands commands)
         }
 
         return state is { Current: false } && cluster.Health.ReadAt is not null
-            ? throw new CommandException("The panel has not read the cluster since its last deployment. Try again.", CommandException.Failed)
+            ? throw new CommandException(
+                "The panel has not read the cluster since its last deployment. Try again.",
+                CommandException.Failed
+            )
             : (cluster, state);
     }
 }

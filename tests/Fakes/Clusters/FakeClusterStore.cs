@@ -110,6 +110,9 @@ public sealed class FakeClusterStore : IClusterStore
     public async Task GiveUpHostAsync(Guid id, Guid hostId, AuditEntry entry, CancellationToken cancellationToken) =>
         (await FindAsync(id, cancellationToken))!.GiveUp(hostId);
 
+    public async Task SetDailyTestAsync(Guid id, bool enabled, AuditEntry entry, CancellationToken cancellationToken) =>
+        (await FindAsync(id, cancellationToken))!.SkipsDailyTest = !enabled;
+
     public Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken)
     {
         lock (_gate)

@@ -96,6 +96,8 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["POST /clusters/{id:guid}/nodes/preflight"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/{name}/give-up"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/{name}/replace"] = Role.Operator,
+        ["GET /clusters/{id:guid}/test/daily"] = Role.Viewer,
+        ["PUT /clusters/{id:guid}/test/daily"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/{name}/uncordon"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/{name}/cordon"] = Role.Operator,
         ["POST /clusters/{id:guid}/nodes/maintain"] = Role.Operator,

@@ -132,6 +132,7 @@ public sealed class DependentsTests(DependentsPanel panel) : IClassFixture<Depen
         "POST /clusters/preflight",
         "POST /clusters/*/nodes/preflight",
         "POST /clusters/*/restore/preflight",
+        "PUT /clusters/*/test/daily",
         "POST /clusters/*/nodes/*/cordon",
         "POST /clusters/*/nodes/*/uncordon",
         "POST /clusters/*/kubeconfigs",

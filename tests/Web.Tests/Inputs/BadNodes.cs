@@ -67,6 +67,7 @@ internal static class BadNodes
         "/clusters/{prod}/upgrade",
         """{"planHash":"0","packages":["{package}"],"workersAtOnce":2,"drainMinutes":5}"""
     );
+    public static readonly ApiRequest DailyTest = new ApiRequest("PUT", "/clusters/{prod}/test/daily").With("enabled", "false");
     public static readonly ApiRequest Uncordon = ApiRequest.Post("/clusters/{prod}/nodes/worker1/uncordon");
 
     // Lists without a valid node.
@@ -300,6 +301,7 @@ internal static class BadNodes
         [
             GiveUp.Bad("given up: a member", "name"),
             GiveUp.At("/clusters/{prod}/nodes/h9/give-up").Bad("given up: an unknown name", "name"),
+            DailyTest.Without("enabled").Bad("daily test: neither on nor off", "enabled"),
             Uncordon.At("/clusters/{prod}/nodes/h9/uncordon").Bad("uncordoned: an unknown name", "name"),
             Uncordon.At("/clusters/{prod}/nodes/left1/uncordon").Bad("uncordoned: one that has left", "name"),
             Uncordon.At("/clusters/{prod}/nodes/worker1%20--all/uncordon").Bad("uncordoned: an option", "name"),

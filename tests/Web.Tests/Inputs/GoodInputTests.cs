@@ -65,6 +65,7 @@ public sealed class GoodInputTests(SeededPanel panel) : IClassFixture<SeededPane
         ["plan a reset"] = (BadNodes.Reset.At(BadNodes.Reset.Path + "?dryRun=true"), 200),
         ["preflight of additional nodes"] = (BadNodes.Preflight, 200),
         ["give a host up"] = (ApiRequest.Post("/clusters/{prod}/nodes/left1/give-up"), 204),
+        ["switch the daily test off"] = (BadNodes.DailyTest, 200),
         ["uncordon"] = (BadNodes.Uncordon, 204),
         ["retry"] = (BadDeployments.Retry, 202),
         ["skip"] = (BadDeployments.Skip, 202),

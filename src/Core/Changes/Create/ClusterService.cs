@@ -89,7 +89,8 @@ public sealed class ClusterService(
         var recent = await deployments.ListAsync(id, RecentDeployments, cancellationToken);
 
         // The clock of another panel can be ahead.
-        return recent.Where(d => d.Kind != DeploymentKind.BackUp && d.EndedAt <= time.GetUtcNow()).Max(d => d.EndedAt) ?? DateTimeOffset.MinValue;
+        return recent.Where(d => d.Kind != DeploymentKind.BackUp && d.EndedAt <= time.GetUtcNow()).Max(d => d.EndedAt)
+            ?? DateTimeOffset.MinValue;
     }
 
     /// <summary>The current labels and taints of all nodes by name, as <see cref="Kubernetes.NodeLabel"/> writes them.</summary>
@@ -171,6 +172,24 @@ public sealed class ClusterService(
         }
 
         await store.GiveUpHostAsync(id, hostId, actor.Did("host.give-up", ChangesMessages.AuditedHost(host, cluster)), cancellationToken);
+    }
+
+    /// <inheritdoc cref="IDeploymentStore.FindLastTestAsync"/>
+    /// <exception cref="AccessDeniedException">The caller lacks the role.</exception>
+    public async Task<Deployment?> FindLastTestAsync(Guid id, CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Viewer, cancellationToken);
+        return await deployments.FindLastTestAsync(id, cancellationToken);
+    }
+
+    /// <summary>Switches the daily test of a cluster on or off.</summary>
+    /// <exception cref="ConflictException">The cluster no longer exists.</exception>
+    public async Task SetDailyTestAsync(Guid id, bool enabled, CancellationToken cancellationToken)
+    {
+        var actor = await access.RequireAsync(Role.Operator, cancellationToken);
+        var cluster = await store.RequireAsync(id, cancellationToken);
+        var entry = actor.Did(enabled ? "cluster.daily-test-on" : "cluster.daily-test-off", ChangesMessages.AuditedCluster(cluster));
+        await store.SetDailyTestAsync(id, enabled, entry, cancellationToken);
     }
 
     /// <summary>Removes a cluster from the panel. Its hosts stay as they are.</summary>

@@ -36,6 +36,8 @@ for file in /etc/kubernetes/manifests/*; do
   name=${file##*/}
   case $name in
     etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) section "${name%.yaml}" < "$file" ;;
+    # The pod of a test that runs now.
+    clusterpanel-trial.yaml) ;;
     *)
       kind=stray
       ! grep -Eq '^(  name| {4}"name"): *"?(etcd|kube-(apiserver|controller-manager|scheduler))"?,?[[:space:]]*$' "$file" || kind=copy

@@ -69,8 +69,14 @@ public sealed class Deployment
     /// <summary>True for a backup that no user has asked for.</summary>
     public bool IsAutomaticBackup => Kind == DeploymentKind.BackUp && CreatedBy == Access.Actor.Panel.Name;
 
-    /// <summary>True if other changes of the cluster are refused. An automatic backup only delays their start.</summary>
-    public bool IsInTheWay => !IsFinished && !IsAutomaticBackup;
+    /// <summary>True for a test of the cluster that no user has asked for.</summary>
+    public bool IsDailyTest => Kind == DeploymentKind.TestCluster && CreatedBy == Access.Actor.Panel.Name;
+
+    /// <summary>True for what the panel does by a schedule.</summary>
+    public bool IsRoutine => IsAutomaticBackup || IsDailyTest;
+
+    /// <summary>True if other changes of the cluster are refused. A routine one only delays their start.</summary>
+    public bool IsInTheWay => !IsFinished && !IsRoutine;
 
     /// <summary>True if the deployment does not continue by itself.</summary>
     public bool HasEnded => IsFinished && Status != DeploymentStatus.Waiting;

@@ -27,8 +27,8 @@ public static class DeploymentKinds
                 or DeploymentKind.RevokeAdminKubeconfig
                 or DeploymentKind.TestCluster;
 
-    /// <summary>False for remedies and a reset, which stop an automatic backup: the fault that they meet can make it hang.</summary>
-    public static bool WaitsForBackup(this DeploymentKind kind) =>
+    /// <summary>False for remedies and a reset, which stop a routine deployment: the fault that they meet can make it hang.</summary>
+    public static bool WaitsForRoutine(this DeploymentKind kind) =>
         kind
             is not (
                 DeploymentKind.RepairNodes

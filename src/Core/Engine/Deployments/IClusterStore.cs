@@ -61,6 +61,9 @@ public interface IClusterStore
     /// <exception cref="ConflictException">A deployment of the cluster is not finished.</exception>
     Task GiveUpHostAsync(Guid id, Guid hostId, AuditEntry entry, CancellationToken cancellationToken);
 
+    /// <summary>Switches the daily test on or off. It leaves <see cref="Cluster.Version"/>, so that no plan becomes outdated.</summary>
+    Task SetDailyTestAsync(Guid id, bool enabled, AuditEntry entry, CancellationToken cancellationToken);
+
     /// <summary>Deletes a cluster with its deployments and logs. Its hosts can join other clusters.</summary>
     /// <exception cref="ConflictException">A deployment of the cluster is not finished.</exception>
     Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken);

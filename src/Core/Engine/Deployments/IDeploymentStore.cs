@@ -38,10 +38,12 @@ public interface IDeploymentStore
     /// <summary>The <see cref="Deployment.Current"/> deployment of a cluster, or null.</summary>
     Task<Deployment?> FindCurrentAsync(Guid clusterId, CancellationToken cancellationToken);
 
-    /// <summary>The newest test of a cluster that has succeeded or failed, or the later remedy that has repeated it. Otherwise null.</summary>
+    /// <summary>
+    /// The newest test of a cluster that has succeeded or failed, or the later remedy that has repeated it. Otherwise null.
+    /// </summary>
     Task<Deployment?> FindLastTestAsync(Guid clusterId, CancellationToken cancellationToken);
 
-    /// <summary>Deployments of one cluster or of all clusters, newest first.</summary>
+    /// <summary>Deployments of one cluster or of all clusters, newest first. Of the daily tests, only those that have failed.</summary>
     Task<IReadOnlyList<Deployment>> ListAsync(Guid? clusterId, int take, CancellationToken cancellationToken);
 
     /// <summary>The number of deployments by cluster and status, where it is not 0.</summary>

@@ -14,7 +14,7 @@ internal sealed class ClusterStore(
     IDbContextFactory<AppDbContext> factory,
     SecretProtector protector,
     FingerprintKey fingerprints,
-    AutomaticBackups automatic,
+    RoutineDeployments routine,
     TimeProvider time
 ) : IClusterStore
 {
@@ -188,6 +188,19 @@ internal sealed class ClusterStore(
             cancellationToken
         );
 
+    public Task SetDailyTestAsync(Guid id, bool enabled, AuditEntry entry, CancellationToken cancellationToken) =>
+        factory.InTransactionAsync(
+            async db =>
+            {
+                await db
+                    .Clusters.Where(c => c.Id == id)
+                    .ExecuteUpdateAsync(c => c.SetProperty(x => x.SkipsDailyTest, !enabled), cancellationToken);
+                db.Note(entry, time);
+                await db.SaveChangesAsync(cancellationToken);
+            },
+            cancellationToken
+        );
+
     public Task DeleteAsync(Guid id, AuditEntry entry, CancellationToken cancellationToken) =>
         WriteWhileIdleAsync(
             id,
@@ -204,7 +217,7 @@ internal sealed class ClusterStore(
 
     private Task WriteWhileIdleAsync(Guid id, Func<AppDbContext, Task> write, CancellationToken cancellationToken)
     {
-        return automatic.WriteAfterAsync(
+        return routine.WriteAfterAsync(
             id,
             waits: false,
             () => factory.InTransactionAsync(WriteAsync, cancellationToken),

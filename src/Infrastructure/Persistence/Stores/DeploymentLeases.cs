@@ -198,6 +198,17 @@ internal sealed class DeploymentLeases(IDbContextFactory<AppDbContext> factory, 
 
         var deployment = await db.Deployments.AsNoTracking().SingleAsync(d => d.Id == lease.DeploymentId, cancellationToken);
         await db.ScheduleBackupAfterAsync(deployment, time, cancellationToken);
+        if (deployment is { IsDailyTest: true, Status: DeploymentStatus.Succeeded })
+        {
+            // No list shows the earlier ones.
+            await db
+                .Deployments.Where(d =>
+                    d.ClusterId == lease.ClusterId && d.Kind == DeploymentKind.TestCluster && d.CreatedBy == deployment.CreatedBy
+                )
+                .Where(d => d.CreatedAt < deployment.CreatedAt && d.Status != DeploymentStatus.Failed)
+                .ExecuteDeleteAsync(cancellationToken);
+        }
+
         if (await db.Channels.AnyAsync(cancellationToken))
         {
             await db.NotifyAsync(Notification.AboutEnd(deployment), time, cancellationToken);

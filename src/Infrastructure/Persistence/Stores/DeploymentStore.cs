@@ -14,7 +14,7 @@ namespace ClusterPanel.Infrastructure.Persistence;
 internal sealed class DeploymentStore(
     IDbContextFactory<AppDbContext> factory,
     SecretProtector protector,
-    AutomaticBackups automatic,
+    RoutineDeployments routine,
     TimeProvider time
 ) : IDeploymentStore
 {
@@ -42,9 +42,9 @@ internal sealed class DeploymentStore(
 
     public Task ChangeClusterAsync(Deployment deployment, Plan plan, Cluster seen, AuditEntry entry, CancellationToken cancellationToken)
     {
-        return deployment.IsAutomaticBackup
+        return deployment.IsRoutine
             ? AddAsync()
-            : automatic.WriteAfterAsync(seen.Id, deployment.Kind.WaitsForBackup(), AddAsync, cancellationToken);
+            : routine.WriteAfterAsync(seen.Id, deployment.Kind.WaitsForRoutine(), AddAsync, cancellationToken);
 
         Task AddAsync() => AddChangeAsync(deployment, plan, seen, entry, cancellationToken);
     }
@@ -55,6 +55,7 @@ internal sealed class DeploymentStore(
         return await db
             .Deployments.AsNoTracking()
             .Where(d => clusterId == null || d.ClusterId == clusterId)
+            .Where(d => d.Kind != DeploymentKind.TestCluster || d.CreatedBy != Actor.Panel.Name || d.Status == DeploymentStatus.Failed)
             .OrderByDescending(d => d.CreatedAt)
             .ThenBy(d => d.Id)
             .Take(take)
@@ -86,7 +87,10 @@ internal sealed class DeploymentStore(
             .Where(d => d.ClusterId == clusterId && (d.Status == DeploymentStatus.Succeeded || d.Status == DeploymentStatus.Failed))
             .Where(d =>
                 d.Kind == DeploymentKind.TestCluster
-                || (d.Kind != DeploymentKind.BackUp && db.Attempts.Any(a => a.DeploymentId == d.Id && a.Stage == IDeploymentStore.VerdictOfTest))
+                || (
+                    d.Kind != DeploymentKind.BackUp
+                    && db.Attempts.Any(a => a.DeploymentId == d.Id && a.Stage == IDeploymentStore.VerdictOfTest)
+                )
             )
             .OrderByDescending(d => d.CreatedAt)
             .FirstOrDefaultAsync(cancellationToken);
@@ -125,7 +129,7 @@ internal sealed class DeploymentStore(
     )
     {
         var stopped = await FindAsync(id, cancellationToken) ?? throw new ConflictException(StoreMessages.DeploymentRemoved);
-        await automatic.WriteAfterAsync(stopped.ClusterId, stopped.Kind.WaitsForBackup(), QueueAsync, cancellationToken);
+        await routine.WriteAfterAsync(stopped.ClusterId, stopped.Kind.WaitsForRoutine(), QueueAsync, cancellationToken);
 
         Task QueueAsync() =>
             factory.InTransactionAsync(

@@ -12,7 +12,9 @@ internal static class Unfinished
         deployments.Where(d => d.Status == DeploymentStatus.Queued || d.Status == DeploymentStatus.Running);
 
     public static IQueryable<Deployment> WhereInTheWay(this IQueryable<Deployment> deployments) =>
-        deployments.WhereUnfinished().Where(d => d.Kind != DeploymentKind.BackUp || d.CreatedBy != Actor.Panel.Name);
+        deployments
+            .WhereUnfinished()
+            .Where(d => (d.Kind != DeploymentKind.BackUp && d.Kind != DeploymentKind.TestCluster) || d.CreatedBy != Actor.Panel.Name);
 
     public static IQueryable<Deployment> WhereFinished(this IQueryable<Deployment> deployments) =>
         deployments.Where(d => d.Status != DeploymentStatus.Queued && d.Status != DeploymentStatus.Running);

@@ -16,7 +16,7 @@ partial class PostgresDbContextModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270108214329_NamespaceGrants";
+    public override string LastMigrationId => "20270109014508_DailyTest";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -168,6 +168,9 @@ partial class PostgresDbContextModelSnapshot : ModelSnapshot
 
                 b.Property<long?>("ReadyAt")
                     .HasColumnType("bigint");
+
+                b.Property<bool>("SkipsDailyTest")
+                    .HasColumnType("boolean");
 
                 b.Property<string>("Spec")
                     .IsRequired()

@@ -15,7 +15,7 @@ partial class SqliteDbContextModelSnapshot : ModelSnapshot
     // If you encounter a merge conflict in the line below, it means you need to
     // discard one of the migration branches and recreate its migrations on top of
     // the other branch. See https://aka.ms/efcore-docs-migrations-conflicts for more info.
-    public override string LastMigrationId => "20270108214322_NamespaceGrants";
+    public override string LastMigrationId => "20270109014501_DailyTest";
 
     protected override void BuildModel(ModelBuilder modelBuilder)
     {
@@ -160,6 +160,9 @@ partial class SqliteDbContextModelSnapshot : ModelSnapshot
                     .HasColumnType("TEXT");
 
                 b.Property<long?>("ReadyAt")
+                    .HasColumnType("INTEGER");
+
+                b.Property<bool>("SkipsDailyTest")
                     .HasColumnType("INTEGER");
 
                 b.Property<string>("Spec")
