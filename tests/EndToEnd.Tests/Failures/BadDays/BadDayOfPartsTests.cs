@@ -88,7 +88,7 @@ public sealed class BadDayOfPartsTests
         await browser.Page.GotoAsync($"/clusters/{doctor.Id}");
         await browser.Link("Test again").ClickAsync();
         await browser.Button("Test cluster").ClickAsync();
-        await Assertions.Expect(browser.Page.GetByText("Passed", new() { Exact = true })).ToHaveCountAsync(30, new() { Timeout = 90_000 });
+        await Assertions.Expect(browser.Page.GetByText("Passed", new() { Exact = true })).ToHaveCountAsync(32, new() { Timeout = 90_000 });
         await browser.Link("Test again").WaitForAsync();
         await browser.ShootAsync("test-passed");
         await browser.Page.GotoAsync("/about");
@@ -159,7 +159,7 @@ public sealed class BadDayOfPartsTests
         Task.WhenAll(day.Hosts.Split(' ').Select(host => scenario.Lab.RunAsync(host, script)));
 
     // Leaves the page again, because the panel reads a cluster more often while somebody looks at it.
-    private static async Task ShootAsync(Browser browser, string page, string text, string name)
+    internal static async Task ShootAsync(Browser browser, string page, string text, string name)
     {
         await browser.Page.GotoAsync(page);
         await browser.Page.GetByText(text).First.WaitForAsync();
@@ -167,7 +167,7 @@ public sealed class BadDayOfPartsTests
         await browser.Page.GotoAsync("/about");
     }
 
-    private static async Task<Doctor> CreateAsync(Scenario scenario, HttpClient api)
+    internal static async Task<Doctor> CreateAsync(Scenario scenario, HttpClient api)
     {
         await using var upstream = await LabUpstream.WithGatewayAsync(await RealPackage.OfAsync("1.34"));
         var package = Path.Combine(scenario.DataDirectory, "kube-with-gateway.tar.gz");
