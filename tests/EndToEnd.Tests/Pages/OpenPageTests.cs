@@ -47,6 +47,7 @@ public sealed class OpenPageTests : IAsyncDisposable
 
         await administrator.Button("More for igor").ClickAsync();
         await administrator.Page.GetByText("Block", new() { Exact = true }).ClickAsync();
+        await administrator.Button("Block account").ClickAsync();
         await Assertions.Expect(administrator.Page.GetByText("Blocked", new() { Exact = true })).ToBeVisibleAsync();
 
         await Assertions.Expect(page).ToHaveURLAsync(new Regex("/login"), new() { Timeout = 20_000 });
