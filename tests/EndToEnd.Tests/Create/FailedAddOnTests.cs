@@ -27,7 +27,7 @@ public sealed class FailedAddOnTests
         Assert.Equal(ClusterStatus.Ready, Assert.Single(await scenario.Backend.Clusters.ListAsync(None)).Status);
 
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} create namespace shop");
-        await user.SucceedsAsync("resume");
+        await user.SucceedsAsync("resume", "--yes");
         await scenario.Lab.RunAsync("h1", $"{Life.Kubectl} -n shop get configmap prices");
         await user.SucceedsAsync("doctor");
     }
