@@ -12,7 +12,7 @@ RUN case $(dpkg --print-architecture) in amd64) runtime=x64 ;; *) runtime=arm64 
 
 FROM ubuntu:26.04@sha256:da6fc2be547864451aa253836dd926da33623312df4a9a243e35dc877c378a78
 RUN apt-get update \
-    && apt-get install -y --no-install-recommends ca-certificates libgssapi-krb5-2 libssl3t64 libstdc++6 tzdata \
+    && apt-get install -y --no-install-recommends ca-certificates libgssapi-krb5-2 libssl3t64 libstdc++6 tzdata tzdata-legacy \
     && rm -rf /var/lib/apt/lists/* && install -d -o 10001 -g 10001 -m 700 /data
 COPY --from=build /panel /panel
 USER 10001:10001
