@@ -44,6 +44,7 @@ internal static class RemovedNames
         26 skip-log-headers stderrthreshold
         27 enable-taint-manager pod-eviction-timeout
         33 apiServer.cloud-config apiServer.cloud-provider
+        37 concurrent-service-syncs
         """
     );
 

@@ -46,6 +46,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
                     _flags.WorkersAtOnce,
                     _flags.UpdateParts,
                     _flags.AllowDowngrade,
+                    _flags.AllowCgroupV1,
                     _flags.DrainMinutes,
                     _flags.Cluster,
                     _flags.Force,
@@ -153,6 +154,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
             : [];
         var rest = targets.Find(t => t.Version == cluster.Version);
         var (accept, drainMinutes) = (session.Accepted, session.Line.GetValue(_flags.DrainMinutes));
+        bool? allowCgroupV1 = session.Line.GetValue(_flags.AllowCgroupV1) ? true : null;
         if (rest is not null)
         {
             await session.ChangeAsync(
@@ -164,6 +166,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
                     drainMinutes,
                     updateParts,
                     allowDowngrade,
+                    allowCgroupV1,
                 }
             );
         }
@@ -184,7 +187,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
         }
         else
         {
-            await new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id });
+            await new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id, allowCgroupV1 });
         }
     }
 

@@ -26,6 +26,10 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
         ["podInterface"] = "--interface",
         ["dataDirectory"] = "--data-dir",
         ["podMtu"] = "--mtu",
+        ["kubeProxyMode"] = "--kube-proxy-mode",
+        ["allowCgroupV1"] = "--allow-cgroup-v1",
+        ["workloadsOnMasters"] = "--workloads-on-masters",
+        ["hardening"] = "--hardening",
         ["kubeadmConfiguration"] = "--kubeadm-config",
     };
 

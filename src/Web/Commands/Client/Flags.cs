@@ -28,6 +28,8 @@ internal sealed class Flags
 
     public Option<bool> UpdateParts { get; } = Switch("--update-parts", "Also update containerd, runc, the CNI plugins and the add-ons");
 
+    public Option<bool> AllowCgroupV1 { get; } = Switch("--allow-cgroup-v1", "Accept hosts with cgroup v1 from Kubernetes 1.35 on");
+
     public Option<bool> AllowDowngrade { get; } = Switch("--allow-downgrade", "Let the package's parts also replace newer ones");
 
     public Option<int> Verbosity { get; } = New<int>("--vlog", "N", "Above 0, print the hosts' output too");

@@ -40,6 +40,10 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string> _hardening = Flags
         .New<string>("--hardening", "LEVEL", "none, standard or strict [default: standard]")
         .AcceptOnlyFromAmong("none", "standard", "strict");
+    private readonly Option<string> _proxyMode = Flags
+        .New<string>("--kube-proxy-mode", "MODE", "iptables, ipvs or nftables [default: iptables]")
+        .AcceptOnlyFromAmong("iptables", "ipvs", "nftables");
+
     private readonly Option<bool?> _ipip = new("--ipip") { Hidden = true };
     private readonly Option<bool> _bgp = new("--bgp") { Hidden = true };
     private readonly (Option<string> Option, string Why)[] _needless =
@@ -70,6 +74,8 @@ internal sealed class InitFlags(Flags flags)
             _data,
             _workloads,
             _hardening,
+            _proxyMode,
+            flags.AllowCgroupV1,
             _ipip,
             _bgp,
             .. _needless.Select(n => n.Option),
@@ -100,6 +106,8 @@ internal sealed class InitFlags(Flags flags)
         spec["dataDirectory"] = line.GetValue(_data)?.TrimEnd('/');
         spec["workloadsOnMasters"] = line.GetResult(_workloads) is { Implicit: false } ? line.GetValue(_workloads) : null;
         spec["hardening"] = line.GetValue(_hardening);
+        spec["kubeProxyMode"] = line.GetValue(_proxyMode);
+        spec["allowCgroupV1"] = line.GetValue(flags.AllowCgroupV1) ? true : null;
         if (template is not null)
         {
             SealosTemplate.AddTo(spec, template, masters, Network(line) ?? "calico");

@@ -4,7 +4,7 @@
 pod_folder() { case ${2##*/} in *[!0-9a-f-]*) ;; *) "$1" "$2" ;; esac; }
 node_paths() {
   each_in /var/lib/kubelet/pods pod_folder "$1"
-  for name in plugins/kubernetes.io plugins_registry device-plugins pod-resources image_manager dra_health_state \
+  for name in plugins/kubernetes.io plugins_registry device-plugins pod-resources pods-api image_manager dra_health_state \
     graceful_node_shutdown_state; do
     each_new "$1" "/var/lib/kubelet/$name"
   done
