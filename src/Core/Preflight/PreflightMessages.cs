@@ -335,5 +335,5 @@ internal static class PreflightMessages
 
     public static Message FapolicydBlocks => Texts.Get();
 
-    public static Message AppArmorDeniesSignals => Texts.Get();
+    public static Message AppArmorDeniesSignals(Version corrected) => Texts.Get([corrected]);
 }

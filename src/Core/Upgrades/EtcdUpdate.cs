@@ -10,6 +10,15 @@ namespace ClusterPanel.Core.Upgrades;
 /// <param name="Needed">Members with an earlier patch of this minor version get the image.</param>
 public sealed record EtcdUpdate(string Image, Version Needed)
 {
+    /// <summary>
+    /// Makes a member take a snapshot at once. etcd 3.7.0 to 3.7.3 panic at a request that each start of 3.5 has written to the log, unless
+    /// a snapshot has followed it (etcd-io/etcd#22804). kubeadm drops the flag when it writes the manifest of 3.7.
+    /// </summary>
+    internal const string EarlySnapshot = "--snapshot-count=101";
+
+    /// <summary>True if members also need <see cref="EarlySnapshot"/>, even those that have the patch.</summary>
+    internal bool NeedsSnapshot => Needed is { Major: 3, Minor: 6 };
+
     /// <summary>The update for a package of this version, or null if it needs none.</summary>
     public static EtcdUpdate? For(KubernetesVersion version) =>
         version.Minor switch

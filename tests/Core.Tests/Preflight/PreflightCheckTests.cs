@@ -99,6 +99,23 @@ public sealed class PreflightCheckTests
         Assert.Matches(advice, Judge(new SecurityModuleCheck(), facts, NodeRole.Worker).Fix?.English ?? "");
     }
 
+    [Theory]
+    [InlineData("2.3.7", Verdict.Warning)]
+    [InlineData("2.3.8", Verdict.Ok)]
+    public void AppArmor_OnACurrentUbuntu_WarnsOnlyOfAContainerdWithoutTheCorrection(string containerd, Verdict expected)
+    {
+        var facts = Samples.Facts(1) with
+        {
+            Guards = ["AppArmor"],
+            Commands = ["apparmor_parser"],
+            OperatingSystem = "Ubuntu 26.04 LTS",
+            Kernel = "7.0.0-14-generic",
+            Runtimes = [new("containerd", containerd, "")],
+        };
+
+        Assert.Equal(expected, Judge(new SecurityModuleCheck(), facts, NodeRole.Worker).Verdict);
+    }
+
     [Fact]
     public void Swap_InUse_IsAWarningThatNamesIt()
     {

@@ -108,6 +108,7 @@ internal static partial class ExpectedDifferences
             ? d.Path is ["spec" or "metadata", ..] || d.Key.StartsWith("--experimental-", StringComparison.Ordinal)
             : d.Key == "priorityClassName";
         return d.Key is "--initial-cluster" or "--initial-cluster-state" or "--force-new-cluster"
+            || Upgrades.EtcdUpdate.EarlySnapshot == $"{d.Key}={d.ActualMeaning.Trim('[', ']')}"
             // The panel's workarounds: see KubeadmPatches.
             || d.Path is [.., "httpGet", "path"] or [.., "requests", "ephemeral-storage"]
             || (isOfEarlierKubeadm && files.Sections.Contains("upgraded"));

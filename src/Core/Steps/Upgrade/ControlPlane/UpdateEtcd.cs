@@ -39,6 +39,7 @@ internal sealed class UpdateEtcd : IStep
             ("IMAGE", ShellText.Quote(update.Image)),
             ("MINOR", update.Needed.ToString(2)),
             ("PATCH", update.Needed.Build),
+            ("FLAG", ShellText.Quote(update.NeedsSnapshot ? EtcdUpdate.EarlySnapshot : "")),
         ];
         (string, object)[] restart = [.. patch, ("ADDRESS", target.Address), ("PORT", input.Spec.ApiServerPort)];
         return

@@ -3,10 +3,16 @@
 . within-function.sh
 . forget-unfinished-settings.sh
 grep -q 'image: .*etcd[:@]' "$manifest" || { echo "$manifest names no image of etcd" >&2; exit 1; }
-export image
+# A member that lacks only the flag keeps its image, which can be newer than the package's.
+[ "$(running_patch)" != enough ] || image=$(sed -n 's/^ *image: *\(.*etcd[:@].*\)/\1/p' "$manifest")
+export image flag
+edit='
+  ENVIRON["flag"] != "" && /^ *- --snapshot-count=/ { next }
+  { sub(/image: .*etcd[:@].*/, "image: " ENVIRON["image"]); print }
+  ENVIRON["flag"] != "" && /^ *- --data-dir=/ { sub(/--data-dir=.*/, ENVIRON["flag"]); print }'
 if has_begun && within 90 is_updated; then
   forget_previous
-elif ! edit_etcd '{ sub(/image: .*etcd[:@].*/, "image: " ENVIRON["image"]); print }' is_updated; then
+elif ! edit_etcd "$edit" is_updated; then
   echo "$image did not become a healthy etcd @MINOR@.@PATCH@ or later, so this master is back at its previous manifest" >&2
   exit 1
 fi

@@ -1,4 +1,6 @@
+using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
+using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Tests.Steps;
 
@@ -81,6 +83,27 @@ public sealed class UpdateEtcdTests : IDisposable
         Assert.Equal((code, manifest, false), (result.ExitCode, _box.Folder.Read(Manifest), File.Exists(_box.Folder[Kept])));
     }
 
+    [Theory]
+    [InlineData("3.6.8", "registry.k8s.io/etcd:3.6.16-0")]
+    [InlineData("3.6.18", "mirror.example/etcd:3.6.18-0")]
+    public async Task Manifest_BeforeEtcd37_GetsAnEarlySnapshotAndNoOlderImage(string running, string image)
+    {
+        var package = Samples.OtherPackage("v1.37.0", m => m with { Images = ["registry.k8s.io/etcd:3.6.16-0"] });
+        var spec = Samples.Spec("v1.37.0");
+        var scripts = new UpdateEtcd()
+            .Commands(new(Samples.ClusterId, spec, package), spec.Members[0])
+            .ToDictionary(c => c.Key, c => c.Script);
+        Master(running, "3.6.16");
+        _box.Folder.Write(Manifest, $"    - --data-dir=/d\n    - --snapshot-count=10000\n    image: mirror.example/etcd:{running}-0\n");
+        Assert.Equal("old\n", (await _box.RunAsync(scripts["state"])).Output);
+
+        var result = await _box.RunAsync(Samples.Fence.Guard(scripts["update"]));
+
+        Assert.True(result.ExitCode == 0, result.Error);
+        Assert.Equal($"    - --data-dir=/d\n    - {EtcdUpdate.EarlySnapshot}\n    image: {image}\n", _box.Folder.Read(Manifest));
+        Assert.Equal("right\n", (await _box.RunAsync(scripts["state"])).Output);
+    }
+
     private Task<ToolResult> RunAsync(string key) => _box.RunPlannedAsync("update-etcd", "h1", key);
 
     // The versions that etcd reports with each manifest. Without one, it does not respond.
@@ -90,7 +113,7 @@ public sealed class UpdateEtcdTests : IDisposable
         EtcdShellTests.Kubelet(
             _box,
             $$$"""
-            if grep -q 3.5.32 {{{_box.Folder[Manifest]}}}; then version={{{after}}}; else version={{{before}}}; fi
+            if grep -q registry.k8s.io {{{_box.Folder[Manifest]}}}; then version={{{after}}}; else version={{{before}}}; fi
             [ "$version" ] || exit 1
             case "$*" in
               *json*) printf '[{"Status":{"version":"%s","storageVersion":"3.5.0"}}]\n' "$version" ;;
