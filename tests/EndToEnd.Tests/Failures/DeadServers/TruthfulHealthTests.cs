@@ -20,7 +20,11 @@ public sealed class TruthfulHealthTests
         await using var scenario = await Scenario.BeginAsync(5);
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var user = new Doctor(scenario, api, await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(3)], 3, await RealPackage.OfAsync("1.34")));
+        var user = new Doctor(
+            scenario,
+            api,
+            await UpgradeLab.CreateAsync(scenario, [.. hosts.Take(3)], 3, await RealPackage.OfAsync("1.34"))
+        );
         await using var browser = await scenario.BrowseAsync();
         await browser.SignInAsync(scenario.AdministratorPassword);
         await user.IsHealthyAsync();
@@ -47,7 +51,9 @@ public sealed class TruthfulHealthTests
         var attempts = await scenario.Backend.Journal.ListAttemptsAsync(replacement.Id, None);
         var joinedAt = attempts.Last(a => a.Stage == "join-control-plane").EndedAt;
         var periods = await scenario.Backend.History.ListAsync(user.Id, replacement.CreatedAt, None);
-        await user.NoteAsync(string.Join('\n', periods.Select(p => $"{p.From:T} {p.Level}: {string.Join(" | ", p.Findings.Select(f => f.Text))}")));
+        await user.NoteAsync(
+            string.Join('\n', periods.Select(p => $"{p.From:T} {p.Level}: {string.Join(" | ", p.Findings.Select(f => f.Text))}"))
+        );
         Assert.DoesNotContain(periods, p => p.Level == HealthLevel.Healthy && p.From > replacement.CreatedAt && p.From < joinedAt);
     }
 
@@ -57,7 +63,10 @@ public sealed class TruthfulHealthTests
         await browser.Page.GotoAsync($"/clusters/{change.ClusterId}");
         var deployment = await scenario.StartAsync(change);
 
-        await browser.Page.GetByText(word).First.WaitForAsync(new() { Timeout = 120_000 });
+        await browser
+            .Page.GetByRole(AriaRole.Table, new() { Name = "Load balancers" })
+            .GetByText(word)
+            .WaitForAsync(new() { Timeout = 120_000 });
         await browser.ShootAsync($"worker-{word}", whole: true);
         await Assertions.Expect(browser.Page.Locator(".error-text")).ToHaveCountAsync(0, new() { Timeout = 1000 });
         await browser.Page.GotoAsync("/about");

@@ -33,16 +33,19 @@ public sealed class ClusterNodes(Cluster cluster, ClusterView view, bool busy)
             var node = nodes[member.NodeName].FirstOrDefault(n => n.Address != cluster.Spec.TwinOf(member)?.Address);
             if (node is not null || joined.Contains(member))
             {
-                yield return Row(member, node) with
+                var row = Row(member, node);
+                yield return row with
                 {
                     Drift = drift[member.HostId].FirstOrDefault(),
-                    Remark = moving.TryGetValue(member.HostId, out var joins)
-                        ? VipPicture.Moving(joins)
-                        : RemarkOn(member, joined.Contains(member)),
+                    Style = moving.TryGetValue(member.HostId, out var joins) ? StyleOfMoving(joins) : row.Style,
+                    Remark = RemarkOn(member, joined.Contains(member)),
                 };
             }
         }
     }
+
+    internal static StatusStyle StyleOfMoving(bool joins) =>
+        new(VipPicture.Moving(joins), Icons.Material.Outlined.PlayCircle, Severity.Info);
 
     private static string? RemarkOn(ClusterMember member, bool hasJoined)
     {

@@ -61,7 +61,11 @@ public sealed record VipPicture(IReadOnlyList<VipPicture.Box> Workers, IReadOnly
                     .Select(m => (m.Address, Name: m.Address))
                     .Distinct()
             );
-        return new VipPicture(workers, [.. masters.Select(m => MovingMaster(m.Address) ?? Master(m.Address, m.Name, health))]);
+        var isUnused = workers.Count > 0 && workers.TrueForAll(w => w.Severity == Severity.Info);
+        return new VipPicture(workers, [.. masters.Select(m => MovingMaster(m.Address) ?? OtherMaster(m.Address, m.Name))]);
+
+        Box OtherMaster(string address, string name) =>
+            isUnused ? new(name, address, T("no worker uses it"), Severity.Info) : Master(address, name, health);
 
         Box? MovingMaster(string address) =>
             spec.ControlPlane.FirstOrDefault(m => m.Address == address && moving.ContainsKey(m.HostId)) is { } master
