@@ -76,8 +76,8 @@ public sealed class DifficultHostsTests
             Assert.Equal("/data/opt\n/data/cni\n/data/hosts\n/data/fstab\n", await lab.RunAsync(host, ReadLinks));
         }
 
-        Assert.Contains("allow 2379:2380,6443,10250,30000:32767/tcp comment", await lab.RunAsync("h2", "ufw show added"));
-        Assert.Contains("tcp dport 10250 accept", await lab.RunAsync("h3", "nft list chain inet firewalld input"));
+        Assert.Contains("allow 6443,30000:32767/tcp comment", await lab.RunAsync("h2", "ufw show added"));
+        Assert.Matches("ip saddr .* tcp dport 10250 accept", await lab.RunAsync("h3", "nft list chain inet firewalld input"));
         Assert.Equal("10.103.97.2\n", await lab.RunAsync("h3", "getent ahosts apiserver.cluster.local | awk '{ print $1 }' | sort -u"));
         Assert.NotEqual("", await lab.RunAsync("h3", "ip route show 10.96.0.0/16"));
         Assert.Equal("resolvConf: /etc/resolv.conf\n", await lab.RunAsync("h3", "grep '^resolvConf' /var/lib/kubelet/config.yaml"));

@@ -105,7 +105,7 @@ internal sealed record BadDay(string Report, string Hosts, string Plant, string 
                 "Repair"
             )
             {
-                Afterwards = "ufw status | grep 10250; ufw disable",
+                Afterwards = "iptables -w -S | grep 10250; ufw disable",
             },
             new(
                 "kubernetes/kubernetes#94314",
