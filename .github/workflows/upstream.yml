@@ -23,10 +23,3 @@ jobs:
         with:
           options: --upstream all
           mirror: ${{ vars.DEBIAN_MIRROR }}
-
-  patches:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 10
-    steps:
-      - uses: actions/checkout@v4
-      - run: build/newer-patches

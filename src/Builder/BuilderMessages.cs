@@ -117,4 +117,10 @@ internal static class BuilderMessages
     public static Message ServerSilent(string host, double seconds) => Texts.Get([host, seconds]);
 
     public static Message PatchTooOld(string version) => Texts.Get([version]);
+
+    public static Message PatchesUnchecked(IEnumerable<string> parts) => Texts.Get([parts]);
+
+    public static Message OwnFileMissing(string path) => Texts.Get([path]);
+
+    public static Message NotABuiltPackage(string path) => Texts.Get([path]);
 }

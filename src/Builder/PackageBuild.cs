@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
 using ClusterPanel.Builder.Archives;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
@@ -24,7 +27,8 @@ public sealed class PackageBuild
         var downloader = new Downloader(new SignedInClient(client, logins), time, report);
         _cache = new(cacheFolder, downloader);
         _fetcher = new(mirrors, downloader, _cache);
-        _finder = new(mirrors, downloader, _fetcher, _cache);
+        var hasty = new Downloader(new SignedInClient(client, logins), time, _ => { }) { Tries = 2, Silence = TimeSpan.FromSeconds(15) };
+        _finder = new(mirrors, downloader, new(mirrors, hasty), _fetcher, _cache);
     }
 
     /// <summary>Called for each part when the cache has it.</summary>
@@ -54,14 +58,18 @@ public sealed class PackageBuild
     }
 
     /// <summary>Packs fetched parts. The file gets its name only after <paramref name="reader"/> has accepted it.</summary>
+    /// <param name="day">If given, the file's name has it and a checksum of the parts, to tell it from earlier packages.</param>
     public async Task<(string Path, IReadOnlyList<Message> Notes)> PackAsync(
         PartList list,
         string folder,
         IPackageReader reader,
+        DateOnly? day,
         CancellationToken cancellationToken
     )
     {
-        var name = $"kube{list.Kubernetes.ToString()[1..]}-{list.Architecture}.tar.gz";
+        var checksum = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(list.ToJson())))[..6];
+        var suffix = day is null ? "" : string.Create(CultureInfo.InvariantCulture, $"-{day:yyyyMMdd}-{checksum}");
+        var name = $"kube{list.Kubernetes.ToString()[1..]}-{list.Architecture}{suffix}.tar.gz";
         var path = Path.Combine(Directory.CreateDirectory(folder).FullName, name);
         var draft = $"{path}.part";
         using var held = await FileLock.TakeAsync(path, cancellationToken);

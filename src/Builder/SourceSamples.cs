@@ -38,6 +38,20 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
             );
     }
 
+    /// <inheritdoc cref="ISourceProbe.PatchesAsync"/>
+    public async Task<IReadOnlyList<SeenVersion>> PatchesAsync(CancellationToken cancellationToken)
+    {
+        var patches = new NewestPatches(mirrors, _downloader);
+        var found = await Task.WhenAll(PartLine.All.Select(line => patches.FindAsync(line, "amd64", cancellationToken)));
+        return
+        [
+            .. PartLine
+                .All.Zip(found)
+                .Where(f => f.Second is not null)
+                .Select(f => new SeenVersion(f.First.Part, f.Second!, time.GetUtcNow())),
+        ];
+    }
+
     /// <summary>Asks the source of each of upstream's servers for a part of the newest version.</summary>
     public async Task<IReadOnlyList<SourceTest>> TestAsync(CancellationToken cancellationToken)
     {
@@ -51,7 +65,7 @@ public sealed class SourceSamples(SourceClient client, Mirrors mirrors, Logins l
             // The first test reports it.
         }
 
-        var versions = Upstream.Versions(version.Minor, []);
+        var versions = PartLine.For(version.Minor).ToDictionary(line => line.Key, line => line.Value.Oldest.ToString());
         var files = Upstream.Files(version, "amd64", new(version.ToString(), "amd64"), versions).ToList();
         return await Task.WhenAll(
             File("kubeadm, kubelet, kubectl", files.First(f => f.Kind == PartKind.Program).ChecksumUrl!),

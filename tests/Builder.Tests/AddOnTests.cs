@@ -1,13 +1,14 @@
 using System.Text;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 
 namespace ClusterPanel.Builder.Tests;
 
 public sealed class AddOnTests : BuildBench
 {
-    private const string Metrics = "/github.com/kubernetes-sigs/metrics-server/releases/download/v0.9.1/components.yaml";
-    private const string Storage = "/raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml";
+    private const string Metrics = "/github.com/kubernetes-sigs/metrics-server/releases/download/v0.9.2/components.yaml";
+    private const string Storage = "/raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.39/deploy/local-path-storage.yaml";
     private const string Pod = "kind: Pod\nspec:\n  containers:\n  - image: quay.io/a/b:1\n    args:\n    - --cert-dir=/tmp\n";
 
     public AddOnTests() => Server.AddImage("quay.io/a/b:1", "arm64");
@@ -69,9 +70,9 @@ public sealed class AddOnTests : BuildBench
     [Theory]
     [InlineData(30, "0.7.2")]
     [InlineData(31, "0.8.1")]
-    [InlineData(34, "0.9.1")]
+    [InlineData(34, "0.9.2")]
     public void Versions_MinorVersion_HasAMetricsServerThatSupportsIt(int minor, string version) =>
-        Assert.Equal(version, Upstream.Versions(minor, [])["metrics-server"]);
+        Assert.Equal(version, PartLine.For(minor)["metrics-server"].Oldest.ToString());
 
     [Theory]
     [InlineData("missing.yaml", null, "existing file")]

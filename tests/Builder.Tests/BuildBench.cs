@@ -63,7 +63,7 @@ public abstract class BuildBench : IAsyncLifetime, IPackageReader
         using var client = new SourceClient(mirrors.LocalServers);
         var build = new PackageBuild(client, mirrors, Logins, $"{Folder}/cache", Time, _ => { });
         var parts = await build.FetchAsync(from ?? await build.FindAsync(request ?? Request, Token), Token);
-        return (await build.PackAsync(parts, $"{Folder}/{output}", this, Token)).Path;
+        return (await build.PackAsync(parts, $"{Folder}/{output}", this, request?.Earlier is null ? null : new(2027, 1, 9), Token)).Path;
     }
 
     /// <summary>The build fails with this message, and leaves no package and no wrong file in the cache.</summary>

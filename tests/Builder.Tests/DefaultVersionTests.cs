@@ -1,4 +1,3 @@
-using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
@@ -13,7 +12,7 @@ public sealed class DefaultVersionTests
     [InlineData("traefik", "CVE-2026-71324", "3.6.24", "3.7.9")]
     [InlineData("traefik", "GHSA-fgjj-px3w-67xx", "3.6.25", "3.7.10")]
     [InlineData("containerd", "CVE-2026-53493", "1.7.36", "2.3.6")]
-    [InlineData("runc", "CVE-2026-119101", "1.3.7", "1.4.4")]
+    [InlineData("runc", "CVE-2026-119101", "1.3.7", "1.5.4")]
     public void Versions_EveryKubernetes_HaveTheFix(string part, string flaw, params string[] fixes) => Assert.All(Minors, minor =>
         {
             var version = Default(minor, part);
@@ -27,6 +26,7 @@ public sealed class DefaultVersionTests
     [InlineData("traefik", "GHSA-xv5x-242w-7hf7", 31, "3.7.17")]
     [InlineData("traefik", "the advisories of November 2026", 31, "3.7.20")]
     [InlineData("containerd", "CVE-2026-95839", 34, "2.3.7")]
+    [InlineData("containerd", "CVE-2026-53490", 34, "2.3.9")]
     [InlineData("crictl", "CVE-2022-41723", 26, "1.26.1")]
     public void Versions_LaterKubernetes_HaveTheFix(string part, string flaw, int since, string fix) =>
         Assert.All(Minors.Where(m => m >= since).Select(m => Default(m, part)), version =>
@@ -44,5 +44,5 @@ public sealed class DefaultVersionTests
             Minors.Select(m => (Default(m, "traefik").ToString(2), Default(m, "gateway-api").ToString(2))).Distinct()
         );
 
-    private static Version Default(int minor, string part) => Version.Parse(Upstream.Versions(minor, [])[part]);
+    private static Version Default(int minor, string part) => PartLine.For(minor)[part].Oldest;
 }

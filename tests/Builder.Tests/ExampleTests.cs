@@ -10,7 +10,9 @@ public sealed class ExampleTests : BuildBench
     [Fact]
     public async Task Examples_PackageOfAVersionThatIsBuilt_HasTheNameThatABuildWrites()
     {
-        var built = Shape(Path.GetFileName(await BuildAsync()));
+        var first = await BuildAsync();
+        var next = await BuildAsync(Request with { Earlier = PartsOf(first) });
+        string[] built = [Shape(Path.GetFileName(first)), Shape(Path.GetFileName(next))];
         string[] files =
         [
             .. Directory.GetFiles(Root(), "README*.md"),
@@ -24,10 +26,10 @@ public sealed class ExampleTests : BuildBench
             .ToList();
 
         Assert.NotEmpty(examples);
-        Assert.All(examples, e => Assert.Equal(built, Shape(e.name.Value)));
+        Assert.All(examples, e => Assert.Contains(Shape(e.name.Value), built));
     }
 
-    private static string Shape(string name) => Regex.Replace(Regex.Replace(name, "amd64|arm64", "ARCH"), @"\d+\.\d+\.\d+", "VERSION");
+    private static string Shape(string name) => Regex.Replace(name, @"amd64|arm64|\d+\.\d+\.\d+|\d{8}-[0-9a-f]{6}", "*");
 
     private static string Root([CallerFilePath] string here = "") => Path.GetFullPath(Path.Combine(here, "../../.."));
 }

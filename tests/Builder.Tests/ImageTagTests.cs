@@ -1,5 +1,6 @@
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core.Builds;
 using static ClusterPanel.Tests.Fakes.FakeUpstream;
 
 namespace ClusterPanel.Builder.Tests;
@@ -33,7 +34,7 @@ public sealed class ImageTagTests : BuildBench
     [InlineData(27, "3.28.5", "0.7.2", "1.27.1")]
     public void Versions_OldKubernetes_AreThoseThatSupportIt(int minor, string calico, string metricsServer, string crictl)
     {
-        var versions = Upstream.Versions(minor, []);
+        var versions = PartLine.For(minor).ToDictionary(line => line.Key, line => line.Value.Oldest.ToString());
 
         Assert.Equal((calico, metricsServer, crictl), (versions["calico"], versions["metrics-server"], versions["crictl"]));
     }

@@ -96,7 +96,7 @@ public sealed class PackageBuildTests : BuildBench
         var parts = PartsOf(await BuildAsync());
         foreach (var need in parts.Needs().Except(FakeUpstream.Images).Select(n => n["https:/".Length..]))
         {
-            Write($"a #1/{need}", Server.Files[need]);
+            Write($"a #1/{need}", Server.Files[need.Split('?')[0]]);
         }
 
         foreach (var image in FakeUpstream.Images.Select(i => i.Split(':')))

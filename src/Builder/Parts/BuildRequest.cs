@@ -32,4 +32,7 @@ public sealed record BuildRequest(string Version, string Architecture)
 
     /// <summary>Paths of more programs for hosts.</summary>
     public IReadOnlyList<string> Programs { get; init; } = [];
+
+    /// <summary>The parts of the package that this one follows, or null. No part gets an older version, and its images stay.</summary>
+    public PartList? Earlier { get; init; }
 }

@@ -7,7 +7,7 @@ using ClusterPanel.Core.Upgrades;
 namespace ClusterPanel.Builder.Parts;
 
 /// <summary>Finds the images that a kubeadm wants in its <c>constants.go</c>, because a build runs no downloaded program.</summary>
-internal static partial class KubeadmImages
+public static partial class KubeadmImages
 {
     private const string CoreDns = "coredns";
     private const string Pause = "pause";
@@ -15,6 +15,17 @@ internal static partial class KubeadmImages
 
     /// <summary>The images whose tag is not the version of Kubernetes.</summary>
     public static readonly string[] Names = [CoreDns, Pause, Etcd];
+
+    /// <summary>True for an image that belongs to a version of Kubernetes, from any registry.</summary>
+    public static bool IsOneOf(string image) =>
+        Path.GetFileName(image).Split(':')[0]
+            is "kube-apiserver"
+                or "kube-controller-manager"
+                or "kube-scheduler"
+                or "kube-proxy"
+                or Etcd
+                or CoreDns
+                or Pause;
 
     /// <summary>The tags by <see cref="Names"/>, without those that the text has in an unknown form.</summary>
     public static Dictionary<string, string> ReadTags(string constants, KubernetesVersion version)

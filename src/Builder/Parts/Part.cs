@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace ClusterPanel.Builder.Parts;
 
 /// <summary>A file or an image of a package.</summary>
@@ -15,6 +17,17 @@ public sealed record Part(PartKind Kind, string Name, string Version, string Sou
 
     /// <summary>The mirror if only that one vouches for <see cref="Sha256"/>.</summary>
     public string? Mirror { get; init; }
+
+    /// <summary>How a build has found the patch. Null if the owner has fixed it, and for what has no line.</summary>
+    public PatchOrigin? Patch { get; init; }
+
+    /// <summary>True if the owner has named the image, or the version's line. A package like this one keeps that choice.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Chosen { get; init; }
+
+    /// <summary>True for an image that only the previous package's manifests name. The next package lacks it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Superseded { get; init; }
 
     internal bool IsManifest => Kind is PartKind.PodNetwork or PartKind.AddOn;
 

@@ -7,20 +7,20 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Builder.Parts;
 
 /// <summary>Finds the parts for a request. It downloads only the few texts that name them.</summary>
-internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFetcher fetcher, Cache cache)
+internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, NewestPatches patches, PartFetcher fetcher, Cache cache)
 {
     /// <summary>Reads a request, so that all mistakes in it show before the first download.</summary>
     public static Choices Check(BuildRequest request)
     {
         var architecture = Architecture(request.Architecture);
         var (minor, patch) = Version(request.Version.Trim());
-        var versions = Upstream.Versions(minor, request.Versions);
+        var versions = Upstream.Fixed(minor, request.Versions);
         var own = request
             .Programs.Select(Program)
             .Concat(OwnNetwork(request.PodNetwork, request.OwnNetworkName))
             .Concat(request.AddOns.SelectMany(OwnAddOn))
             .ToList();
-        var more = request.Images.Select(i => Image(i, "image")).ToList();
+        var more = request.Images.Select(i => Image(i, "image") with { Chosen = true }).ToList();
         foreach (var manifest in own.Where(p => p.IsManifest))
         {
             ImagesOf(manifest, manifest.Source);
@@ -36,7 +36,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
         var wanted = KubeadmImages.Of(version, await TagsAsync(version, versions, cancellationToken));
         List<Part> parts =
         [
-            .. Upstream.Files(version, architecture, request, versions),
+            .. await FilesAsync(version, architecture, request, versions, cancellationToken),
             .. own,
             .. wanted.Select(i => Image(i, "version")),
         ];
@@ -46,7 +46,45 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, PartFet
             parts.AddRange(ImagesOf(manifest, cache.PathOf(parts[index].Sha256!)));
         }
 
-        return new(version, architecture, [.. parts.Concat(more).GroupBy(p => (p.Name, FieldOf(p))).Select(One)]);
+        var kept = request.Earlier is { } earlier ? EarlierPackage.KeptImages(earlier, [.. parts, .. more]) : [];
+        return new(version, architecture, [.. parts.Concat(more).Concat(kept).GroupBy(p => (p.Name, FieldOf(p))).Select(One)]);
+    }
+
+    // Each with the version that the owner has fixed, or else with the newest patch of its line.
+    private async Task<List<Part>> FilesAsync(
+        KubernetesVersion kubernetes,
+        string architecture,
+        BuildRequest request,
+        Dictionary<string, string> fixedVersions,
+        CancellationToken cancellationToken
+    )
+    {
+        var table = PartLine.For(kubernetes.Minor);
+        var lines = Upstream
+            .NamesIn(request)
+            .Except(fixedVersions.Keys)
+            .Select(name => EarlierPackage.Continue(table[name], request.Earlier, kubernetes));
+        var found = await Task.WhenAll(
+            lines.Select(async l => (l.Line, l.IsChosen, Newest: await patches.FindAsync(l.Line, architecture, cancellationToken)))
+        );
+        var byName = found.ToDictionary(f => f.Line.Part, StringComparer.Ordinal);
+        var versions = found
+            .ToDictionary(f => f.Line.Part, f => (f.Newest ?? f.Line.Oldest).ToString())
+            .Concat(fixedVersions)
+            .ToDictionary();
+        return [.. Upstream.Files(kubernetes, architecture, request, versions).Select(WithOrigin)];
+
+        Part WithOrigin(Part part) =>
+            byName.TryGetValue(part.Name, out var line)
+                ? part with
+                {
+                    Patch = line.Newest is null ? PatchOrigin.Unchecked : PatchOrigin.Newest,
+                    Chosen = line.IsChosen,
+                }
+                : part with
+                {
+                    Chosen = fixedVersions.ContainsKey(part.Name),
+                };
     }
 
     private async Task<KubernetesVersion> NewestPatchAsync(int minor, CancellationToken cancellationToken)

@@ -3,6 +3,7 @@ using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Builder.Parts;
@@ -31,12 +32,26 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
             .Where(p => p.IsDownload || p.Kind == PartKind.Image)
             .SelectMany(p => new[] { p.Source, p.ChecksumUrl })
             .OfType<string>()
+            .Concat(LookedUp().Select(Upstream.Tags))
             .Prepend(Upstream.Constants(Kubernetes))
             .Prepend(Upstream.NewestPatch(Kubernetes.Minor));
 
+    /// <summary>What a build says if it could not look for newer patches. Null otherwise.</summary>
+    public Message? Warning() =>
+        Parts.Where(p => p.Patch == PatchOrigin.Unchecked).Select(p => $"{p.Name} {p.Version}").ToList() is [_, ..] parts
+            ? BuilderMessages.PatchesUnchecked(parts)
+            : null;
+
+    /// <summary>The versions of Kubernetes and of the parts with a line, by name.</summary>
+    public IEnumerable<(string Name, string Version)> Versions() =>
+        Parts
+            .Where(p => p.IsDownload && p.Kind != PartKind.Program)
+            .Select(p => (p.Name, p.Version))
+            .Prepend(("Kubernetes", Kubernetes.ToString()[1..]));
+
     /// <summary>Reads the list of an earlier build. The owner's own files are in the cache, or in <paramref name="folder"/>.</summary>
     /// <exception cref="InvalidInputException">The text is no such list.</exception>
-    public static PartList Parse(string json, string folder)
+    public static PartList Parse(string json, string folder, string field = "from")
     {
         PartList? list;
         try
@@ -56,12 +71,22 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
             _ when Once.Any(k => list.Parts.Count(p => p.Kind == k) != 1) => throw Invalid("\"parts\""),
             _ => list.WithOwnFilesIn(folder),
         };
+
+        InvalidInputException Invalid(Message where) => new(field, BuilderMessages.PartListInvalid(where));
     }
 
     // The folders of the computer that built it concern nobody else.
     internal string ToJson() => JsonSerializer.Serialize(WithOwnFilesIn(""), Json) + "\n";
 
     public static bool IsFileName(string name) => FileNamePattern().IsMatch(name);
+
+    private IEnumerable<PartLine> LookedUp()
+    {
+        var names = Parts.Where(p => p.Patch is not null).Select(p => p.Name).ToList();
+        return PartLine
+            .For(Kubernetes.Minor)
+            .Values.Where(line => names.Contains(line.Part == Upstream.GatewayApi ? BuildRequest.Traefik : line.Part));
+    }
 
     private PartList WithOwnFilesIn(string folder) =>
         this with
@@ -79,9 +104,11 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
         && Cache.IsSha256(part.Sha256)
         && !part.Source.Any(char.IsControl)
         && (!part.IsDownload || Uri.IsWellFormedUriString(part.Source, UriKind.Absolute))
-        && (part.Kind == PartKind.Image ? ImageReference.Parse(part.Name)?.Name == part.Name : IsFileName(part.Name));
-
-    private static InvalidInputException Invalid(Message where) => new("from", BuilderMessages.PartListInvalid(where));
+        && (
+            part.Kind == PartKind.Image
+                ? ImageReference.Parse(part.Name)?.Name == part.Name && ImageReference.Parse(part.Source) is not null
+                : IsFileName(part.Name)
+        );
 
     [GeneratedRegex(@"^[A-Za-z0-9][A-Za-z0-9._+-]{0,63}\z", RegexOptions.CultureInvariant)]
     private static partial Regex FileNamePattern();

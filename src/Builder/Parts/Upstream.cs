@@ -10,14 +10,29 @@ internal static partial class Upstream
 {
     public const string Newest = "https://dl.k8s.io/release/stable.txt";
 
+    public const string GatewayApi = "gateway-api";
+
     private const string Raw = "https://raw.githubusercontent.com";
-    private const string GatewayApi = "gateway-api";
     private static readonly string[] Programs = ["kubeadm", "kubelet", "kubectl"];
 
     public static string NewestPatch(int minor) => $"https://dl.k8s.io/release/stable-1.{minor}.txt";
 
     public static string Constants(KubernetesVersion version) =>
         $"{Raw}/kubernetes/kubernetes/{version}/cmd/kubeadm/app/constants/constants.go";
+
+    /// <summary>What git asks for. Unlike GitHub's API, it needs no token.</summary>
+    public static string Tags(PartLine line) => $"https://github.com/{line.Project}.git/info/refs?service=git-upload-pack";
+
+    public static string TraefikImage(string version) => $"docker.io/library/traefik:v{version}";
+
+    /// <summary>The parts of a request that have a <see cref="PartLine"/>.</summary>
+    public static IEnumerable<string> NamesIn(BuildRequest request)
+    {
+        string[] network = request.PodNetwork is BuildRequest.Calico or BuildRequest.Flannel ? [request.PodNetwork] : [];
+        var addOns = BuildRequest.KnownAddOns.Where(request.AddOns.Contains);
+        string[] crds = request.AddOns.Contains(BuildRequest.Traefik) ? [GatewayApi] : [];
+        return ["crictl", "containerd", "runc", "cni-plugins", .. network, .. addOns, .. crds];
+    }
 
     public static IEnumerable<Part> Files(
         KubernetesVersion kubernetes,
@@ -32,91 +47,52 @@ internal static partial class Upstream
             yield return new(PartKind.Program, name, kubernetes.ToString()[1..], url) { ChecksumUrl = $"{url}.sha256" };
         }
 
-        yield return Release(
-            PartKind.Crictl,
-            "crictl",
-            "kubernetes-sigs/cri-tools",
-            v => $"crictl-v{v}-linux-{arch}.tar.gz",
-            f => $"{f}.sha256"
-        );
-        // The other build needs a recent glibc.
-        yield return Release(
-            PartKind.Containerd,
-            "containerd",
-            "containerd/containerd",
-            v => $"containerd-static-{v}-linux-{arch}.tar.gz",
-            f => $"{f}.sha256sum"
-        );
-        yield return Release(PartKind.Runc, "runc", "opencontainers/runc", _ => $"runc.{arch}", _ => "runc.sha256sum");
-        yield return Release(
-            PartKind.CniPlugins,
-            "cni-plugins",
-            "containernetworking/plugins",
-            v => $"cni-plugins-linux-{arch}-v{v}.tgz",
-            f => $"{f}.sha256"
-        );
-        var network = request.PodNetwork;
-        if (network == BuildRequest.Calico)
+        foreach (var name in NamesIn(request).Except([GatewayApi]))
         {
-            yield return new(
-                PartKind.PodNetwork,
-                network,
-                versions[network],
-                $"{Raw}/projectcalico/calico/v{versions[network]}/manifests/calico.yaml"
-            );
-        }
-        else if (network == BuildRequest.Flannel)
-        {
-            yield return Release(PartKind.PodNetwork, network, "flannel-io/flannel", _ => "kube-flannel.yml", null);
-        }
-
-        if (request.AddOns.Contains(BuildRequest.MetricsServer))
-        {
-            yield return Release(
-                PartKind.AddOn,
-                BuildRequest.MetricsServer,
-                "kubernetes-sigs/metrics-server",
-                _ => "components.yaml",
-                null
-            );
-        }
-
-        if (request.AddOns.Contains(BuildRequest.LocalPath))
-        {
-            var version = versions[BuildRequest.LocalPath];
-            yield return new(
-                PartKind.AddOn,
-                BuildRequest.LocalPath,
-                version,
-                $"{Raw}/rancher/local-path-provisioner/v{version}/deploy/local-path-storage.yaml"
-            );
-        }
-
-        // The download has only the CRDs. PackedManifest adds the rest.
-        if (request.AddOns.Contains(BuildRequest.Traefik))
-        {
-            yield return Release(PartKind.AddOn, GatewayApi, "kubernetes-sigs/gateway-api", _ => "standard-install.yaml", null) with
+            // Traefik's download has only the CRDs. PackedManifest adds the rest.
+            var download = name == BuildRequest.Traefik ? GatewayApi : name;
+            yield return File(download, versions[download], arch) with
             {
-                Name = BuildRequest.Traefik,
-                Version = versions[BuildRequest.Traefik],
+                Name = name,
+                Version = versions[name],
             };
-        }
-
-        Part Release(PartKind kind, string name, string project, Func<string, string> fileOf, Func<string, string>? checksumOf)
-        {
-            var (folder, file) = ($"https://github.com/{project}/releases/download/v{versions[name]}/", fileOf(versions[name]));
-            return new(kind, name, versions[name], folder + file) { ChecksumUrl = checksumOf is null ? null : folder + checksumOf(file) };
         }
     }
 
-    /// <summary>The versions for a minor version of Kubernetes, unless the owner has chosen others.</summary>
+    /// <summary>The download of one of <see cref="NamesIn"/>, except Traefik, which has only an image.</summary>
+    public static Part File(string name, string version, string arch)
+    {
+        var project = PartLine.All.First(line => line.Part == name).Project;
+        var release = $"https://github.com/{project}/releases/download/v{version}";
+        var source = $"{Raw}/{project}/v{version}";
+        return name switch
+        {
+            "crictl" => Archive(PartKind.Crictl, $"crictl-v{version}-linux-{arch}.tar.gz", "sha256"),
+            // The other build needs a recent glibc.
+            "containerd" => Archive(PartKind.Containerd, $"containerd-static-{version}-linux-{arch}.tar.gz", "sha256sum"),
+            "runc" => new(PartKind.Runc, name, version, $"{release}/runc.{arch}") { ChecksumUrl = $"{release}/runc.sha256sum" },
+            "cni-plugins" => Archive(PartKind.CniPlugins, $"cni-plugins-linux-{arch}-v{version}.tgz", "sha256"),
+            BuildRequest.Calico => new(PartKind.PodNetwork, name, version, $"{source}/manifests/calico.yaml"),
+            BuildRequest.Flannel => new(PartKind.PodNetwork, name, version, $"{release}/kube-flannel.yml"),
+            BuildRequest.MetricsServer => new(PartKind.AddOn, name, version, $"{release}/components.yaml"),
+            BuildRequest.LocalPath => new(PartKind.AddOn, name, version, $"{source}/deploy/local-path-storage.yaml"),
+            GatewayApi => new(PartKind.AddOn, name, version, $"{release}/standard-install.yaml"),
+            _ => throw new ArgumentOutOfRangeException(nameof(name), name, null),
+        };
+
+        Part Archive(PartKind kind, string file, string checksum) =>
+            new(kind, name, version, $"{release}/{file}") { ChecksumUrl = $"{release}/{file}.{checksum}" };
+    }
+
+    /// <summary>The versions that the owner has fixed.</summary>
     /// <returns>Also the tags of <see cref="KubeadmImages.Names"/> that the owner has chosen.</returns>
     /// <exception cref="InvalidInputException">A choice is invalid.</exception>
-    public static Dictionary<string, string> Versions(int minor, IEnumerable<string> choices)
+    public static Dictionary<string, string> Fixed(int minor, IEnumerable<string> choices)
     {
-        var versions = DefaultVersions.For(minor);
-        var runc = versions["runc"];
-        string[] names = [.. versions.Keys, .. KubeadmImages.Names];
+        var lines = PartLine.For(minor);
+        var versions = new Dictionary<string, string>(StringComparer.Ordinal);
+        var runc = lines["runc"].Oldest.ToString();
+        string[] names = [.. lines.Keys, .. KubeadmImages.Names];
         foreach (var choice in choices)
         {
             var name = choice.Split('=')[0];

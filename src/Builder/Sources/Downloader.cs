@@ -161,6 +161,10 @@ internal sealed class Downloader(SignedInClient client, TimeProvider time, Actio
         }
     }
 
-    private static HttpResponseMessage Open(Uri file) =>
-        File.Exists(file.LocalPath) ? new() { Content = new StreamContent(File.OpenRead(file.LocalPath)) } : new(HttpStatusCode.NotFound);
+    // wget and curl keep a URL's query in the name of its file.
+    private static HttpResponseMessage Open(Uri file)
+    {
+        var path = file.LocalPath + file.Query;
+        return File.Exists(path) ? new() { Content = new StreamContent(File.OpenRead(path)) } : new(HttpStatusCode.NotFound);
+    }
 }

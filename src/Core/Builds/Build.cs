@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using ClusterPanel.Core.Access;
 
 namespace ClusterPanel.Core.Builds;
@@ -35,9 +34,8 @@ public sealed record Build(Guid Id, string Version, string Architecture, Actor B
     /// <summary>True if it has succeeded or failed.</summary>
     public bool HasEnded => Status is BuildStatus.Succeeded or BuildStatus.Failed;
 
-    /// <summary>Says that the default versions of its parts were old when it was ordered. Null if they were not.</summary>
-    [JsonIgnore]
-    public Message? Warning => DefaultVersions.WarningAt(CreatedAt);
+    /// <summary>Names the parts whose source could not say whether they have newer patches. Null if all could.</summary>
+    public Message? Warning { get; init; }
 
     /// <summary>The package, for people.</summary>
     public Message Title => BuildMessages.BuildTitle(Version, Architecture);

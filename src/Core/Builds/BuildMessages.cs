@@ -21,6 +21,4 @@ internal static class BuildMessages
         + Message.Join("", sources.Credentials.Select(c => Texts.Variant("User", [c])));
 
     public static Message BuildTitle(string version, string architecture) => Texts.Get([version, architecture]);
-
-    public static Message VersionsOld(DateOnly date) => Texts.Get([date]);
 }

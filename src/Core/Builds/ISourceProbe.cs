@@ -15,6 +15,9 @@ public interface ISourceProbe
     /// <summary>The newest patch of each minor version that Kubernetes supports, newest first.</summary>
     /// <exception cref="ConflictException">The source does not say.</exception>
     Task<IReadOnlyList<KubernetesVersion>> VersionsAsync(PackageSources sources, CancellationToken cancellationToken);
+
+    /// <summary>The patch that a build would take of each <see cref="PartLine"/>, without those for which the source cannot say.</summary>
+    Task<IReadOnlyList<SeenVersion>> PatchesAsync(PackageSources sources, CancellationToken cancellationToken);
 }
 
 /// <summary>What a source has answered.</summary>

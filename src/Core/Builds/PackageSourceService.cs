@@ -4,7 +4,13 @@ using ClusterPanel.Core.Kubernetes;
 namespace ClusterPanel.Core.Builds;
 
 /// <summary>The sources of builds. Only Administrators change them, because hosts run what they deliver as root.</summary>
-public sealed class PackageSourceService(IAccess access, IPackageSourceStore store, ISourceProbe probe, IAuditStore audit)
+public sealed class PackageSourceService(
+    IAccess access,
+    IPackageSourceStore store,
+    ISourceProbe probe,
+    IAuditStore audit,
+    TimeProvider time
+)
 {
     /// <summary>The sources without their passwords.</summary>
     public async Task<PackageSources> ReadAsync(CancellationToken cancellationToken)
@@ -41,11 +47,27 @@ public sealed class PackageSourceService(IAccess access, IPackageSourceStore sto
     }
 
     /// <summary>Asks the sources for the newest patch of each minor version that Kubernetes supports.</summary>
+    /// <remarks>It also asks for those of the other parts, and stores all for <see cref="LookedUpAsync"/>.</remarks>
     /// <exception cref="ConflictException">They do not say.</exception>
     public async Task<IReadOnlyList<KubernetesVersion>> VersionsAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
-        return await probe.VersionsAsync(await store.ReadAsync(cancellationToken), cancellationToken);
+        var sources = await store.ReadAsync(cancellationToken);
+        var versions = await probe.VersionsAsync(sources, cancellationToken);
+        var parts = await probe.PatchesAsync(sources, cancellationToken);
+        var kubernetes = versions.Select(v => new SeenVersion(SeenVersion.Kubernetes, new(v.Major, v.Minor, v.Patch), time.GetUtcNow()));
+
+        // A line that this source cannot list keeps what an earlier look-up has found.
+        var all = parts.Concat(kubernetes).Concat(await store.ReadLookedUpAsync(cancellationToken));
+        await store.SaveLookedUpAsync([.. all.DistinctBy(seen => (seen.Part, seen.Version.ToString(2)))], cancellationToken);
+        return versions;
+    }
+
+    /// <summary>What look-ups have found. It contacts nobody.</summary>
+    public async Task<IReadOnlyList<SeenVersion>> LookedUpAsync(CancellationToken cancellationToken)
+    {
+        await access.RequireAsync(Role.Operator, cancellationToken);
+        return await store.ReadLookedUpAsync(cancellationToken);
     }
 
     private PackageSources Complete(PackageSources sources, PackageSources stored)

@@ -15,11 +15,11 @@ public static class KubernetesReleases
     /// <summary>All known minor versions, oldest first.</summary>
     public static IReadOnlyList<KubernetesRelease> All => Table;
 
-    /// <summary>The published minor versions that still get patches, newest first. At least one, however old this panel is.</summary>
+    /// <summary>The known minor versions that still get patches, newest first. At least one, however old this panel is.</summary>
     public static IReadOnlyList<KubernetesRelease> Supported(TimeProvider time)
     {
         var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
-        return [.. Table.Where(r => r.SupportEnds is not null).Reverse().Where((r, index) => index == 0 || r.SupportEnds >= today)];
+        return [.. Enumerable.Reverse(Table).Where((r, index) => index == 0 || r.SupportEnds >= today)];
     }
 
     /// <summary>The rules for a version. A version that is newer than the table gets the newest rules.</summary>
@@ -178,9 +178,9 @@ public static class KubernetesReleases
         yield return r with
         {
             Minor = 38,
-            SupportEnds = null,
+            SupportEnds = new(2028, 2, 28),
             OldestContainerd = new(2, 0),
-            Images = [new(0, "3.10.2", "3.7.1-0", "v1.14.7")],
+            Images = [new(0, "3.10.2", "3.7.3-0", "v1.15.0")],
         };
     }
 }

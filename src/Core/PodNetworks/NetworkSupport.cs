@@ -32,6 +32,7 @@ internal sealed partial record NetworkSupport(string Name, Version Version)
         (29, 32),
         (30, 35),
         (32, 36),
+        (33, 37),
     ];
 
     /// <summary>Null for another pod network, and if the tag is no version. Mirrors often flatten the names of images.</summary>
@@ -48,6 +49,10 @@ internal sealed partial record NetworkSupport(string Name, Version Version)
 
     public bool IsTestedOn(KubernetesVersion kubernetes) =>
         Name == OfCalico && Tested.Any(t => Version >= new Version(3, t.Calico) && kubernetes.Minor <= t.Minor);
+
+    /// <summary>True for a Calico whose tests are known, and end before this version.</summary>
+    public bool IsUntestedOn(KubernetesVersion kubernetes) =>
+        Name == OfCalico && Version >= new Version(3, Tested[0].Calico) && !IsTestedOn(kubernetes);
 
     [GeneratedRegex(@"(?:(?<calico>calico[/-]node)|flannel):v?(?<version>[0-9]{1,3}\.[0-9]{1,3})\b", RegexOptions.CultureInvariant)]
     private static partial Regex Image();

@@ -58,4 +58,6 @@ internal static class PodNetworkMessages
     public static Message UsesRemovedApi(string network, string api, int minor, string first) => Texts.Get([network, api, minor, first]);
 
     public static Message SupportUnknown(int minor) => Texts.Get([minor]);
+
+    public static Message PairUntested(string network, int minor) => Texts.Get([network, minor]);
 }

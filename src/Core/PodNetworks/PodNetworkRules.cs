@@ -148,6 +148,13 @@ public static partial class PodNetworkRules
         {
             yield return missing;
         }
+
+        // The package can also have the images of its predecessor.
+        var text = package.CniTexts?.GetValueOrDefault(spec.CniManifest) ?? "";
+        if (NetworkSupport.Of([text]) is { } support && support.IsUntestedOn(spec.Version))
+        {
+            yield return PodNetworkMessages.PairUntested($"{support.Name} {support.Version}", spec.Version.Minor);
+        }
     }
 
     /// <summary>A warning if new nodes get their CNI plugins neither from the package nor from the pod network, or null.</summary>

@@ -68,8 +68,9 @@ internal static class PodChecks
         var (version, missing, support) = (input.Spec.Version, network.MissingIn(input), NetworkSupport.Of(network.Images));
         var failure = support?.WhyItFailsOn(version);
 
-        // Whoever has made the package has chosen its network for this version.
-        var isKnown = failure is not null || support?.IsTestedOn(version) == true || network.NotIn(input.Package.Manifest).Count == 0;
+        // Whoever has made the package has chosen its network for this version, unless the panel knows better.
+        var isChosen = network.NotIn(input.Package.Manifest).Count == 0 && support?.IsUntestedOn(version) != true;
+        var isKnown = failure is not null || support?.IsTestedOn(version) == true || isChosen;
         Message?[] texts =
         [
             failure,

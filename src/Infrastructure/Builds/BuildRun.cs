@@ -92,7 +92,7 @@ internal sealed partial class BuildRun(
             Fetched = () => progress.Change(b => b with { FetchedParts = b.FetchedParts + 1 }),
         };
         var found = await builder.FindAsync(request, cancellationToken);
-        progress.Change(b => b with { Version = found.Kubernetes.ToString(), Parts = found.Parts.Count });
+        progress.Change(b => b with { Version = found.Kubernetes.ToString(), Parts = found.Parts.Count, Warning = found.Warning() });
         var fetched = await builder.FetchAsync(found, cancellationToken);
         progress.Change(b => b with { Status = BuildStatus.Packing });
 
@@ -100,7 +100,7 @@ internal sealed partial class BuildRun(
         var output = Path.Combine(folder.FolderOf(id), "package");
         Directory.CreateDirectory(output).Delete(recursive: true);
         PrivateFiles.CreateDirectory(output);
-        await builder.PackAsync(fetched, output, reader, cancellationToken);
+        await builder.PackAsync(fetched, output, reader, null, cancellationToken);
         return output;
     }
 

@@ -13,16 +13,6 @@ internal sealed class OrderFiles(string folder)
 {
     private const string Network = "pod-network.yaml";
     private static readonly string[] ProgramsOfVersion = ["kubeadm", "kubelet", "kubectl", "crictl"];
-    private static readonly string[] ImagesOfVersion =
-    [
-        "kube-apiserver",
-        "kube-controller-manager",
-        "kube-scheduler",
-        "kube-proxy",
-        "etcd",
-        "coredns",
-        "pause",
-    ];
 
     /// <exception cref="InvalidInputException">A field of the order is invalid.</exception>
     public void Check(BuildOrder order)
@@ -113,9 +103,7 @@ internal sealed class OrderFiles(string folder)
         }
 
         // Nodes that join after an upgrade get only the images of the new package.
-        var images = basis.Manifest.Images.Where(i =>
-            !i.Contains("sha256:", StringComparison.Ordinal) && !ImagesOfVersion.Contains(Path.GetFileName(i).Split(':')[0])
-        );
+        var images = basis.Manifest.Images.Where(i => !i.Contains("sha256:", StringComparison.Ordinal) && !KubeadmImages.IsOneOf(i));
         return request with { Images = [.. request.Images, .. images] };
 
         bool Lacks(string addOn) =>

@@ -27,6 +27,9 @@ internal sealed class SourceProbe(IOptions<PanelOptions> options, TimeProvider t
         }
     }
 
+    public Task<IReadOnlyList<SeenVersion>> PatchesAsync(PackageSources sources, CancellationToken cancellationToken) =>
+        AskAsync(sources, samples => samples.PatchesAsync(cancellationToken));
+
     private async Task<T> AskAsync<T>(PackageSources sources, Func<SourceSamples, Task<T>> ask)
     {
         using var connection = new SourceConnection(sources, options.Value);

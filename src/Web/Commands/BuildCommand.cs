@@ -3,7 +3,6 @@ using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
-using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Web.Commands;
@@ -39,6 +38,8 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
     private readonly Option<string[]> _images = New<string[]>("--image", "NAME:TAG", "One more image");
     private readonly Option<string[]> _programs = New<string[]>("--include", "FILE", "One more program for hosts, such as conntrack");
     private readonly Option<FileInfo> _from = Existing("--from", "Take exactly the parts in this manifest.json");
+    private readonly Option<FileInfo> _like = Existing("--like", "The contents of this package or manifest.json, with the newest patches");
+
     private readonly Option<string> _output = New("--output", "DIR", "The folder for the package", ".");
     private readonly Option<string> _cache = New("--cache", "DIR", "The folder for downloads", DefaultCache);
     private readonly Option<string[]> _mirrors = New<string[]>(
@@ -60,14 +61,14 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
 
     public Command Create()
     {
-        Option[] contents = [_version, _arch, _network, _addOns, _with, _images, _programs];
+        Option[] contents = [_like, _version, _arch, _network, _addOns, _with, _images, _programs];
         var command = new Command("build", "Download a version of Kubernetes, pack it, and print the package's path");
         Array.ForEach([.. contents, _from, _output, _cache, _mirrors, _logins, _authorities, _list], command.Add);
         command.Validators.Add(result =>
         {
-            if (result.GetResult(_from) is null && result.GetResult(_version) is null)
+            if (result.GetResult(_from) is null && result.GetResult(_like) is null && result.GetResult(_version) is null)
             {
-                result.AddError("Name a version, such as --version 1.34, or an earlier build with --from.");
+                result.AddError("Name a version, such as --version 1.34, or an earlier build with --like or --from.");
             }
             else if (
                 result.GetResult(_from) is not null
@@ -83,9 +84,10 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
 
     private async Task<int> RunAsync(ParseResult line, CancellationToken cancellationToken)
     {
+        var ownFiles = Path.Combine(Path.GetTempPath(), $"clusterpanel-{Guid.NewGuid():N}");
         try
         {
-            await BuildAsync(line, cancellationToken);
+            await BuildAsync(line, ownFiles, cancellationToken);
             return 0;
         }
         catch (Exception e) when (Explain(e) is { } reason)
@@ -93,9 +95,16 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
             await line.InvocationConfiguration.Error.WriteLineAsync($"package build stopped: {reason}", CancellationToken.None);
             return e is OperationCanceledException ? 130 : 1;
         }
+        finally
+        {
+            if (Directory.Exists(ownFiles))
+            {
+                Directory.Delete(ownFiles, recursive: true);
+            }
+        }
     }
 
-    private async Task BuildAsync(ParseResult line, CancellationToken cancellationToken)
+    private async Task BuildAsync(ParseResult line, string ownFiles, CancellationToken cancellationToken)
     {
         var (output, error) = (line.InvocationConfiguration.Output, line.InvocationConfiguration.Error);
         var mirrors = new Mirrors(line.GetValue(_mirrors) ?? []);
@@ -117,18 +126,22 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
             TimeProvider.System,
             new TransferLines(error, TimeProvider.System).Show
         );
+        var like = line.GetValue(_like) is { } earlier
+            ? await EarlierPackage.ReadAsync(earlier.FullName, Folder(line, _cache), ownFiles, cancellationToken)
+            : null;
         var parts = line.GetValue(_from) is { } from
             ? PartList.Parse(await File.ReadAllTextAsync(from.FullName, cancellationToken), from.DirectoryName!)
-            : await build.FindAsync(Request(line), cancellationToken);
+            : await build.FindAsync(Request(line, like), cancellationToken);
+        await error.WriteLineAsync(Describe(parts, like?.Earlier), cancellationToken);
+        if (line.GetValue(_from) is null && parts.Warning() is { } warning)
+        {
+            await error.WriteLineAsync($"Note: {warning}", cancellationToken);
+        }
+
         if (line.GetValue(_list))
         {
             await output.WriteLineAsync(string.Join('\n', parts.Needs()), cancellationToken);
             return;
-        }
-
-        if (line.GetValue(_from) is null && DefaultVersions.WarningAt(TimeProvider.System.GetUtcNow()) is { } warning)
-        {
-            await error.WriteLineAsync($"Note: {warning}", cancellationToken);
         }
 
         var folder = Folder(line, _output);
@@ -138,7 +151,8 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         );
         parts = await build.FetchAsync(parts, cancellationToken);
         await error.WriteLineAsync("Packing and checking…", cancellationToken);
-        var (path, notes) = await build.PackAsync(parts, folder, reader, cancellationToken);
+        DateOnly? day = like is null ? null : DateOnly.FromDateTime(TimeProvider.System.GetUtcNow().UtcDateTime);
+        var (path, notes) = await build.PackAsync(parts, folder, reader, day, cancellationToken);
         foreach (var note in notes)
         {
             await error.WriteLineAsync($"Note: {note}", cancellationToken);
@@ -155,15 +169,41 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         await output.WriteLineAsync(path, cancellationToken);
     }
 
-    private BuildRequest Request(ParseResult line) =>
-        new(line.GetRequiredValue(_version), line.GetRequiredValue(_arch))
+    // Options add to the contents of an earlier package, or replace them.
+    private BuildRequest Request(ParseResult line, BuildRequest? like)
+    {
+        var basis = like ?? new(line.GetRequiredValue(_version), line.GetRequiredValue(_arch));
+        return basis with
         {
-            PodNetwork = line.GetRequiredValue(_network),
-            AddOns = line.GetValue(_addOns) ?? [],
+            Version = Typed(_version) ?? basis.Version,
+            Architecture = Typed(_arch) ?? basis.Architecture,
+            PodNetwork = Typed(_network) ?? basis.PodNetwork,
+            AddOns = Merge(_addOns, basis.AddOns),
             Versions = line.GetValue(_with) ?? [],
             Images = line.GetValue(_images) ?? [],
-            Programs = line.GetValue(_programs) ?? [],
+            Programs = Merge(_programs, basis.Programs),
         };
+
+        string? Typed(Option<string> option) => line.GetResult(option) is { Implicit: false } ? line.GetValue(option) : null;
+
+        string[] Merge(Option<string[]> option, IEnumerable<string> earlier)
+        {
+            var typed = line.GetValue(option) ?? [];
+            return [.. earlier.ExceptBy(typed.Select(Path.GetFileNameWithoutExtension), Path.GetFileNameWithoutExtension), .. typed];
+        }
+    }
+
+    private static string Describe(PartList parts, PartList? earlier)
+    {
+        var before = (earlier?.Versions() ?? []).ToLookup(p => p.Name, p => p.Version);
+        var versions = parts.Versions().Select(p => $"{p.Name} {string.Join(" → ", before[p.Name].Union([p.Version]))}");
+        var own = parts
+            .Parts.Where(p => earlier is not null && p is { Kind: PartKind.PodNetwork or PartKind.AddOn, Version: "" })
+            .Select(p => p.Name)
+            .ToList();
+        var note = $"\nNote: Your own manifests get no patches: {string.Join(", ", own)}. To replace one, use --pod-network or --add-on.";
+        return $"Versions: {string.Join(", ", versions)}{(own.Count > 0 ? note : "")}";
+    }
 
     private static string? Explain(Exception e) =>
         e switch

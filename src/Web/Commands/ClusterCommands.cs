@@ -37,26 +37,7 @@ internal sealed class ClusterCommands(ClientCommands commands)
             ),
             new KubeconfigCommand(commands).Create(),
             new GrantCommand(commands).Create(),
-            commands.New(
-                "upgrade",
-                "Upgrade Kubernetes",
-                [
-                    _flags.Version,
-                    _flags.Package,
-                    _flags.WorkersAtOnce,
-                    _flags.UpdateParts,
-                    _flags.AllowDowngrade,
-                    _flags.AllowCgroupV1,
-                    _flags.DrainMinutes,
-                    _flags.Cluster,
-                    _flags.Force,
-                    .. _flags.OfChanges,
-                    .. Flags.SealosOptions(),
-                ],
-                UpgradeAsync,
-                "upgrade --version 1.34",
-                "upgrade --pkg-url kube1.36.6-amd64.tar.gz --update-parts"
-            ),
+            new UpgradeCommand(commands).Create(),
             commands.New(
                 "update-pod-network",
                 "Update the pod network, one node at a time",
@@ -134,60 +115,6 @@ internal sealed class ClusterCommands(ClientCommands commands)
         {
             File.Delete(path);
             throw;
-        }
-    }
-
-    private async Task UpgradeAsync(Session session)
-    {
-        var (cluster, version) = (await session.ClusterAsync(), session.Line.GetValue(_flags.Version));
-        var package = await new PackageSupply(session.Api).BringAsync(session.Line.GetValue(_flags.Package));
-        var (updateParts, allowDowngrade) = (session.Line.GetValue(_flags.UpdateParts), session.Line.GetValue(_flags.AllowDowngrade));
-        var wanted = version
-            ?? package?.Version
-            ?? (updateParts ? cluster.Version : null)
-            ?? throw new CommandException($"Cluster {cluster.Name} runs {cluster.Version}. Name another with --version or --pkg-url.");
-
-        // A worker that was skipped still has the old version, which the panel's record does not show.
-        var route = $"/clusters/{cluster.Id}/upgrade";
-        var targets = $"{cluster.Version}.".StartsWith($"v{wanted.TrimStart('v')}.", StringComparison.Ordinal)
-            ? await session.Api.GetAsync<List<UpgradeTargetAnswer>>($"{route}s")
-            : [];
-        var rest = targets.Find(t => t.Version == cluster.Version);
-        var (accept, drainMinutes) = (session.Accepted, session.Line.GetValue(_flags.DrainMinutes));
-        bool? allowCgroupV1 = session.Line.GetValue(_flags.AllowCgroupV1) ? true : null;
-        if (rest is not null)
-        {
-            await session.ChangeAsync(
-                route,
-                new
-                {
-                    packages = rest.Hops,
-                    accept,
-                    drainMinutes,
-                    updateParts,
-                    allowDowngrade,
-                    allowCgroupV1,
-                }
-            );
-        }
-        else if (updateParts && wanted.TrimStart('v') == cluster.Version.TrimStart('v'))
-        {
-            var workersAtOnce = session.Line.GetValue(_flags.WorkersAtOnce);
-            await session.ChangeAsync(
-                $"/clusters/{cluster.Id}/parts",
-                new
-                {
-                    packageId = package?.Id,
-                    accept,
-                    drainMinutes,
-                    workersAtOnce,
-                    allowDowngrade,
-                }
-            );
-        }
-        else
-        {
-            await new ApplyFlow(session, commands.Hosts).RunAsync(cluster.Name, new { version, package = package?.Id, allowCgroupV1 });
         }
     }
 

@@ -63,6 +63,7 @@ public sealed class ServiceAccessTests
         ["PackageSourceService.ReadAsync"] = Role.Operator,
         ["PackageSourceService.SaveAsync"] = Role.Administrator,
         ["PackageSourceService.TestAsync"] = Role.Administrator,
+        ["PackageSourceService.LookedUpAsync"] = Role.Operator,
         ["PackageSourceService.VersionsAsync"] = Role.Operator,
         ["ChannelService.ListAsync"] = Role.Operator,
         ["ChannelService.GetAsync"] = Role.Operator,

@@ -53,6 +53,7 @@ internal sealed class ClusterChangeBench
             hosts,
             new(hosts, Sessions),
             Packages,
+            new MemoryBuilds(),
             Time
         );
         Sessions.Respond = (_, _, _) => Task.FromResult(FakeSessions.Ok(Etcd));

@@ -43,6 +43,23 @@ public sealed class RunningPodNetworkTests
     }
 
     [Theory]
+    [InlineData("v1.37.0", "3.32.4", true)]
+    [InlineData("v1.37.0", "3.33.1", false)]
+    [InlineData("v1.38.0", "3.33.1", true)]
+    public void Plans_PackagesCalicoIsNotTestedWithItsKubernetes_NameThePair(string version, string calico, bool warns)
+    {
+        var image = $"quay.io/calico/node:v{calico}";
+        var spec = Samples.Spec(version);
+        var texts = new Dictionary<string, string> { [spec.CniManifest] = $"image: {image}\n" };
+        var package = Samples.OtherPackage(version, m => m with { Images = [image], CniTexts = texts });
+
+        var ofCreation = PodNetworkRules.Warnings(spec, package.Manifest).Select(w => w.Code);
+        var ofUpgrade = PodChecks.CheckNetwork(new(Samples.ClusterId, spec, package), new([image], KeepsFirstToken: false));
+
+        Assert.Equal((warns, warns), (ofCreation.Contains("PodNetwork.PairUntested"), ofUpgrade.Fix is not null));
+    }
+
+    [Theory]
     [InlineData("v1.22.17", "calico/node:v3.8.2", "pod-network:calico", "apiextensions.k8s.io/v1beta1.*Calico 3.15 or later")]
     [InlineData("v1.25.3", "mirror.example/calico-node:v3.8.2", "pod-network:calico", "policy/v1beta1.*Calico 3.23 or later")]
     [InlineData("v1.22.17", "quay.io/coreos/flannel:v0.11.0-amd64", "pod-network:flannel", "Flannel 0.11 uses rbac")]

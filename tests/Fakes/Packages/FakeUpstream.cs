@@ -12,9 +12,9 @@ namespace ClusterPanel.Tests.Fakes;
 /// <summary>A mirror on loopback with tiny files and images of Kubernetes 1.34.3 for arm64, in upstream's paths and formats.</summary>
 public sealed class FakeUpstream : IAsyncDisposable
 {
-    // The builder's defaults for Kubernetes 1.34. The unit tests of builds fail if these differ from them.
-    public const string ContainerdVersion = "2.3.7";
-    public const string RuncVersion = "1.4.4";
+    // The builder's oldest patches for Kubernetes 1.34. The unit tests of builds fail if these differ from them.
+    public const string ContainerdVersion = "2.3.9";
+    public const string RuncVersion = "1.5.4";
     public const string PluginsVersion = "1.9.1";
     public const string CalicoVersion = "3.32.4";
 
@@ -87,6 +87,11 @@ public sealed class FakeUpstream : IAsyncDisposable
             $"{Runc}.sha256sum",
             $"-----BEGIN PGP SIGNED MESSAGE-----\nHash: SHA512\n\n{Sum([])}  runc.amd64\n{Add($"{Runc}.arm64", "r")}  runc.arm64\n"
         );
+        AddTags("containerd/containerd", $"v{ContainerdVersion}");
+        AddTags("opencontainers/runc", $"v{RuncVersion}");
+        AddTags("containernetworking/plugins", $"v{PluginsVersion}");
+        AddTags("kubernetes-sigs/cri-tools", "v1.34.0");
+        AddTags("projectcalico/calico", $"v{CalicoVersion}");
         Array.ForEach(Images, i => AddImage(i, "unknown", "amd64", "arm64"));
 
         var builder = WebApplication.CreateEmptyBuilder(new());
@@ -153,6 +158,15 @@ public sealed class FakeUpstream : IAsyncDisposable
             await Task.Delay(Timeout.Infinite, context.RequestAborted);
         }
     }
+
+    /// <summary>Lists the tags of a project, as GitHub answers git.</summary>
+    public void AddTags(string project, params string[] tags) =>
+        Add(
+            $"/github.com/{project}.git/info/refs",
+            "001e# service=git-upload-pack\n0000"
+                + string.Concat(tags.Select(tag => $"0040{new string('a', 40)} refs/tags/{tag}\n"))
+                + "0000"
+        );
 
     public string Add(string path, string text) => Sum(Files[path] = Encoding.UTF8.GetBytes(text));
 

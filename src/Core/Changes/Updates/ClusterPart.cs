@@ -7,8 +7,11 @@ namespace ClusterPanel.Core.Changes;
 /// <param name="Offered">The package's version. Null if the package lacks the part, or does not state its version.</param>
 public sealed record ClusterPart(ClusterPartKind Kind, string Name, IReadOnlyList<RunningVersion> Running, string? Offered)
 {
-    /// <summary>The version that a new package gets. Null for a part whose version the builder does not choose.</summary>
+    /// <summary>The newest version that the panel has seen. Null for a part whose version the builder does not choose.</summary>
     public string? Newest { get; init; }
+
+    /// <inheritdoc cref="Builds.SeenVersion.At"/>
+    public DateTimeOffset? NewestSeenAt { get; init; }
 
     /// <summary>The result of both comparisons, for people.</summary>
     public Message? Verdict { get; init; }

@@ -41,8 +41,6 @@ internal static class PartMessages
 
     public static Message SameAsPackage => Texts.Get();
 
-    public static Message PatchUnknown => Texts.Get();
-
     public static Message NoNewerKnown => Texts.Get();
 
     public static Message NeedsNewerPackage(string newest) => Texts.Get([newest]);

@@ -3,15 +3,17 @@ using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.Changes;
 
-/// <summary>Says how a part compares with a package and with the builder's versions. It never claims more than these show.</summary>
+/// <summary>Says how a part compares with a package and with the newest versions. It never claims more than these show.</summary>
 internal static class PartVerdict
 {
     /// <param name="part">The part, beside the package.</param>
     /// <param name="kubernetes">The package's version of Kubernetes, or else the cluster's.</param>
+    /// <param name="newest">As <see cref="SeenVersion.NewestFor"/> returns it.</param>
     /// <param name="today">Decides whether that version still gets patches.</param>
-    public static ClusterPart Judge(ClusterPart part, KubernetesVersion kubernetes, DateOnly today)
+    public static ClusterPart Judge(ClusterPart part, KubernetesVersion kubernetes, Dictionary<string, SeenVersion> newest, DateOnly today)
     {
-        part = part with { Newest = DefaultVersions.For(kubernetes.Minor).GetValueOrDefault(part.Name.ToLowerInvariant()) };
+        var seen = newest.GetValueOrDefault(part.Name.ToLowerInvariant());
+        part = part with { Newest = seen?.Version.ToString(), NewestSeenAt = seen?.At };
         return part with { Verdict = Describe(part, kubernetes, today) };
     }
 
@@ -28,7 +30,6 @@ internal static class PartVerdict
                 kubernetes.Minor,
                 end
             ),
-            { State: PartState.Current, Name: "Kubernetes" } => PartMessages.PatchUnknown,
             { State: PartState.Current, Newest: null } => PartMessages.SameAsPackage,
             { State: PartState.Current } => PartMessages.NoNewerKnown,
             { State: PartState.Newer } => PartMessages.PackageIsOlder,

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Access;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
@@ -19,6 +20,7 @@ public sealed class UpgradeService(
     IHostStore hosts,
     MemberReader reader,
     IPackageStore packages,
+    IPackageSourceStore sources,
     TimeProvider time
 )
 {
@@ -75,7 +77,7 @@ public sealed class UpgradeService(
         return [.. (await _path.ListFittingAsync(spec, cancellationToken)).OfVersionOf(spec).Where(p => p.Obstacle is null)];
     }
 
-    /// <summary>The parts of a cluster, each with its running versions, that of a package, and the builder's.</summary>
+    /// <summary>The parts of a cluster, each with its running versions, that of a package, and the newest known one.</summary>
     /// <param name="clusterId">ID of the cluster.</param>
     /// <param name="packageId">ID of the package, or null for the cluster's.</param>
     /// <exception cref="ConflictException">The cluster is not ready or cannot be read.</exception>
@@ -89,7 +91,10 @@ public sealed class UpgradeService(
         var running = await RunningParts.ReadAsync(cluster.Spec, state, reader, cancellationToken);
         var package = (await packages.FindAsync(packageId ?? cluster.Spec.PackageId, cancellationToken))?.Manifest;
         var today = DateOnly.FromDateTime(time.GetUtcNow().UtcDateTime);
-        return [.. running.Beside(package).Select(part => PartVerdict.Judge(part, package?.Version ?? cluster.Spec.Version, today))];
+        var kubernetes = package?.Version ?? cluster.Spec.Version;
+        var lookedUp = await sources.ReadLookedUpAsync(cancellationToken);
+        var newest = SeenVersion.NewestFor(kubernetes.Minor, lookedUp, await packages.ListAsync(cancellationToken));
+        return [.. running.Beside(package).Select(part => PartVerdict.Judge(part, kubernetes, newest, today))];
     }
 
     /// <summary>

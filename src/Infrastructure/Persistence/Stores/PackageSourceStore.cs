@@ -8,6 +8,7 @@ namespace ClusterPanel.Infrastructure.Persistence;
 internal sealed class PackageSourceStore(SettingStore settings, SecretProtector secrets) : IPackageSourceStore
 {
     private const string Key = "package-sources";
+    private const string LookedUpKey = "looked-up-versions";
 
     public async Task<PackageSources> ReadAsync(CancellationToken cancellationToken) =>
         await settings.FindAsync(Key, cancellationToken) is { } stored
@@ -21,4 +22,10 @@ internal sealed class PackageSourceStore(SettingStore settings, SecretProtector 
         var stored = secrets.Protect(SecretKind.PackageSources, Guid.Empty, JsonSerializer.Serialize(sources));
         return settings.SaveAsync(Key, Convert.ToBase64String(stored), entry, cancellationToken);
     }
+
+    public async Task<IReadOnlyList<SeenVersion>> ReadLookedUpAsync(CancellationToken cancellationToken) =>
+        JsonSerializer.Deserialize<List<SeenVersion>>(await settings.FindAsync(LookedUpKey, cancellationToken) ?? "[]")!;
+
+    public Task SaveLookedUpAsync(IReadOnlyList<SeenVersion> versions, CancellationToken cancellationToken) =>
+        settings.SaveAsync(LookedUpKey, JsonSerializer.Serialize(versions), cancellationToken);
 }

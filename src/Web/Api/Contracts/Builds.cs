@@ -49,7 +49,7 @@ internal sealed record BuildBody(
 /// <param name="Downloads">Its downloads so far.</param>
 /// <param name="Problem">Why it has failed, or null.</param>
 /// <param name="PackageId">ID of the registered package, or null.</param>
-/// <param name="Warning">Says that the default versions of its parts are old. Null if they are not.</param>
+/// <param name="Warning">Names the parts whose source could not say whether they have newer patches, or null.</param>
 internal sealed record BuildAnswer(
     Guid Id,
     string Version,

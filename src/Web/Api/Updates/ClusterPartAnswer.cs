@@ -1,4 +1,3 @@
-using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
 
 namespace ClusterPanel.Web.Api.Contracts;
@@ -8,10 +7,11 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="Running">Each version that runs.</param>
 /// <param name="Offered">The package's version. Null if the package lacks the part, or does not state its version.</param>
 /// <param name="IsOutdated">True if the package has a newer version than one that the panel has installed.</param>
-/// <param name="Newest">The version that a new package gets. Null for a part whose version the builder does not choose.</param>
-/// <param name="NewestAsOf">The date of the builder's table of versions.</param>
+/// <param name="Newest">The newest version that the panel has seen. Null for a part whose version the builder does not choose.</param>
+/// <param name="NewestAsOf">The day on which a look-up found it, or a package with it was registered. Otherwise null.</param>
 /// <param name="NeedsNewerPackage">True if a version that the panel has installed is older than newest, and the package's is too.</param>
 /// <param name="Verdict">The result of both comparisons, for people.</param>
+/// <param name="Kind">Kubernetes, Runtime, Docker, PodNetwork or AddOn.</param>
 internal sealed record ClusterPartAnswer(
     string Name,
     IReadOnlyList<RunningVersionAnswer> Running,
@@ -20,7 +20,8 @@ internal sealed record ClusterPartAnswer(
     string? Newest = null,
     DateOnly? NewestAsOf = null,
     bool NeedsNewerPackage = false,
-    string? Verdict = null
+    string? Verdict = null,
+    string? Kind = null
 )
 {
     public static ClusterPartAnswer Of(ClusterPart part) =>
@@ -30,9 +31,10 @@ internal sealed record ClusterPartAnswer(
             part.Offered,
             part.State == PartState.Outdated,
             part.Newest,
-            DefaultVersions.Date,
+            part.NewestSeenAt is { } seen ? DateOnly.FromDateTime(seen.UtcDateTime) : null,
             part.NeedsNewerPackage,
-            part.Verdict?.English
+            part.Verdict?.English,
+            part.Kind.ToString()
         );
 }
 

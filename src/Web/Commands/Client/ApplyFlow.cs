@@ -38,6 +38,9 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
     /// <summary>The pod network of a package that has to be built, or null for the default.</summary>
     public string? PodNetwork { get; init; }
 
+    /// <summary>True if an upgrade also updates the runtime and the add-ons without <see cref="Flags.UpdateParts"/>.</summary>
+    public bool UpdatesParts { get; init; }
+
     public static void Print(IReadOnlyList<FileChangeAnswer> changes)
     {
         foreach (var (index, change) in changes.Index())
@@ -70,7 +73,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
             Accept = session.Accepted,
             DrainMinutes = session.Line.GetValue(session.Flags.DrainMinutes),
             WorkersAtOnce = session.Line.GetValue(session.Flags.WorkersAtOnce),
-            UpdateParts = session.Line.GetValue(session.Flags.UpdateParts) ? true : null,
+            UpdateParts = UpdatesParts || session.Line.GetValue(session.Flags.UpdateParts) ? true : null,
             AllowDowngrade = session.Line.GetValue(session.Flags.AllowDowngrade) ? true : null,
         };
         var diff = await SupplyAsync(body);

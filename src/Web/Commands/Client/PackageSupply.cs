@@ -17,16 +17,16 @@ internal sealed class PackageSupply(PanelClient api)
     {
         Terminal.Say($"Building a package of Kubernetes {order.Version}…");
         var build = await api.PostAsync<BuildAnswer>("/packages/builds", order);
-        if (build.Warning is { } warning)
-        {
-            Terminal.Say($"Note: {warning}");
-        }
-
         while (build.Status is not (BuildStatus.Succeeded or BuildStatus.Failed))
         {
             await api.PauseAsync();
             build = await api.WatchAsync<BuildAnswer>($"/packages/builds/{build.Id}");
             build.Downloads.ToList().ForEach(d => _progress.Show(new(d.Name, d.Received, d.Size, d.BytesPerSecond, null)));
+        }
+
+        if (build.Warning is { } warning)
+        {
+            Terminal.Say($"Note: {warning}");
         }
 
         return build.PackageId is { } id

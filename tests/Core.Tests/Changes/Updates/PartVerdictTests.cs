@@ -1,12 +1,13 @@
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Changes;
+using ClusterPanel.Core.PodNetworks;
 
 namespace ClusterPanel.Core.Tests.Changes;
 
 public sealed class PartVerdictTests
 {
     private static readonly DateOnly Today = new(2027, 1, 5);
-    private static readonly string Runc = DefaultVersions.For(34)["runc"];
+    private static readonly string Runc = PartLine.For(34)["runc"].Oldest.ToString();
 
     [Theory]
     [InlineData(ClusterPartKind.Runtime, "runc", "1.1.5", "1.1.5")]
@@ -36,7 +37,7 @@ public sealed class PartVerdictTests
 
     [Theory]
     [InlineData(34, "no security patches since 2026-10-27")]
-    [InlineData(36, "does not look for newer patches")]
+    [InlineData(36, "Same as in the package")]
     public void Judge_KubernetesOfThePackage_IsNeverCalledCurrent(int minor, string expected)
     {
         var part = new ClusterPart(ClusterPartKind.Kubernetes, "Kubernetes", [new($"v1.{minor}.0", [])], $"v1.{minor}.0");
@@ -44,18 +45,37 @@ public sealed class PartVerdictTests
         Assert.Contains(expected, Judge(part, minor).Verdict!.English, StringComparison.Ordinal);
     }
 
-    [Theory]
-    [InlineData(90, false)]
-    [InlineData(91, true)]
-    public void Warning_AgeOfTheTable_NamesTheOptionAfter90Days(int days, bool warns)
+    [Fact]
+    public void Newest_SeenInALookUpOrAPackage_IsTheLatestOfItsLineWithItsTime()
     {
-        var time = new DateTimeOffset(DefaultVersions.Date.AddDays(days), TimeOnly.MinValue, TimeSpan.Zero);
-        var build = new Build(Guid.Empty, "1.36", "amd64", Core.Access.Actor.Panel, time);
+        var package = Samples.Package("v1.34.7");
+        SeenVersion[] lookedUp =
+        [
+            new("runc", new(1, 5, 10), Samples.Now),
+            new("runc", new(1, 6, 0), Samples.Now),
+            new(SeenVersion.Kubernetes, new(1, 34, 5), Samples.Now),
+            new(SeenVersion.Kubernetes, new(1, 35, 9), Samples.Now),
+        ];
 
-        Assert.Equal(warns, build.Warning?.English.Contains("--with", StringComparison.Ordinal) == true);
+        var newest = SeenVersion.NewestFor(34, lookedUp, [package]);
+
+        Assert.Equal(lookedUp[0], newest["runc"]);
+        Assert.Equal(new(SeenVersion.Kubernetes, new(1, 34, 7), package.RegisteredAt), newest[SeenVersion.Kubernetes]);
+        Assert.Null(newest["containerd"].At);
     }
+
+    [Theory]
+    [InlineData("calico", "1.37")]
+    [InlineData("flannel", "1.38")]
+    [InlineData("none", "1.38")]
+    public void ProposedVersion_ForAPodNetwork_IsTheNewestThatItIsTestedWith(string network, string expected) =>
+        Assert.Equal(
+            expected,
+            ProposedVersion.For(network, new Microsoft.Extensions.Time.Testing.FakeTimeProvider(new(2027, 1, 9, 0, 0, 0, TimeSpan.Zero)))
+        );
 
     private static ClusterPart Runtime(RunningVersion running, string offered) => new(ClusterPartKind.Runtime, "runc", [running], offered);
 
-    private static ClusterPart Judge(ClusterPart part, int minor = 34) => PartVerdict.Judge(part, new(1, minor, 3), Today);
+    private static ClusterPart Judge(ClusterPart part, int minor = 34) =>
+        PartVerdict.Judge(part, new(1, minor, 3), SeenVersion.NewestFor(minor, [], []), Today);
 }

@@ -13,7 +13,7 @@ namespace ClusterPanel.Web.Tests.Pages;
 public sealed class BuildPagesTests : WebTestContext
 {
     [Fact]
-    public async Task Build_NothingChosen_OrdersTheNewestVersionForMostHosts()
+    public async Task Build_NothingChosen_OrdersTheNewestVersionOfCalicoForMostHosts()
     {
         var hosts = Enumerable.Range(1, 3).Select(i => Samples.Usable($"h{i}", $"10.0.0.{i}", Guid.Empty)).ToList();
         hosts[1..].ForEach(h => h.Facts = h.Facts! with { Architecture = "arm64" });
@@ -24,6 +24,20 @@ public sealed class BuildPagesTests : WebTestContext
         var order = Assert.Single(Builds.Orders);
         Assert.Equal(("1.37", "arm64", "calico"), (order.Version, order.Architecture, order.PodNetwork));
         Assert.Equal(0, Builds.Contacts);
+    }
+
+    [Fact]
+    public async Task LookUp_SourceHasANewerPatch_ShowsWhatABuildTakesAndKeepsIt()
+    {
+        Builds.Versions = [new(1, 37, 2)];
+        Builds.Patches = [new("containerd", new(2, 3, 99), DateTimeOffset.UnixEpoch)];
+        var page = Render<BuildPackagePage>();
+        Assert.Contains("Not looked up: containerd, runc", page.Markup, StringComparison.Ordinal);
+
+        await ClickAsync(page, "Look up the newest patches");
+
+        Assert.Matches("(?s)containerd 2.3.99.*Looked up on 1970", Render<BuildPackagePage>().Markup);
+        Assert.Equal(1, Builds.Contacts);
     }
 
     [Fact]
@@ -63,7 +77,7 @@ public sealed class BuildPagesTests : WebTestContext
     public async Task LookUp_FailsAndThenAnswers_SaysWhyAndKeepsTheChosenMinor()
     {
         var page = Render<BuildPackagePage>();
-        await page.InvokeAsync(() => page.FindAll("input[name=version]")[1].Change(true));
+        await page.InvokeAsync(() => page.FindAll("input[name=version]")[2].Change(true));
         await ClickAsync(page, "Look up the newest patches");
         Assert.Equal("dl.k8s.io cannot be reached.", page.Find("[role=alert]").TextContent.Trim());
         Builds.Versions = [new(1, 38, 0), new(1, 37, 3), new(1, 36, 7)];

@@ -2,6 +2,7 @@ using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
 
@@ -83,8 +84,20 @@ public sealed partial class BuildPackagePage
         _metrics = renewed.Contains(BuildRequest.MetricsServer);
         _storage = renewed.Contains(BuildRequest.LocalPath);
         _gateway = renewed.Contains(BuildRequest.Traefik);
-        _version = Version ?? _version;
+        _version = Version ?? _version ?? ProposedVersion.For(_network, Time);
         _sources = await Sources.ReadAsync(Leaving);
+    }
+
+    // A version that the user has not changed follows the pod network.
+    private void ChooseNetwork(string? network)
+    {
+        if (_basis is null && Version is null && _version == ProposedVersion.For(_network, Time))
+        {
+            _version = ProposedVersion.For(network, Time);
+        }
+
+        _network = network;
+        _networkFiles = [];
     }
 
     private async Task BuildAsync()

@@ -25,7 +25,7 @@ public sealed class UpgradePageTests : WebTestContext
     {
         Reader.Running = Reader.Running! with { Version = KubernetesVersion.Parse("v1.33.4") };
         var page = await OpenAsync("v1.35.1");
-        await UntilAsync(() => Assert.Equal(5, page.FindAll("table[aria-label='Packages to build'] button").Count));
+        await UntilAsync(() => Assert.Equal(6, page.FindAll("table[aria-label='Packages to build'] button").Count));
 
         await page.InvokeAsync(() => page.Find("[aria-label='Build for 1.36']").ClickAsync(new()));
 

@@ -1,9 +1,11 @@
+using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Changes;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Preflight;
 using ClusterPanel.Web.Components.Controls;
 using Microsoft.AspNetCore.Components;
@@ -147,7 +149,7 @@ public sealed partial class CreateClusterPage
         // A package that cannot be used is selected only if there is no other one, and the page says why.
         var usable = model.Packages.Where(p => p.Obstacle is null).ToList();
         model.ChoosePackage((usable.Count > 0 ? usable : model.Packages) is [var only] ? only.Id : null);
-        model.ToBuild = model.Packages.Count == 0 ? new(BasicsStep.Versions(Time).First()) : null;
+        model.ToBuild = model.Packages.Count == 0 ? new(ProposedVersion.For(BuildRequest.Calico, Time)) : null;
         return model;
     }
 

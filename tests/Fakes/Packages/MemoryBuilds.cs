@@ -3,7 +3,7 @@ using ClusterPanel.Core.Access;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
-namespace ClusterPanel.Web.Tests.Fakes;
+namespace ClusterPanel.Tests.Fakes;
 
 /// <summary>Builds that never run, and sources that have the versions of a test.</summary>
 public sealed class MemoryBuilds : IBuilds, IPackageSourceStore, ISourceProbe
@@ -16,6 +16,11 @@ public sealed class MemoryBuilds : IBuilds, IPackageSourceStore, ISourceProbe
 
     /// <summary>Null if the sources are unreachable.</summary>
     public IReadOnlyList<KubernetesVersion>? Versions { get; set; }
+
+    /// <summary>What a look-up finds of the other parts.</summary>
+    public IReadOnlyList<SeenVersion> Patches { get; set; } = [];
+
+    public IReadOnlyList<SeenVersion> LookedUp { get; private set; } = [];
 
     public int Contacts { get; private set; }
 
@@ -36,6 +41,14 @@ public sealed class MemoryBuilds : IBuilds, IPackageSourceStore, ISourceProbe
 
     public Task SaveAsync(PackageSources sources, AuditEntry entry, CancellationToken cancellationToken) =>
         Task.FromResult(Sources = sources);
+
+    public Task<IReadOnlyList<SeenVersion>> ReadLookedUpAsync(CancellationToken cancellationToken) => Task.FromResult(LookedUp);
+
+    public Task SaveLookedUpAsync(IReadOnlyList<SeenVersion> versions, CancellationToken cancellationToken) =>
+        Task.FromResult(LookedUp = versions);
+
+    public Task<IReadOnlyList<SeenVersion>> PatchesAsync(PackageSources sources, CancellationToken cancellationToken) =>
+        Task.FromResult(Patches);
 
     public void Validate(PackageSources sources) { }
 
