@@ -47,18 +47,18 @@ public sealed class RevokedAdminTests
         await user.IsHealthyAsync();
     }
 
-    // kubeadm 1.29 writes admin.conf anew in every upgrade, and the panel makes the files of its masters.
+    // The panel makes the files of these masters, and kubeadm writes admin.conf anew in an upgrade.
     [Fact]
     public async Task Rebuild_WithTheFirstVersionThatCanRevoke_KeepsTheNewGroup()
     {
         await using var scenario = await Scenario.BeginAsync(2);
         using var api = await scenario.ApiAsync();
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
-        var user = await CreateAsync(scenario, api, "1.29.0");
+        var user = await CreateAsync(scenario, api, "1.29");
         List<string> revoked = [await DownloadAsync(scenario, user)];
 
         await user.SucceedsAsync("kubeconfig", "--revoke-admin", "--yes");
-        await user.SucceedsAsync("upgrade", "--pkg-url", await RealPackage.OfAsync("1.29"), "--yes");
+        await user.SucceedsAsync("upgrade", "--pkg-url", await RealPackage.OfAsync("1.30"), "--yes");
         await AreRefusedAsync(scenario, user, revoked, "h1");
         await scenario.DoAsync(new AddNodes(user.Id, [hosts[1].Id], []), Limit);
         await user.SucceedsAsync("rebuild", "h2", "--yes");
