@@ -58,6 +58,30 @@ public sealed class EachVersionTests
         Assert.Empty(await DriftAsync(scenario, creation.ClusterId));
     }
 
+    [Fact]
+    public async Task Commands_HostHasCgroupV1_FollowTheAdviceOfTheirRefusal()
+    {
+        Assert.SkipWhen(File.Exists("/sys/fs/cgroup/cgroup.controllers"), "needs cgroup v1, which lab hosts get from their machine");
+        await using var scenario = await Scenario.BeginAsync(2);
+        using var api = await scenario.ApiAsync();
+        var user = new Doctor(scenario, api, Guid.Empty);
+        var refusing = await LabPackage.SimulatorAsync("1.35.0");
+        string[] init = ["init", "--pk", await LabPackage.MakeAsync("hosts", "key"), "--accept-new-host-keys", "--yes", "--master"];
+        await user.SucceedsAsync([.. init, scenario.Lab.Hosts[0].Address, "--pkg-url", await LabPackage.SimulatorAsync("1.34.0")]);
+        string[][] commands =
+        [
+            ["upgrade", "--pkg-url", refusing, "--yes"],
+            [.. init, scenario.Lab.Hosts[1].Address, "--pkg-url", refusing, "--cluster", "second", "--kube-proxy-mode", "iptables"],
+        ];
+
+        foreach (var command in commands)
+        {
+            var (code, refusal) = await user.RunAsync(command);
+            Assert.True(code != 0 && refusal.Contains("--allow-cgroup-v1", StringComparison.Ordinal), refusal);
+            await user.SucceedsAsync([.. command, "--allow-cgroup-v1"]);
+        }
+    }
+
     private static async Task<IReadOnlyList<NodeDrift>> DriftAsync(Scenario scenario, Guid id)
     {
         var cluster = (await scenario.Backend.Clusters.FindAsync(id, None))!;
