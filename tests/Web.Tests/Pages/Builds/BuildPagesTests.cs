@@ -27,6 +27,19 @@ public sealed class BuildPagesTests : WebTestContext
     }
 
     [Fact]
+    public async Task Version_PodNetworkChanges_FollowsOnlyUntilTheUserChoosesOne()
+    {
+        var page = Render<BuildPackagePage>();
+        await page.InvokeAsync(() => Field(page, "Pod network").Change("own"));
+        Assert.Equal("1.38", Field(page, "Version").GetAttribute("value"));
+
+        await page.InvokeAsync(() => Field(page, "Version").Change("1.38"));
+        await page.InvokeAsync(() => Field(page, "Pod network").Change("calico"));
+
+        Assert.Equal("1.38", Field(page, "Version").GetAttribute("value"));
+    }
+
+    [Fact]
     public async Task LookUp_SourceHasANewerPatch_ShowsWhatABuildTakesAndKeepsIt()
     {
         Builds.Versions = [new(1, 37, 2)];

@@ -17,6 +17,7 @@ public sealed partial class BuildPackagePage
     private PackageSources? _sources;
     private OfflinePackage? _basis;
     private string? _version;
+    private bool _isVersionProposed;
     private string? _architecture;
     private string? _network = BuildRequest.Calico;
     private Dictionary<string, string>? _networkFiles = [];
@@ -84,14 +85,21 @@ public sealed partial class BuildPackagePage
         _metrics = renewed.Contains(BuildRequest.MetricsServer);
         _storage = renewed.Contains(BuildRequest.LocalPath);
         _gateway = renewed.Contains(BuildRequest.Traefik);
+        _isVersionProposed = Version is null && _basis is null;
         _version = Version ?? _version ?? ProposedVersion.For(_network, Time);
         _sources = await Sources.ReadAsync(Leaving);
     }
 
-    // A version that the user has not changed follows the pod network.
+    private void ChooseVersion(string? version)
+    {
+        _version = version;
+        _isVersionProposed = false;
+    }
+
+    // A version that the user has not chosen follows the pod network.
     private void ChooseNetwork(string? network)
     {
-        if (_basis is null && Version is null && _version == ProposedVersion.For(_network, Time))
+        if (_isVersionProposed)
         {
             _version = ProposedVersion.For(network, Time);
         }
