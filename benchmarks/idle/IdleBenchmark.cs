@@ -181,7 +181,13 @@ internal static class IdleBenchmark
                     ),
                 ],
             };
-            var cluster = new Cluster { Name = name, Spec = spec };
+            // The daily test needs pods, which the stand-ins cannot start. Its failure would leave the cluster Degraded.
+            var cluster = new Cluster
+            {
+                Name = name,
+                Spec = spec,
+                SkipsDailyTest = true,
+            };
             await backend.Journal.CreateClusterAsync(
                 cluster,
                 Deployment.Queued(cluster, DeploymentKind.CreateCluster, "benchmark", TimeProvider.System.GetUtcNow()),
