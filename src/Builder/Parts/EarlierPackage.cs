@@ -43,10 +43,10 @@ public static class EarlierPackage
     /// <summary>The table's line, unless the owner has chosen another for this Kubernetes, or the earlier package is ahead.</summary>
     internal static (PartLine Line, bool IsChosen) Continue(PartLine table, PartList? earlier, KubernetesVersion kubernetes)
     {
+        var part = earlier?.Parts.FirstOrDefault(p => p.IsDownload && p.Name == Upstream.PartOf(table));
+
         // The version of Traefik's CRDs is only in their address.
-        var isOfCrds = table.Part == Upstream.GatewayApi;
-        var part = earlier?.Parts.FirstOrDefault(p => p.IsDownload && p.Name == (isOfCrds ? BuildRequest.Traefik : table.Part));
-        var text = isOfCrds ? part?.Source.Split('/')[^2].TrimStart('v') : part?.Version;
+        var text = table.Part == Upstream.GatewayApi ? part?.Source.Split('/')[^2].TrimStart('v') : part?.Version;
         if (part is null || !Version.TryParse(text, out var version) || version.Build < 0)
         {
             return (table, false);

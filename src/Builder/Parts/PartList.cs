@@ -83,9 +83,7 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
     private IEnumerable<PartLine> LookedUp()
     {
         var names = Parts.Where(p => p.Patch is not null).Select(p => p.Name).ToList();
-        return PartLine
-            .For(Kubernetes.Minor)
-            .Values.Where(line => names.Contains(line.Part == Upstream.GatewayApi ? BuildRequest.Traefik : line.Part));
+        return PartLine.For(Kubernetes.Minor).Values.Where(line => names.Contains(Upstream.PartOf(line)));
     }
 
     private PartList WithOwnFilesIn(string folder) =>

@@ -34,6 +34,9 @@ internal static partial class Upstream
         return ["crictl", "containerd", "runc", "cni-plugins", .. network, .. addOns, .. crds];
     }
 
+    /// <summary>The part whose download follows a line. The CRDs of Gateway API are Traefik's download.</summary>
+    public static string PartOf(PartLine line) => line.Part == GatewayApi ? BuildRequest.Traefik : line.Part;
+
     public static IEnumerable<Part> Files(
         KubernetesVersion kubernetes,
         string arch,
