@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
 
 namespace ClusterPanel.Core.PodNetworks;
@@ -40,6 +41,15 @@ internal sealed partial record NetworkSupport(string Name, Version Version)
         images.Select(i => Image().Match(i)).FirstOrDefault(m => m.Success) is { } match
             ? new(match.Groups["calico"].Success ? OfCalico : OfFlannel, Version.Parse(match.Groups["version"].Value))
             : null;
+
+    /// <summary>Null for a part that is neither Calico nor Flannel.</summary>
+    public static NetworkSupport? Of(PartLine line) =>
+        line.Part switch
+        {
+            "calico" => new(OfCalico, new(line.Oldest.Major, line.Oldest.Minor)),
+            "flannel" => new(OfFlannel, new(line.Oldest.Major, line.Oldest.Minor)),
+            _ => null,
+        };
 
     /// <summary>Why it fails on this version, with what to do. Null if no failure is known.</summary>
     public Message? WhyItFailsOn(KubernetesVersion kubernetes) =>

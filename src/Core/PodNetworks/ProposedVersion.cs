@@ -15,6 +15,6 @@ public static class ProposedVersion
 
         bool IsTested(int minor) =>
             PartLine.For(minor).GetValueOrDefault(network ?? "") is { } line
-            && NetworkSupport.Of([$"{network}/node:v{line.Oldest}"])?.IsTestedOn(new(1, minor, 0)) == true;
+            && NetworkSupport.Of(line)?.IsTestedOn(new(1, minor, 0)) == true;
     }
 }
