@@ -46,10 +46,10 @@ public sealed class PackageSourceService(
         return await probe.TestAsync(sources, cancellationToken);
     }
 
-    /// <summary>Asks the sources for the newest patch of each minor version that Kubernetes supports.</summary>
-    /// <remarks>It also asks for those of the other parts, and stores all for <see cref="LookedUpAsync"/>.</remarks>
+    /// <summary>Asks the sources for the newest patches of all parts, and stores them for <see cref="LookedUpAsync"/>.</summary>
+    /// <returns>The newest patch of each minor version that Kubernetes supports.</returns>
     /// <exception cref="ConflictException">They do not say.</exception>
-    public async Task<IReadOnlyList<KubernetesVersion>> VersionsAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<KubernetesVersion>> LookUpAsync(CancellationToken cancellationToken)
     {
         await access.RequireAsync(Role.Operator, cancellationToken);
         var sources = await store.ReadAsync(cancellationToken);

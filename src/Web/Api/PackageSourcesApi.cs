@@ -80,7 +80,7 @@ internal static class PackageSourcesApi
         ];
 
     private static async Task<IReadOnlyList<string>> VersionsAsync(PackageSourceService service, CancellationToken cancellationToken) =>
-        [.. (await service.VersionsAsync(cancellationToken)).Select(v => v.ToString())];
+        [.. (await service.LookUpAsync(cancellationToken)).Select(v => v.ToString())];
 
     private static PackageSources Of(Sources body) =>
         new()

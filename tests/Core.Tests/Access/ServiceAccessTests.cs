@@ -64,7 +64,7 @@ public sealed class ServiceAccessTests
         ["PackageSourceService.SaveAsync"] = Role.Administrator,
         ["PackageSourceService.TestAsync"] = Role.Administrator,
         ["PackageSourceService.LookedUpAsync"] = Role.Operator,
-        ["PackageSourceService.VersionsAsync"] = Role.Operator,
+        ["PackageSourceService.LookUpAsync"] = Role.Operator,
         ["ChannelService.ListAsync"] = Role.Operator,
         ["ChannelService.GetAsync"] = Role.Operator,
         ["ChannelService.ListDeliveriesAsync"] = Role.Operator,
