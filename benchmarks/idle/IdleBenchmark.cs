@@ -200,6 +200,10 @@ internal static class IdleBenchmark
                 ?? throw new InvalidOperationException("There is no deployment to claim.");
             await backend.Leases.SucceedAsync(lease, spec, null, none);
             await backend.ClusterStore.SaveKubeconfigAsync(cluster.Id, servers.Kubeconfig, none);
+
+            // The stand-ins cannot be backed up either. With a backup that is due, the panel would try again every minute.
+            var schedule = await backend.BackupStore.GetScheduleAsync(cluster.Id, none);
+            await backend.BackupStore.AdvanceAsync(schedule, TimeProvider.System.GetUtcNow().AddDays(1), null, none);
             servers.Add(spec);
             NodeAnswers.Write(Path.Combine(folder, "nodes"), spec);
         }
