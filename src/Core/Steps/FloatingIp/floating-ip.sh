@@ -71,12 +71,30 @@ is_ready() {
 }
 another_is_ready() { for peer in $PEERS; do { is_ready "$peer" 0.8 && echo yes; } & done | grep -q yes; }
 
+# A move breaks every open connection. So requests get half a second to end, and new clients wait: they ask again after a second.
+syn_rule() { timeout 2 iptables -w "$1" INPUT -d "$ADDRESS" -p tcp --syn -m comment --comment clusterpanel -j DROP; }
+hold_back_clients() {
+  [ "$(ip -o -4 addr show to "$ADDRESS")" ] && touch "$run/holds-back" && syn_rule -I && sleep 0.5
+}
+admit_clients() {
+  [ -e "$run/holds-back" ] || return 0
+  syn_rule -D
+  # iptables ends with 1 if the rule is missing. After any other error, the next check tries again.
+  [ $? -gt 1 ] || rm "$run/holds-back"
+}
+
 # The address leaves soon only for a node that does better. While etcd elects a leader or is slow, no API server does.
 check() {
+  admit_clients
   is_ready "$OWN" 0.8 && return
   for pause in 0 1; do
     sleep $pause
-    if another_is_ready; then is_ready "$OWN" 0.8; return; fi
+    if another_is_ready; then
+      is_ready "$OWN" 0.8 && return
+      # curl ends with 22 if the gateway says that it is ending. That gateway still serves requests.
+      [ $? != 22 ] || hold_back_clients
+      return 1
+    fi
     is_ready "$OWN" 3 && return
   done
   return 1
@@ -90,5 +108,7 @@ case $1 in
       --use-file "$run/keepalived.conf" --pid "$run/keepalived.pid" --vrrp_pid "$run/vrrp.pid" ;;
   reload) configure && kill -HUP "$2" ;;
   check) check ;;
-  release) ip -o -4 addr show to "$ADDRESS" | while read -r _ device _; do ip addr del "$ADDRESS/32" dev "$device"; done ;;
+  release)
+    ip -o -4 addr show to "$ADDRESS" | while read -r _ device _; do ip addr del "$ADDRESS/32" dev "$device"; done
+    admit_clients ;;
 esac
