@@ -112,8 +112,8 @@ public sealed class GatewayTests
         await scenario.Lab.DoAsync("start", worker);
         await AllReplicasRunAsync(scenario);
 
-        // Traefik is ready before it has read its routes.
-        await scenario.UntilHostAsync(worker, "curl -fsS -m 2 http://127.0.0.1/route", TimeSpan.FromMinutes(2));
+        // Traefik is ready before it has read its routes. Until then it redirects HTTP, which is no failure for curl.
+        await scenario.UntilHostAsync(worker, "curl -kfsS -m 2 https://127.0.0.1/route", TimeSpan.FromMinutes(2));
         return visits;
     }
 
