@@ -104,7 +104,8 @@ data:
 #
 # Traefik cannot tell whether an Ingress has a certificate, so Ingresses serve HTTPS unless they ask for the entry point "web".
 # HTTP that matches no route is redirected. A name is redirected even past a default backend, whose priority is -2147483648, because
-# that name can have a certificate.
+# that name can have a certificate. The redirect is temporary, because a plain route is also missing while Traefik starts, and browsers
+# would remember a permanent one.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -121,7 +122,6 @@ data:
         https:
           redirectScheme:
             scheme: https
-            permanent: true
       routers:
         redirect-names:
           entryPoints: [web]

@@ -133,7 +133,7 @@ public sealed class NeighborTests
         var address = lab.Hosts[1].Address;
         var curl = $"curl -sk --noproxy '*' --connect-to 'secure.test::{address}:' -w '%{{http_code}} %{{redirect_url}}'";
         Assert.EndsWith(
-            "301 https://secure.test/a?b",
+            "302 https://secure.test/a?b",
             await lab.OutsideAsync("sh", "-c", $"{curl} 'http://secure.test/a?b'"),
             StringComparison.Ordinal
         );
