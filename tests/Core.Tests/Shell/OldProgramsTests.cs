@@ -15,7 +15,7 @@ public sealed partial class OldProgramsTests
         systemd-run p quiet unit
         ss alnptu
         ip 46do
-        iptables ACDFISjmptw comment
+        iptables ACDFISdjmptw comment syn
         flock nsuwx
         umount cfil
         unshare imnu
