@@ -123,4 +123,6 @@ internal static class BuilderMessages
     public static Message OwnFileMissing(string path) => Texts.Get([path]);
 
     public static Message NotABuiltPackage(string path) => Texts.Get([path]);
+
+    public static Message DefaultLeftOut(string name, Message why) => Texts.Get([name, why]);
 }

@@ -39,6 +39,49 @@ public sealed class AddOnTests : BuildBench
         Assert.Contains(packed, PartsOf(path).Needs());
     }
 
+    [Theory]
+    [InlineData(true, true, null, "metrics-server local-path", "^$")]
+    [InlineData(true, true, "local-path", "metrics-server", "^$")]
+    [InlineData(false, true, null, "metrics-server", "without the add-on local-path.*local-path-storage.yaml")]
+    [InlineData(true, false, null, "metrics-server", "without the add-on local-path.*quay.io/a/storage")]
+    public async Task Build_Defaults_HasThoseThatTheSourcesDeliver(bool hasFile, bool hasImage, string? without, string packed, string note)
+    {
+        Server.Add(Metrics, Pod);
+        Server.Add(hasFile ? Storage : "/other", Pod.Replace("a/b", "a/storage", StringComparison.Ordinal));
+        Server.AddImage(hasImage ? "quay.io/a/storage:1" : "quay.io/a/other:1", "arm64");
+
+        var parts = await FindAsync(Request.WithDefaults(without is null ? [] : [without], "without"));
+        var package = await BuildAsync(from: parts);
+
+        Assert.Equal(packed.Split(' '), PartsOf(package).Parts.Where(p => p.Kind == PartKind.AddOn).Select(p => p.Name));
+        Assert.Matches(note, string.Join(' ', parts.LeftOut));
+    }
+
+    [Fact]
+    public Task Build_ChosenDefaultIsMissing_Fails() =>
+        FailsAsync("local-path", (Request with { AddOns = ["local-path"] }).WithDefaults([], "without"));
+
+    [Theory]
+    [InlineData("traefik", "no default add-on")]
+    [InlineData("local-path", "both chosen and left out")]
+    public void WithDefaults_WrongNameIsLeftOut_NamesTheField(string without, string reason)
+    {
+        var request = Request with { AddOns = ["./local-path.yaml"] };
+
+        var error = Assert.Single(Assert.Throws<InvalidInputException>(() => request.WithDefaults([without], "without")).Errors);
+
+        Assert.Equal("without", error.Field);
+        Assert.Contains(reason, error.Message.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Build_MetalLb_PacksItsManifestForLayer2()
+    {
+        Server.Add("/raw.githubusercontent.com/metallb/metallb/v0.16.2/config/manifests/metallb-native.yaml", Pod);
+
+        Assert.Equal(Pod, Text(await BuildAsync(Request with { AddOns = ["metallb"] }), "metallb"));
+    }
+
     [Fact]
     public async Task Build_Traefik_PacksTheCrdsBeforeThePanelsManifestAndItsImage()
     {

@@ -57,13 +57,21 @@ public abstract class BuildBench : IAsyncLifetime, IPackageReader
             };
 
     /// <returns>The package's path.</returns>
-    internal async Task<string> BuildAsync(BuildRequest? request = null, PartList? from = null, string output = "out")
+    internal Task<string> BuildAsync(BuildRequest? request = null, PartList? from = null, string output = "out") =>
+        WithBuildAsync(async build =>
+        {
+            var parts = await build.FetchAsync(from ?? await build.FindAsync(request ?? Request, Token), Token);
+            DateOnly? day = request?.Earlier is null ? null : new(2027, 1, 9);
+            return (await build.PackAsync(parts, $"{Folder}/{output}", this, day, Token)).Path;
+        });
+
+    internal Task<PartList> FindAsync(BuildRequest request) => WithBuildAsync(build => build.FindAsync(request, Token));
+
+    internal async Task<T> WithBuildAsync<T>(Func<PackageBuild, Task<T>> use)
     {
         var mirrors = new Mirrors(Rules);
         using var client = new SourceClient(mirrors.LocalServers);
-        var build = new PackageBuild(client, mirrors, Logins, $"{Folder}/cache", Time, _ => { });
-        var parts = await build.FetchAsync(from ?? await build.FindAsync(request ?? Request, Token), Token);
-        return (await build.PackAsync(parts, $"{Folder}/{output}", this, request?.Earlier is null ? null : new(2027, 1, 9), Token)).Path;
+        return await use(new PackageBuild(client, mirrors, Logins, $"{Folder}/cache", Time, _ => { }));
     }
 
     /// <summary>The build fails with this message, and leaves no package and no wrong file in the cache.</summary>

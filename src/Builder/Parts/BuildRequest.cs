@@ -1,3 +1,6 @@
+using ClusterPanel.Core;
+using ClusterPanel.Core.Packages;
+
 namespace ClusterPanel.Builder.Parts;
 
 /// <summary>What a package is to contain.</summary>
@@ -8,12 +11,10 @@ public sealed record BuildRequest(string Version, string Architecture)
     public const string Calico = "calico";
     public const string Flannel = "flannel";
     public const string NoNetwork = "none";
-    public const string MetricsServer = "metrics-server";
-    public const string LocalPath = "local-path";
     public const string Traefik = "traefik";
 
     /// <summary>The add-ons that the builder knows.</summary>
-    public static IReadOnlyList<string> KnownAddOns { get; } = [MetricsServer, LocalPath, Traefik];
+    public static IReadOnlyList<string> KnownAddOns { get; } = [AddOn.MetricsServer, AddOn.LocalPath, Traefik, AddOn.MetalLb];
 
     /// <summary><see cref="Calico"/>, <see cref="Flannel"/>, <see cref="NoNetwork"/>, or the path of a manifest.</summary>
     public string PodNetwork { get; init; } = Calico;
@@ -23,6 +24,9 @@ public sealed record BuildRequest(string Version, string Architecture)
 
     /// <summary>Each add-on is a name from <see cref="KnownAddOns"/>, or the path of a manifest, whose file names the add-on.</summary>
     public IReadOnlyList<string> AddOns { get; init; } = [];
+
+    /// <summary>Names of more add-ons, without which the build goes on if a source lacks them.</summary>
+    public IReadOnlyList<string> DefaultAddOns { get; init; } = [];
 
     /// <summary>Other versions than the default ones, such as <c>runc=1.4.3</c>, and tags such as <c>etcd=3.6.6-0</c>.</summary>
     public IReadOnlyList<string> Versions { get; init; } = [];
@@ -35,4 +39,14 @@ public sealed record BuildRequest(string Version, string Architecture)
 
     /// <summary>The parts of the package that this one follows, or null. No part gets an older version, and its images stay.</summary>
     public PartList? Earlier { get; init; }
+
+    /// <summary>This request with the <see cref="AddOn.Defaults"/> that it lacks, except those that the owner leaves out.</summary>
+    /// <param name="field">Name of the field for <paramref name="without"/> in errors.</param>
+    /// <exception cref="InvalidInputException">One of these is no default add-on, or is also chosen.</exception>
+    public BuildRequest WithDefaults(IReadOnlyList<string> without, string field)
+    {
+        List<string> chosen = [.. AddOns.Select(addOn => Path.GetFileNameWithoutExtension(addOn))];
+        InvalidInputException.ThrowIfAny([.. AddOn.CheckLeftOut(without, chosen, field)]);
+        return this with { DefaultAddOns = [.. AddOn.Defaults.Except(chosen).Except(without)] };
+    }
 }

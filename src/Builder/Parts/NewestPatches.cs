@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Text;
 using System.Text.RegularExpressions;
 using ClusterPanel.Builder.Sources;
+using ClusterPanel.Core;
 using ClusterPanel.Core.Builds;
 
 namespace ClusterPanel.Builder.Parts;
@@ -37,6 +38,24 @@ internal sealed partial class NewestPatches(Mirrors mirrors, Downloader download
         }
     }
 
+    /// <summary>Why the sources do not deliver a manifest or one of its images. Null if they do.</summary>
+    public async Task<Message?> WhyUnavailableAsync(Part manifest, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await RequireAsync(manifest, cancellationToken);
+            return null;
+        }
+        catch (SourceException e)
+        {
+            return e.Reason;
+        }
+        catch (FormatException e)
+        {
+            return BuilderMessages.ManifestInvalid(manifest.Source, e.Reason);
+        }
+    }
+
     /// <summary>The tags of releases in git's list of references. It leaves out pre-releases.</summary>
     internal static List<Version> ReadTags(string references) =>
         [.. TagPattern().Matches(references).Select(match => Version.Parse(match.Groups[1].Value))];
@@ -53,15 +72,22 @@ internal sealed partial class NewestPatches(Mirrors mirrors, Downloader download
             }
 
             var part = Upstream.File(name, version, architecture);
-            var address = mirrors.AddressOf(part.ChecksumUrl ?? part.Source);
-            var text = Encoding.UTF8.GetString(await downloader.ReadAsync($"{name} {version}", address, cancellationToken));
-            await RequireImagesAsync(part.IsManifest ? PackedManifest.Of(part, text).Images : [], cancellationToken);
+            var text = await RequireAsync(part, cancellationToken);
             return part.IsManifest || ChecksumFile.Find(text, Path.GetFileName(part.Source)) is not null;
         }
         catch (Exception e) when (e is SourceException { IsMissing: true } or FormatException)
         {
             return false;
         }
+    }
+
+    // Returns the manifest, or the checksums of another part.
+    private async Task<string> RequireAsync(Part part, CancellationToken cancellationToken)
+    {
+        var address = mirrors.AddressOf(part.ChecksumUrl ?? part.Source);
+        var text = Encoding.UTF8.GetString(await downloader.ReadAsync($"{part.Name} {part.Version}", address, cancellationToken));
+        await RequireImagesAsync(part.IsManifest ? PackedManifest.Of(part, text).Images : [], cancellationToken);
+        return text;
     }
 
     private async Task RequireImagesAsync(IEnumerable<string> images, CancellationToken cancellationToken)

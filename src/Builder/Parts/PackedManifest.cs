@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Builder.Parts;
 
@@ -20,7 +21,7 @@ internal sealed partial record PackedManifest(string Text, IReadOnlyList<string>
         var images = PodImages.Read(text);
 
         // The pod that makes a volume's folder is a text in a ConfigMap, and its image has no tag.
-        if (part is { IsDownload: true, Name: BuildRequest.LocalPath })
+        if (part is { IsDownload: true, Name: AddOn.LocalPath })
         {
             text = ImagePattern().Replace(text, m => m.Value.Split('/')[^1] == "busybox" ? Busybox : m.Value);
             images = [.. images.Union(ImagePattern().Matches(text).Select(m => m.Value))];

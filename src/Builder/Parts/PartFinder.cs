@@ -40,6 +40,16 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, NewestP
             .. own,
             .. wanted.Select(i => Image(i, "version")),
         ];
+        List<Message> leftOut = [];
+        foreach (var addOn in parts.FindAll(p => p.Kind == PartKind.AddOn && request.DefaultAddOns.Contains(p.Name)))
+        {
+            if (await patches.WhyUnavailableAsync(addOn, cancellationToken) is { } why)
+            {
+                parts.Remove(addOn);
+                leftOut.Add(BuilderMessages.DefaultLeftOut(addOn.Name, why));
+            }
+        }
+
         foreach (var (index, manifest) in parts.Index().Where(p => p.Item.IsManifest).ToList())
         {
             parts[index] = await fetcher.FetchAsync(manifest, architecture, cancellationToken);
@@ -47,7 +57,8 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, NewestP
         }
 
         var kept = request.Earlier is { } earlier ? EarlierPackage.KeptImages(earlier, [.. parts, .. more]) : [];
-        return new(version, architecture, [.. parts.Concat(more).Concat(kept).GroupBy(p => (p.Name, FieldOf(p))).Select(One)]);
+        var all = parts.Concat(more).Concat(kept).GroupBy(p => (p.Name, FieldOf(p))).Select(One);
+        return new(version, architecture, [.. all]) { LeftOut = leftOut };
     }
 
     // Each with the version that the owner has fixed, or else with the newest patch of its line.

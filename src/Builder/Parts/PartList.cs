@@ -26,6 +26,10 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
     [JsonPropertyOrder(-1)]
     public int Format { get; init; } = CurrentFormat;
 
+    /// <summary>A sentence for each default add-on that the sources lack.</summary>
+    [JsonIgnore]
+    public IReadOnlyList<Message> LeftOut { get; init; } = [];
+
     /// <summary>Every URL and image that a build needs, by upstream's names.</summary>
     public IEnumerable<string> Needs() =>
         Parts
@@ -36,11 +40,13 @@ public sealed partial record PartList(KubernetesVersion Kubernetes, string Archi
             .Prepend(Upstream.Constants(Kubernetes))
             .Prepend(Upstream.NewestPatch(Kubernetes.Minor));
 
-    /// <summary>What a build says if it could not look for newer patches. Null otherwise.</summary>
-    public Message? Warning() =>
-        Parts.Where(p => p.Patch == PatchOrigin.Unchecked).Select(p => $"{p.Name} {p.Version}").ToList() is [_, ..] parts
-            ? BuilderMessages.PatchesUnchecked(parts)
-            : null;
+    /// <summary>What a build says if it has left out an add-on, or could not look for newer patches. Null otherwise.</summary>
+    public Message? Warning()
+    {
+        var unasked = Parts.Where(p => p.Patch == PatchOrigin.Unchecked).Select(p => $"{p.Name} {p.Version}").ToList();
+        var sentences = unasked.Count > 0 ? [.. LeftOut, BuilderMessages.PatchesUnchecked(unasked)] : LeftOut;
+        return sentences.Count > 0 ? Message.Join("\n", sentences) : null;
+    }
 
     /// <summary>The versions of Kubernetes and of the parts with a line, by name.</summary>
     public IEnumerable<(string Name, string Version)> Versions() =>

@@ -2,6 +2,7 @@ using System.Text.RegularExpressions;
 using ClusterPanel.Core;
 using ClusterPanel.Core.Builds;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Builder.Parts;
 
@@ -29,7 +30,7 @@ internal static partial class Upstream
     public static IEnumerable<string> NamesIn(BuildRequest request)
     {
         string[] network = request.PodNetwork is BuildRequest.Calico or BuildRequest.Flannel ? [request.PodNetwork] : [];
-        var addOns = BuildRequest.KnownAddOns.Where(request.AddOns.Contains);
+        var addOns = BuildRequest.KnownAddOns.Intersect([.. request.AddOns, .. request.DefaultAddOns]);
         string[] crds = request.AddOns.Contains(BuildRequest.Traefik) ? [GatewayApi] : [];
         return ["crictl", "containerd", "runc", "cni-plugins", .. network, .. addOns, .. crds];
     }
@@ -77,8 +78,9 @@ internal static partial class Upstream
             "cni-plugins" => Archive(PartKind.CniPlugins, $"cni-plugins-linux-{arch}-v{version}.tgz", "sha256"),
             BuildRequest.Calico => new(PartKind.PodNetwork, name, version, $"{source}/manifests/calico.yaml"),
             BuildRequest.Flannel => new(PartKind.PodNetwork, name, version, $"{release}/kube-flannel.yml"),
-            BuildRequest.MetricsServer => new(PartKind.AddOn, name, version, $"{release}/components.yaml"),
-            BuildRequest.LocalPath => new(PartKind.AddOn, name, version, $"{source}/deploy/local-path-storage.yaml"),
+            AddOn.MetricsServer => new(PartKind.AddOn, name, version, $"{release}/components.yaml"),
+            AddOn.LocalPath => new(PartKind.AddOn, name, version, $"{source}/deploy/local-path-storage.yaml"),
+            AddOn.MetalLb => new(PartKind.AddOn, name, version, $"{source}/config/manifests/metallb-native.yaml"),
             GatewayApi => new(PartKind.AddOn, name, version, $"{release}/standard-install.yaml"),
             _ => throw new ArgumentOutOfRangeException(nameof(name), name, null),
         };

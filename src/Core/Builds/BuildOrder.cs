@@ -22,6 +22,9 @@ public sealed record BuildOrder(string Version)
     /// <summary>Names of add-ons that the builder knows.</summary>
     public IReadOnlyList<string> AddOns { get; init; } = [];
 
+    /// <summary>The default add-ons to leave out. A package that is <see cref="BasedOn"/> another has the add-ons of that one.</summary>
+    public IReadOnlyList<string> WithoutAddOns { get; init; } = [];
+
     /// <summary>The manifests of the owner's own add-ons, by name.</summary>
     public IReadOnlyDictionary<string, string> AddOnManifests { get; init; } = new Dictionary<string, string>();
 

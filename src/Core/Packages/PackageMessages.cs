@@ -48,4 +48,8 @@ internal static class PackageMessages
     }
 
     public static Message SentOverSsh => Texts.Get();
+
+    public static Message NoDefaultAddOn(string name) => Texts.Get([name, AddOn.Defaults]);
+
+    public static Message AddOnChosenAndLeftOut(string name) => Texts.Get([name]);
 }

@@ -32,4 +32,6 @@ internal static class BuildRunMessages
     public static Message EntriesInvalid(int maxEntries, Message what) => Texts.Get([maxEntries, what]);
 
     public static Message VersionsUnavailable(Message reason) => Texts.Get([reason]);
+
+    public static Message BasisKeepsAddOns => Texts.Get();
 }

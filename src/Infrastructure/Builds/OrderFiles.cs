@@ -58,7 +58,12 @@ internal sealed class OrderFiles(string folder)
             throw new InvalidInputException("addOnManifests", BuildRunMessages.AddOnNameInvalid(InputText.Shown(name)));
         }
 
-        return new(order.Version, order.Architecture!)
+        if (order is { BasedOn: not null, WithoutAddOns: [_, ..] })
+        {
+            throw new InvalidInputException("withoutAddOns", BuildRunMessages.BasisKeepsAddOns);
+        }
+
+        var request = new BuildRequest(order.Version, order.Architecture!)
         {
             PodNetwork = order.PodNetworkManifest is { } manifest
                 ? Put(Network, manifest)
@@ -67,6 +72,7 @@ internal sealed class OrderFiles(string folder)
             Images = order.Images,
             Versions = order.Versions,
         };
+        return order.BasedOn is null ? request.WithDefaults(order.WithoutAddOns, "withoutAddOns") : request;
     }
 
     /// <summary>Adds what a package has beside Kubernetes and its runtime, unless the order has its own.</summary>

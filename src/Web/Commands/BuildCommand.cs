@@ -28,8 +28,9 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
     private readonly Option<string[]> _addOns = New<string[]>(
         "--add-on",
         "NAME",
-        "metrics-server, local-path, traefik, or a manifest's file"
+        "traefik, metallb, or a manifest's file [default: local-path and metrics-server]"
     );
+    private readonly Option<string[]> _without = New<string[]>("--without-add-on", "NAME", "Leave out local-path or metrics-server");
     private readonly Option<string[]> _with = New<string[]>(
         "--with",
         "NAME=VERSION",
@@ -61,7 +62,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
 
     public Command Create()
     {
-        Option[] contents = [_like, _version, _arch, _network, _addOns, _with, _images, _programs];
+        Option[] contents = [_like, _version, _arch, _network, _addOns, _without, _with, _images, _programs];
         var command = new Command("build", "Download a version of Kubernetes, pack it, and print the package's path");
         Array.ForEach([.. contents, _from, _output, _cache, _mirrors, _logins, _authorities, _list], command.Add);
         command.Validators.Add(result =>
@@ -135,7 +136,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         await error.WriteLineAsync(Describe(parts, like?.Earlier), cancellationToken);
         if (line.GetValue(_from) is null && parts.Warning() is { } warning)
         {
-            await error.WriteLineAsync($"Note: {warning}", cancellationToken);
+            await error.WriteLineAsync(string.Join('\n', warning.Lines().Select(note => $"Note: {note}")), cancellationToken);
         }
 
         if (line.GetValue(_list))
@@ -173,16 +174,19 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
     private BuildRequest Request(ParseResult line, BuildRequest? like)
     {
         var basis = like ?? new(line.GetRequiredValue(_version), line.GetRequiredValue(_arch));
-        return basis with
+        var without = line.GetValue(_without) ?? [];
+        var request = basis with
         {
             Version = Typed(_version) ?? basis.Version,
             Architecture = Typed(_arch) ?? basis.Architecture,
             PodNetwork = Typed(_network) ?? basis.PodNetwork,
-            AddOns = Merge(_addOns, basis.AddOns),
+            AddOns = Merge(_addOns, basis.AddOns.ExceptBy(without, Path.GetFileNameWithoutExtension)),
             Versions = line.GetValue(_with) ?? [],
             Images = line.GetValue(_images) ?? [],
             Programs = Merge(_programs, basis.Programs),
         };
+        var withDefaults = request.WithDefaults(without, "without-add-on");
+        return like is null ? withDefaults : request;
 
         string? Typed(Option<string> option) => line.GetResult(option) is { Implicit: false } ? line.GetValue(option) : null;
 

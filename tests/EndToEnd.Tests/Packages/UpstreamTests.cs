@@ -29,7 +29,7 @@ public sealed class UpstreamTests
     {
         Assert.SkipWhen(version == "", "downloads from the internet: run it with ./test --upstream VERSION");
         var own = Variable("CLUSTERPANEL_TEST_BUILD")?.Split('\n');
-        string[] addOns = own is null ? ["metrics-server", "local-path"] : [];
+        string[] addOns = own is null ? ["metrics-server", "local-path", "metallb"] : [];
         var network = Variable("CLUSTERPANEL_TEST_POD_NETWORK") ?? "calico";
         var options = own
             ?? [$"--version={version}", $"--pod-network={network}", $"--image={Image}", .. addOns.Select(a => $"--add-on={a}")];

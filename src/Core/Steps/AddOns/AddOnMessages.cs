@@ -54,4 +54,8 @@ internal static class AddOnMessages
     public static Message ClearAddresses => Texts.Get();
 
     public static Message PublishStalled => Texts.Get();
+
+    public static Message NoDefault(string name) => Texts.Get([name, AddOn.Defaults]);
+
+    public static Message ChosenAndLeftOut(string name) => Texts.Get([name]);
 }

@@ -6,10 +6,13 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="BasedOn">ID of a package whose pod network, add-ons, additional images and programs the new one gets too.</param>
 /// <param name="PodNetwork">calico, flannel or none. Default: that of basedOn, or else calico.</param>
 /// <param name="PodNetworkManifest">Instead of podNetwork: the text of your own manifest.</param>
-/// <param name="AddOns">metrics-server, local-path, traefik.</param>
+/// <param name="AddOns">More add-ons: traefik, metallb, metrics-server, local-path.</param>
 /// <param name="AddOnManifests">The texts of your own add-ons, by name.</param>
 /// <param name="Images">More images, each with a tag.</param>
 /// <param name="Versions">Other versions of parts, such as runc=1.4.3, and tags of the images etcd, coredns and pause.</param>
+/// <param name="WithoutAddOns">
+/// The default add-ons to leave out: local-path, metrics-server. The build also leaves out one that its sources lack.
+/// </param>
 internal sealed record BuildBody(
     string? Version,
     string? Architecture,
@@ -19,7 +22,8 @@ internal sealed record BuildBody(
     IReadOnlyList<string?>? AddOns = null,
     IReadOnlyDictionary<string, string?>? AddOnManifests = null,
     IReadOnlyList<string?>? Images = null,
-    IReadOnlyList<string?>? Versions = null
+    IReadOnlyList<string?>? Versions = null,
+    IReadOnlyList<string?>? WithoutAddOns = null
 )
 {
     public Core.Builds.BuildOrder ToOrder() =>
@@ -30,6 +34,7 @@ internal sealed record BuildBody(
             PodNetwork = PodNetwork,
             PodNetworkManifest = PodNetworkManifest,
             AddOns = Texts(AddOns),
+            WithoutAddOns = Texts(WithoutAddOns),
             AddOnManifests = AddOnManifests?.ToDictionary(a => a.Key, a => a.Value ?? "") ?? [],
             Images = Texts(Images),
             Versions = Texts(Versions),
@@ -49,7 +54,7 @@ internal sealed record BuildBody(
 /// <param name="Downloads">Its downloads so far.</param>
 /// <param name="Problem">Why it has failed, or null.</param>
 /// <param name="PackageId">ID of the registered package, or null.</param>
-/// <param name="Warning">Names the parts whose source could not say whether they have newer patches, or null.</param>
+/// <param name="Warning">Names add-ons that the sources lack, and parts that may have newer patches. Null without either.</param>
 internal sealed record BuildAnswer(
     Guid Id,
     string Version,

@@ -54,6 +54,19 @@ public sealed class BuildPagesTests : WebTestContext
     }
 
     [Fact]
+    public async Task Build_DefaultAddOnIsCleared_LeavesOutOnlyThatOne()
+    {
+        var page = Render<BuildPackagePage>();
+
+        await page.InvokeAsync(() => page.Find("input[type=checkbox]").Change(false));
+        await ClickAsync(page, "Build package");
+
+        var order = Assert.Single(Builds.Orders);
+        Assert.Equal(["metrics-server"], order.WithoutAddOns);
+        Assert.Empty(order.AddOns);
+    }
+
+    [Fact]
     public async Task Build_FromAClustersAddOns_KeepsItsPatchAndPodNetwork()
     {
         var basis = await Packages.AddAsync(Samples.Package(), Samples.Seeded, Token);

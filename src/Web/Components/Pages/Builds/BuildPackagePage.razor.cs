@@ -22,9 +22,7 @@ public sealed partial class BuildPackagePage
     private string? _network = BuildRequest.Calico;
     private Dictionary<string, string>? _networkFiles = [];
     private Dictionary<string, string>? _addOnFiles = [];
-    private bool _metrics;
-    private bool _storage;
-    private bool _gateway;
+    private IReadOnlyList<string> _addOns = [];
     private string? _images;
     private string? _versions;
 
@@ -55,6 +53,17 @@ public sealed partial class BuildPackagePage
     [SupplyParameterFromQuery]
     public string[]? Renew { get; set; }
 
+    private static IReadOnlyList<(string Name, string Text)> AddOns =>
+        [
+            (AddOn.MetricsServer, AddOn.MetricsServer),
+            (AddOn.LocalPath, T("local-path storage")),
+            (BuildRequest.Traefik, T("traefik gateway")),
+            (AddOn.MetalLb, T("metallb for LoadBalancer Services")),
+        ];
+
+    // The build goes on without those of them that its sources lack.
+    private IReadOnlyList<string> Defaults => _basis is null ? AddOn.Defaults : [];
+
     private bool CanBuild => _addOnFiles is not null && (_network != Own || _networkFiles is { Count: 1 });
 
     private bool HasFoldedError => (_errors["images"] ?? _errors["versions"]) is not null;
@@ -82,13 +91,13 @@ public sealed partial class BuildPackagePage
 
         var renewed = Renew ?? [];
         _network = renewed.FirstOrDefault(name => name is BuildRequest.Calico or BuildRequest.Flannel) ?? _network;
-        _metrics = renewed.Contains(BuildRequest.MetricsServer);
-        _storage = renewed.Contains(BuildRequest.LocalPath);
-        _gateway = renewed.Contains(BuildRequest.Traefik);
+        _addOns = [.. BuildRequest.KnownAddOns.Intersect([.. renewed, .. Defaults])];
         _isVersionProposed = Version is null && _basis is null;
         _version = Version ?? _version ?? ProposedVersion.For(_network, Time);
         _sources = await Sources.ReadAsync(Leaving);
     }
+
+    private void ChooseAddOn(string name, bool isChosen) => _addOns = [.. isChosen ? _addOns.Union([name]) : _addOns.Except([name])];
 
     private void ChooseVersion(string? version)
     {
@@ -121,16 +130,9 @@ public sealed partial class BuildPackagePage
             BasedOn = _basis?.Id,
             PodNetwork = _network is Own or Same ? null : _network,
             PodNetworkManifest = _network == Own ? _networkFiles!.Values.Single() : null,
-            AddOns =
-            [
-                .. new[]
-                {
-                    _metrics ? BuildRequest.MetricsServer : null,
-                    _storage ? BuildRequest.LocalPath : null,
-                    _gateway ? BuildRequest.Traefik : null,
-                }.OfType<string>(),
-            ],
-            AddOnManifests = _addOnFiles!,
+            AddOns = [.. _addOns.Except(Defaults)],
+            WithoutAddOns = [.. Defaults.Except(_addOns).Except(_addOnFiles!.Keys)],
+            AddOnManifests = _addOnFiles,
             Images = ListText.Words(_images),
             Versions = ListText.Words(_versions),
         };
