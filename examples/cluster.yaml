@@ -16,7 +16,7 @@ spec:
       labels: [disk=ssd, "gpu=true:NoSchedule"]
   podSubnet: 10.244.0.0/16
   extraSans: [k8s.example.org]
-  addOns: [metrics-server]
+  addOns: [traefik]
   encryptsSecrets: true
   auditLog:
     maxAgeDays: 90

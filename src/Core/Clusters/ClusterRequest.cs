@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.Clusters;
 
@@ -21,8 +22,22 @@ public sealed class ClusterRequest(ClusterSpec? existing = null)
     /// <summary>ID of the package to install.</summary>
     public Guid? PackageId { get; set; }
 
-    /// <summary>Names of the package's add-ons to apply.</summary>
+    /// <summary>Names of the package's add-ons to apply beside the default ones.</summary>
     public IReadOnlyList<string> AddOns { get; set; } = [];
+
+    /// <summary>Those of the <see cref="AddOn.Defaults"/> that the new cluster does not get.</summary>
+    public IReadOnlyList<string> WithoutAddOns { get; set; } = [];
+
+    /// <summary>The chosen add-ons, and the default ones that a package has.</summary>
+    public IReadOnlyList<string> AddOnsFrom(PackageManifest package) =>
+        [.. AddOns.Union(AddOn.Defaults.Except(WithoutAddOns).Intersect(package.AddOns.Select(a => a.Name)))];
+
+    /// <summary>Asks for exactly these add-ons of a package.</summary>
+    public void ChooseAddOns(PackageManifest package, IReadOnlyList<string> names)
+    {
+        AddOns = [.. names.Except(AddOn.Defaults)];
+        WithoutAddOns = [.. AddOn.Defaults.Intersect(package.AddOns.Select(a => a.Name)).Except(names)];
+    }
 
     /// <summary>Names of uploaded images for every node.</summary>
     public IReadOnlyList<string> Images { get; set; } = [];

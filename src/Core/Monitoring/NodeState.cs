@@ -28,6 +28,9 @@ public sealed record NodeState(
     /// <summary>True if its kubelet reports containerd as its runtime.</summary>
     public bool UsesContainerd { get; init; }
 
+    /// <summary>True if a taint keeps ordinary pods away.</summary>
+    public bool RepelsPods { get; init; }
+
     /// <summary>The node's conditions other than Ready.</summary>
     public NodeTroubles Troubles { get; init; }
 

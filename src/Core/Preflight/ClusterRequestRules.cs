@@ -4,6 +4,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Etcd;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Networking;
+using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Pki;
 using ClusterPanel.Core.PodNetworks;
 using ClusterPanel.Core.Runtime;
@@ -52,6 +53,7 @@ public static partial class ClusterRequestRules
             errors.Add(new("certificateYears", PreflightMessages.CertificateYearsOutOfRange(Validity.MaxYears)));
         }
 
+        errors.AddRange(AddOn.CheckLeftOut(request.WithoutAddOns, request.AddOns, "withoutAddOns"));
         errors.AddRange(EtcdQuota.Check(request.Settings.EtcdQuotaGiB));
         errors.AddRange([.. DataDirectory.Check(request.Settings.DataDirectory), .. ImageProxyRules.Check(request.Settings.ImageProxy)]);
         errors.AddRange(CheckNetwork(request.Settings));

@@ -135,6 +135,7 @@ internal static class NodeStates
             node.Spec?.Unschedulable != true
         )
         {
+            RepelsPods = node.Spec?.Taints?.Any(t => t.Effect is "NoSchedule" or "NoExecute") == true,
             Roles = Roles(labels),
             UsesContainerd = node.Status?.NodeInfo?.ContainerRuntimeVersion?.StartsWith("containerd:", StringComparison.Ordinal) == true,
             WhyNotReady = ready?.Status == "True" ? "" : ApiText.Line(ready?.Message),

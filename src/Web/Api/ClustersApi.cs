@@ -27,7 +27,8 @@ internal static class ClustersApi
     /// <param name="CniManifest">
     /// Path of the CNI manifest in the package, required if it has several; "none" to install your own pod network.
     /// </param>
-    /// <param name="AddOns">Names from the package's addOns to apply. Default: none.</param>
+    /// <param name="AddOns">Names from the package's addOns to apply. The cluster also gets its local-path and metrics-server.</param>
+    /// <param name="WithoutAddOns">Those of local-path and metrics-server that the cluster does not get.</param>
     /// <param name="Images">Names from GET /images that every node gets. Default: none.</param>
     /// <param name="LoadBalancer">Ipvs or Nftables. Default: what each worker's kernel supports.</param>
     /// <param name="KubeProxyMode">Mode of kube-proxy: Iptables, Ipvs, or Nftables from Kubernetes 1.33 on. Default: Iptables.</param>
@@ -81,6 +82,7 @@ internal static class ClustersApi
         string? VirtualIp,
         string? CniManifest,
         IReadOnlyList<string>? AddOns,
+        IReadOnlyList<string>? WithoutAddOns,
         IReadOnlyList<string>? Images,
         LoadBalancerKind? LoadBalancer,
         KubeProxyMode? KubeProxyMode,

@@ -407,6 +407,16 @@ public sealed class FileComparerTests
         Assert.Single((await CompareAsync(new ApplyRequest(NewHead + field))).Changes);
 
     [Fact]
+    public async Task Compare_FileDoesNotNameADefaultAddOn_KeepsItUnlessItIsLeftOut()
+    {
+        _cluster.Spec = _cluster.Spec with { AddOns = [new("local-path", []), new("shop", [])] };
+
+        Assert.Empty((await CompareAsync("{addOns: [shop], withoutAddOns: [metrics-server]}")).Changes);
+        var refusal = await Assert.ThrowsAsync<InvalidInputException>(() => CompareAsync("withoutAddOns: [local-path]"));
+        Assert.Matches("spec.withoutAddOns: .*local-path", refusal.Message);
+    }
+
+    [Fact]
     public async Task Compare_OtherImages_LoadsTheUploadedAndRemovesTheUnlisted()
     {
         _clusters.Clusters[0].Spec = _clusters.Clusters[0].Spec with { Images = [FakeImageStore.Image("shop:1.0")] };

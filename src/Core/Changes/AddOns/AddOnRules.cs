@@ -24,17 +24,21 @@ internal static class AddOnRules
     /// <summary>Why the add-ons of a new cluster may not run.</summary>
     public static IEnumerable<Message> Warnings(ClusterSpec spec)
     {
-        if (spec.AddOns is null)
+        if (!spec.HasOwnNetwork && MasterWorkloads.HasNodeForPods(spec))
         {
-            return [];
+            yield break;
         }
 
-        if (spec.HasOwnNetwork)
+        var byIsDefault = (spec.AddOns ?? []).ToLookup(a => AddOn.Defaults.Contains(a.Name));
+        if (byIsDefault.Contains(true))
         {
-            return [AddOnMessages.NoNetwork];
+            yield return AddOnMessages.DefaultsWait(byIsDefault[true]);
         }
 
-        return MasterWorkloads.HasNodeForPods(spec) ? [] : [AddOnMessages.NoWorker];
+        if (byIsDefault.Contains(false))
+        {
+            yield return spec.HasOwnNetwork ? AddOnMessages.NoNetwork : AddOnMessages.NoWorker;
+        }
     }
 
     /// <summary>A warning if nodes that are installed from the package lack images of the cluster's add-ons, or null.</summary>

@@ -40,6 +40,7 @@ public sealed class ClusterResolver(HostService hosts, PackageService packages, 
             PackageId = package?.Id,
             CniManifest = definition.CniManifest,
             AddOns = definition.AddOns ?? [],
+            WithoutAddOns = definition.WithoutAddOns ?? [],
             Images = definition.Images ?? [],
         };
         NamedHosts.Choose(request, definition, await hosts.ListAsync(cancellationToken));

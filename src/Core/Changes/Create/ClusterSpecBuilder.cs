@@ -74,7 +74,7 @@ public static class ClusterSpecBuilder
             errors.AddRange(PodNetworkRules.Check(request, package, hosts));
         }
 
-        var addOns = package is null ? [] : AddOnRules.Choose(package, request.AddOns, errors);
+        var addOns = package is null ? [] : AddOnRules.Choose(package, request.AddOnsFrom(package.Manifest), errors);
         var own = package is null ? null : OwnConfiguration.Read(request.Settings.KubeadmConfiguration, package.Manifest.Version, errors);
         List<string> ownNames = [.. (own?.ServerNames ?? []).Except(request.Settings.ExtraSans)];
         List<string> sans = [.. request.Settings.ExtraSans, .. ownNames];

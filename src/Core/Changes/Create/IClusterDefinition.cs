@@ -17,6 +17,9 @@ public interface IClusterDefinition : INodesDefinition
     /// <inheritdoc cref="ClusterRequest.AddOns"/>
     IReadOnlyList<string>? AddOns { get; }
 
+    /// <inheritdoc cref="ClusterRequest.WithoutAddOns"/>
+    IReadOnlyList<string>? WithoutAddOns { get; }
+
     /// <inheritdoc cref="ClusterRequest.Images"/>
     IReadOnlyList<string>? Images { get; }
 

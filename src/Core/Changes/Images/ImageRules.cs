@@ -53,11 +53,15 @@ internal static partial class ImageRules
     }
 
     /// <summary>True for an image of Kubernetes, of the cluster's package or of its add-ons.</summary>
+    /// <remarks>busybox does not count, because local-path brings it into every package, and many charts use it too.</remarks>
     /// <param name="name">The image's full name.</param>
     /// <param name="package">Null if the panel lacks the cluster's package.</param>
     public static bool IsOfSystem(string name, ClusterSpec spec, PackageManifest? package) =>
         IsOfKubeadm(name, package)
-        || (package?.Images ?? []).Concat(spec.AddOns?.SelectMany(a => a.Images) ?? []).Select(ImageName.Full).Contains(name);
+        || (
+            !name.StartsWith("docker.io/library/busybox:", StringComparison.Ordinal)
+            && (package?.Images ?? []).Concat(spec.AddOns?.SelectMany(a => a.Images) ?? []).Select(ImageName.Full).Contains(name)
+        );
 
     public static ClusterSpec With(ClusterSpec spec, IEnumerable<OwnImage> images)
     {

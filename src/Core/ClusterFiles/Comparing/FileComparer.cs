@@ -87,6 +87,7 @@ public sealed class FileComparer(
             PackageId = package?.Id,
             CniManifest = file.Spec.CniManifest,
             AddOns = file.Spec.AddOns ?? [],
+            WithoutAddOns = file.Spec.WithoutAddOns ?? [],
             Images = file.Spec.Images ?? [],
             Settings = FileSettings.Read(file, defaults.Settings, secrets, defaults.Hardening),
         };
@@ -132,6 +133,7 @@ public sealed class FileComparer(
         {
             Version = package?.Manifest.Version.ToString() ?? choice.Version,
             Package = package?.FileName,
+            AddOns = package is null ? file.Spec.AddOns : FileSettings.Some(request.AddOnsFrom(package.Manifest)),
             PodSubnet = request.Settings.PodSubnet,
             ServiceSubnet = request.Settings.ServiceSubnet,
             Ssh = null,

@@ -116,10 +116,13 @@ internal sealed class SettingChanges
     public FileChange? AddOns()
     {
         var present = (_now.AddOns ?? []).Select(a => a.Name).ToList();
-        var wanted = _file.Spec.AddOns ?? present;
+
+        // An exported file leaves out the defaults that the cluster lacks, so its user need only add one to addOns.
+        var without = (_file.Spec.WithoutAddOns ?? []).Except(_file.Spec.AddOns ?? []).ToList();
+        var wanted = (_file.Spec.AddOns ?? present).Union(present.Intersect(AddOn.Defaults)).Except(without).ToList();
         List<string> added = [.. wanted.Except(present)];
         var package = Upgrades ? _hops.LastOrDefault(p => _packages.Accepts(p.Manifest.Version)) : _packages.ForAddOns(_now);
-        List<FieldError> errors = [];
+        List<FieldError> errors = [.. AddOn.CheckLeftOut(without, [], "withoutAddOns")];
         if (package is not null)
         {
             AddOnRules.Choose(package, added, errors);
@@ -127,7 +130,7 @@ internal sealed class SettingChanges
 
         InvalidInputException.ThrowIfAny(errors);
         return present.Except(wanted).FirstOrDefault() is { } removed
-            ? throw _file.Invalid("spec.addOns", ClusterFileMessages.AddOnRemoved(removed))
+            ? throw _file.Invalid(without.Contains(removed) ? "spec.withoutAddOns" : "spec.addOns", ClusterFileMessages.AddOnRemoved(removed))
             : Of(DeploymentKind.ApplyAddOns, FileChange.Lines([], added), new ApplyAddOns(_id, added, package?.Id));
     }
 

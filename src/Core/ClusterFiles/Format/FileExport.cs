@@ -17,6 +17,7 @@ internal sealed class FileExport(IReadOnlyList<Host> inventory, IReadOnlyList<Cr
             Name = spec.Name,
             CniManifest = spec.CniManifest,
             AddOns = [.. (spec.AddOns ?? []).Select(a => a.Name)],
+            WithoutAddOns = [.. AddOn.Defaults.Except((spec.AddOns ?? []).Select(a => a.Name))],
             Images = [.. (spec.Images ?? []).Select(i => i.Name)],
             MasterHostIds = [.. spec.ControlPlane.Select(m => m.HostId)],
             WorkerHostIds = [.. spec.Workers.Select(m => m.HostId)],
@@ -39,6 +40,7 @@ internal sealed class FileExport(IReadOnlyList<Host> inventory, IReadOnlyList<Cr
             Workers = [.. request.WorkerHostIds.Where(hosts.ContainsKey).Select(Node)],
             CniManifest = request.CniManifest,
             AddOns = FileSettings.Some(request.AddOns),
+            WithoutAddOns = FileSettings.Some(request.WithoutAddOns),
             Images = FileSettings.Some(request.Images),
             Backups = backups is null ? null : new(backups.Cron ?? "", backups.TimeZone),
         };

@@ -28,6 +28,7 @@ internal sealed record FileSpec
     public string? GatewayIp { get; init; }
     public int? EtcdQuotaGiB { get; init; }
     public IReadOnlyList<string>? AddOns { get; init; }
+    public IReadOnlyList<string>? WithoutAddOns { get; init; }
     public IReadOnlyList<string>? Images { get; init; }
     public HardeningLevel? Hardening { get; init; }
     public bool? EncryptsSecrets { get; init; }

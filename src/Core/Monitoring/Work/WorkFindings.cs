@@ -9,6 +9,7 @@ internal static partial class WorkFindings
     private const string AdmissionKey = "admission";
     private const string ApisKey = "apis";
     private const string DnsKey = "dns";
+    private const string MetricsApi = "v1beta1.metrics.k8s.io";
 
     // Two readings must agree.
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(25);
@@ -40,11 +41,10 @@ internal static partial class WorkFindings
                 yield return Degraded(AdmissionKey, CauseMessages.PodNotAdmitted(why));
             }
 
-            if (
-                work.UnavailableApis is [var (api, reason), ..]
-                && IsUnexplained(ApisKey)
-                && readings.Counts(ApisKey, work.ReadAt, PodDelay)
-            )
+            // metrics-server is a default add-on, and waits for a node that takes workloads.
+            var hasNoNodeForPods = view.State?.Nodes.All(n => n.RepelsPods) == true;
+            var unavailable = work.UnavailableApis.Where(a => !(hasNoNodeForPods && a.Name == MetricsApi)).ToList();
+            if (unavailable is [var (api, reason), ..] && IsUnexplained(ApisKey) && readings.Counts(ApisKey, work.ReadAt, PodDelay))
             {
                 yield return Degraded(ApisKey, CauseMessages.ApiUnavailable(api, reason));
             }

@@ -58,4 +58,8 @@ internal static class AddOnMessages
     public static Message NoDefault(string name) => Texts.Get([name, AddOn.Defaults]);
 
     public static Message ChosenAndLeftOut(string name) => Texts.Get([name]);
+
+    public static Message DefaultsWait(IEnumerable<AddOn> addOns) => Texts.Get([Names(addOns)]);
+
+    public static Message AdaptLocalPath(string folder) => Texts.Get([folder]);
 }

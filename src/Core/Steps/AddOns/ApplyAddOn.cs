@@ -14,6 +14,11 @@ internal sealed class ApplyAddOn : IStep<AddOnOptions>
 
     private static readonly Wait Running = new(AddOnMessages.Running, TimeSpan.FromMinutes(5), AddOnMessages.WhyNotRunning);
 
+    /// <summary>The argument of <c>waits-for-node-function.sh</c>.</summary>
+    public static (string, object) Defaults => ("DEFAULTS", string.Join(" | ", AddOn.Defaults));
+
+    private static (string, object) Kubectl => ("KUBECTL", KubeadmText.Kubectl);
+
     public string Key => AllSteps.AddOnKey;
 
     public Message Title => AddOnMessages.ApplyAddOnTitle;
@@ -24,15 +29,16 @@ internal sealed class ApplyAddOn : IStep<AddOnOptions>
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target, AddOnOptions arguments)
     {
-        var manifest = ("MANIFEST", $"{HostDirectories.Unpacked(input.Package)}/addons/{arguments.Name}.yaml");
-        var kubectl = ("KUBECTL", KubeadmText.Kubectl);
-        var apply = ShellScript.Text(
-            "apply-add-on",
-            kubectl,
-            manifest,
-            ("OVERWRITE", arguments.Overwrite ? "true" : "false"),
-            ("DRY_RUN", input.Spec.Version.IsAtLeast(1, 18) ? "--dry-run=server" : "--server-dry-run")
-        );
+        var manifest = $"{HostDirectories.Unpacked(input.Package)}/addons/{arguments.Name}.yaml";
+        var sentence = AddOnMessages.Apply(arguments);
+        var apply = ApplyScript(input.Spec, manifest, arguments);
+        if (arguments.Name == AddOn.LocalPath)
+        {
+            var folder = LocalPathVolumes.FolderIn(input.Spec);
+            var adapted = ApplyScript(input.Spec, "$adapted", arguments);
+            sentence += ". " + AddOnMessages.AdaptLocalPath(folder);
+            apply = ShellScript.Text("apply-local-path", Kubectl, ("MANIFEST", manifest), ("FOLDER", folder), ("APPLY", adapted));
+        }
 
         // Before the wait, so that one rollout brings both.
         if (input.Spec.AddOns?.Any(a => a.IsGateway && a.Name == arguments.Name) == true)
@@ -40,12 +46,8 @@ internal sealed class ApplyAddOn : IStep<AddOnOptions>
             apply += "\n" + PublishGatewayIp.Script(input.Spec);
         }
 
-        return
-        [
-            ApiReady.Plan(input.Spec),
-            Apply.Plan(AddOnMessages.Apply(arguments), apply, minutes: 10),
-            CheckRunning.Plan(AddOnMessages.CheckRunning, ShellScript.Text("add-on-state", kubectl, manifest)),
-        ];
+        var state = ShellScript.Text("add-on-state", Kubectl, Defaults, ("MANIFEST", manifest), ("NAME", ShellText.Quote(arguments.Name)));
+        return [ApiReady.Plan(input.Spec), Apply.Plan(sentence, apply, minutes: 10), CheckRunning.Plan(AddOnMessages.CheckRunning, state)];
     }
 
     public async Task RunAsync(StepContext context)
@@ -54,4 +56,13 @@ internal sealed class ApplyAddOn : IStep<AddOnOptions>
         await context.RunInBackgroundAsync(Apply);
         await context.UntilAsync(Running, CheckRunning);
     }
+
+    private static string ApplyScript(ClusterSpec spec, string manifest, AddOnOptions arguments) =>
+        ShellScript.Text(
+            "apply-add-on",
+            Kubectl,
+            ("MANIFEST", manifest),
+            ("OVERWRITE", arguments.Overwrite ? "true" : "false"),
+            ("DRY_RUN", spec.Version.IsAtLeast(1, 18) ? "--dry-run=server" : "--server-dry-run")
+        );
 }

@@ -1,4 +1,6 @@
 . environment.sh
+. waits-for-node-function.sh
+! waits_for_node @NAME@ || exit 0
 k() { @KUBECTL@ "$@"; }
 field() { k -n "$namespace" get "$kind/$name" -o "jsonpath=$1"; }
 condition() { field "{.status.conditions[?(@.type==\"$1\")].$2}"; }

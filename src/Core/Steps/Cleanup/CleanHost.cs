@@ -45,7 +45,7 @@ internal sealed class CleanHost(params IReadOnlyList<ClusterMember> leaving) : I
             ),
             ListDifferences.Plan(HostStepMessages.CompareWithOriginalState, HostRestore.Differences, minutes: 2),
             Release.Plan(HostStepMessages.ReleaseHost, HostRestore.Release),
-            KeptFiles.Plan,
+            KeptFiles.PlanWithVolumes(input.Spec),
         ];
 
     /// <summary>The commands of <see cref="IsOursAsync"/> and <see cref="BeginAsync"/>.</summary>

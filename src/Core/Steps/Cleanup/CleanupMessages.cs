@@ -18,6 +18,8 @@ internal static class CleanupMessages
 
     public static Message FilesStay(string host, Message files, string command) => Texts.Get([host, files, command]);
 
+    public static Message VolumesStay(string host, string folder) => Texts.Get([host, folder]);
+
     public static Message MoreFiles(string named, int more, string size) => Texts.Get([named, more, size]);
 
     public static Message ResetNodeTitle => Texts.Get();

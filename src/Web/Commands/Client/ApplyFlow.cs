@@ -21,6 +21,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
         ["floatingIp"] = "--floating-ip",
         ["gatewayIp"] = "--gateway-ip",
         ["addOns"] = "--add-on",
+        ["withoutAddOns"] = "--without-add-on",
         ["images"] = "--images",
         ["cniManifest"] = "--network",
         ["podInterface"] = "--interface",

@@ -26,6 +26,7 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string[]> _sans = Flags.New<string[]>("--cert-sans", "NAME", "Additional API server names");
     private readonly Option<string> _floatingIp = Flags.New<string>("--floating-ip", "ADDRESS", "A free address for clients of the API");
     private readonly Option<string[]> _addOns = Flags.New<string[]>("--add-on", "NAME", "An add-on, such as the gateway traefik");
+    private readonly Option<string[]> _withoutAddOns = Flags.New<string[]>("--without-add-on", "NAME", "Leave out local-path or metrics-server");
     private readonly Option<string> _gatewayIp = Flags.New<string>("--gateway-ip", "ADDRESS", "A free address for clients of the gateway");
     private readonly Option<string[]> _images = Flags.New<string[]>("--images", "FILE", "An archive of your own images, from docker save");
     private readonly Option<bool> _withoutCni = Flags.Switch("--without-cni", "Install no pod network");
@@ -65,6 +66,7 @@ internal sealed class InitFlags(Flags flags)
             _sans,
             _floatingIp,
             _addOns,
+            _withoutAddOns,
             _gatewayIp,
             _images,
             _withoutCni,
@@ -98,6 +100,7 @@ internal sealed class InitFlags(Flags flags)
         spec["extraSans"] = Flags.List(line, _sans) is [_, ..] sans ? sans : null;
         spec["floatingIp"] = line.GetValue(_floatingIp);
         spec["addOns"] = Flags.List(line, _addOns) is [_, ..] addOns ? addOns : null;
+        spec["withoutAddOns"] = Flags.List(line, _withoutAddOns) is [_, ..] without ? without : null;
         spec["gatewayIp"] = line.GetValue(_gatewayIp);
         spec["images"] = line.GetValue(_images) is [_, ..] files ? await ImageCommands.UploadAsync(session.Api, _images.Name, files) : null;
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));

@@ -117,6 +117,31 @@ public sealed class CauseTests
         Assert.Equal(level, _cluster.Judge().Level);
     }
 
+    [Theory]
+    [InlineData(true, Healthy)]
+    [InlineData(false, Degraded)]
+    public void Judge_MetricsApiIsUnavailable_CountsOnlyWithANodeForItsPod(bool allRepel, HealthLevel level)
+    {
+        var work = new ClusterWork(_cluster.Now, new Dictionary<string, LeaderLease>(), [("v1beta1.metrics.k8s.io", "no endpoints")], null);
+        Read();
+
+        _cluster.Pass(60);
+
+        Assert.Equal(level, Read());
+
+        HealthLevel Read()
+        {
+            var state = _cluster.View.State!;
+            _cluster.View = _cluster.View with
+            {
+                State = state with { Nodes = [.. state.Nodes.Select(n => n with { RepelsPods = allRepel })] },
+            };
+            Work(work with { ReadAt = _cluster.Now });
+            _cluster.View = _cluster.View with { Report = _cluster.Judge() };
+            return _cluster.View.Report.Level;
+        }
+    }
+
     [Fact]
     public void Judge_WebhookAndApiDoNotAnswer_CountAfterAMinute()
     {

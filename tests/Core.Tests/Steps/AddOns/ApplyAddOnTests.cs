@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Packages;
 using ClusterPanel.Core.Steps;
 using ClusterPanel.Core.Tests.Shell;
@@ -101,6 +102,50 @@ public sealed class ApplyAddOnTests : IDisposable
 
         Assert.Equal(code, (await _box.RunPlannedAsync("add-on", "h1", "running")).ExitCode);
     }
+
+    [Theory]
+    [InlineData("local-path", "node NoSchedule\nnode PreferNoSchedule NoExecute", 0)]
+    [InlineData("local-path", "node NoSchedule\nnode PreferNoSchedule", 1)]
+    [InlineData("metrics-server", "node NoSchedule\nnode ", 1)]
+    [InlineData("shop", "node NoSchedule", 1)]
+    public async Task Running_PodsArePending_SucceedsOnlyForADefaultWithoutANode(string name, string taints, int code)
+    {
+        _box.Folder.Program("kubectl", $"case \"$*\" in *nodes*) echo '{taints}' ;; *columns*) echo apps/v1 Deployment a b ;; esac");
+
+        Assert.Equal(code, (await _box.RunAsync(Script("running", Samples.Spec(), name))).ExitCode);
+    }
+
+    [Theory]
+    [InlineData("local-path|||", "defaultVolumeType=local storageclass.kubernetes.io/is-default-class=true")]
+    [InlineData("ceph|true||\nlocal-path|||", "defaultVolumeType=local")]
+    [InlineData("ceph||true|\nlocal-path|||", "defaultVolumeType=local")]
+    [InlineData("local-path|false||hostPath", "")]
+    [InlineData("own|||", "")]
+    public async Task Apply_LocalPath_UsesTheDataDiskAndIsTheDefaultUnlessAnotherIs(string classes, string annotations)
+    {
+        var manifest = _box.Localize($"{HostDirectories.Unpacked(Samples.Package())}/addons/local-path.yaml");
+        await File.WriteAllTextAsync(manifest, _box.Localize("\"/opt/local-path-provisioner\"\n"), TestContext.Current.CancellationToken);
+        _box.Folder.Program(
+            "kubectl",
+            $"""
+            case "$*" in
+              *storageclasses*) echo '{classes}' ;;
+              *'annotate storageclass'*) shift 6; printf %s "$*" >> calls ;;
+              *force-conflicts*) for file; do :; done; cat "$file" >> calls ;;
+            esac
+            """
+        );
+
+        var result = await _box.RunAsync(
+            Samples.Fence.Guard(Script("apply", Samples.Spec() with { DataDirectory = "/data" }, "local-path"))
+        );
+
+        Assert.Equal(0, result.ExitCode);
+        Assert.EndsWith($"/data/local-path-provisioner\" {annotations}".TrimEnd(), string.Join(' ', Calls), StringComparison.Ordinal);
+    }
+
+    private static string Script(string key, ClusterSpec spec, string name) =>
+        new ApplyAddOn().Commands(Samples.Input().With(spec), spec.Members[0], new(name, false)).Single(c => c.Key == key).Script;
 
     private Task<ToolResult> ApplyAsync(bool overwrite)
     {

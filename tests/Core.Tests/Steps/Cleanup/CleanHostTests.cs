@@ -191,6 +191,21 @@ public sealed class CleanHostTests
     }
 
     [Fact]
+    public async Task Kept_HostHasVolumes_NamesOnlyTheFolderThatHasSome()
+    {
+        using var box = new Shell.Sandbox();
+        box.Folder.Write("data/local-path-provisioner/pvc-1_shop_db/rows", "");
+        var command = Core.Steps.KeptFiles.PlanWithVolumes(Samples.Spec() with { DataDirectory = box.Folder["data"] });
+
+        var listed = box.Globalize((await box.RunAsync(command.Script)).Output);
+
+        Assert.Equal(
+            "h4 keeps its volumes in /data/local-path-provisioner. The panel never deletes them.",
+            Core.Steps.KeptFiles.Describe("h4", listed)?.English
+        );
+    }
+
+    [Fact]
     public void RunAsync_NeverChanged_ChangesNothing()
     {
         _bench.Clusters.Records.Clear();

@@ -1,3 +1,4 @@
+using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
 
@@ -14,6 +15,14 @@ internal static class KeptFiles
 
     public static PlannedCommand Plan => List.Plan(CleanupMessages.ListKept, ShellScript.Text("list-kept", ("PURGE", Purge)), minutes: 10);
 
+    /// <summary>For a host that leaves. Its volumes stay too, but no longer belong to a cluster.</summary>
+    public static PlannedCommand PlanWithVolumes(ClusterSpec spec)
+    {
+        string[] folders = [LocalPathVolumes.UsualFolder, LocalPathVolumes.FolderIn(spec)];
+        var volumes = ShellScript.Text("list-volume-folders", ("FOLDERS", string.Join(' ', folders.Distinct())));
+        return Plan with { Script = $"{volumes}\n{Plan.Script}" };
+    }
+
     public static async Task ReportAsync(StepContext context)
     {
         var host = context.Target.HostName;
@@ -24,7 +33,7 @@ internal static class KeptFiles
     public static Message? Describe(string host, string output)
     {
         var lines = HostAnswer.Lines(output);
-        List<Message> sentences = [];
+        List<Message> sentences = [.. lines["volumes"].Take(MaxNamed).Select(folder => CleanupMessages.VolumesStay(host, Shown(folder)))];
         Add("runtime", lines["runtime"], f =>
             CleanupMessages.RuntimeStays(host, string.Join(", ", f.Select(r => Path.GetFileName(r.Path))))
         );

@@ -34,6 +34,7 @@ internal sealed class AddOnsPart : NodePart
             "test-add-ons",
             ("KUBECTL", KubeadmText.Kubectl),
             ("NAMES", string.Join(' ', Names(spec))),
+            ApplyAddOn.Defaults,
             ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
             ("GATEWAY", Gateway(spec))
         );
@@ -70,6 +71,7 @@ internal sealed class AddOnsPart : NodePart
                         "restore-add-on",
                         [
                             .. LackingObject.Arguments(spec),
+                            ("FOLDER", LocalPathVolumes.FolderIn(spec)),
                             ("NAMED", ShellText.Quote(string.Join('\n', Lacking.Select(o => o.ToLine())))),
                             ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
                             ("GATEWAY", Gateway(spec)),

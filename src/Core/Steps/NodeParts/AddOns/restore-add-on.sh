@@ -1,17 +1,19 @@
 . add-on-objects-functions.sh
 . lacking-objects-functions.sh
+. local-path-functions.sh
 . publish-gateway-ip-function.sh
 named=@NAMED@
 read -r name
 read -r replaces_pods
 manifest=$(manifest_of "$name")
+[ "$name" != local-path ] || manifest=$(with_volume_folder "$manifest")
 workloads=$(objects_of "$manifest" | awk '$1 == "apps/v1" { print $2, $3, ($4 == "" ? "default" : $4) }')
 each_workload() {
   while read -r kind workload namespace; do [ -z "$kind" ] || "$1"; done << WORKLOADS
 $workloads
 WORKLOADS
 }
-is_panels() { case $name in @GATEWAY@ | metrics-server | local-path) ;; *) return 1 ;; esac; }
+is_panels() { case $name in @GATEWAY@ | metrics-server | local-path | metallb) ;; *) return 1 ;; esac; }
 ## Prints "NAMESPACE POD replace|keep" for each pod of the workload that is not Ready.
 failing_pods() {
   row='{.metadata.name}|{.metadata.ownerReferences[?(@.controller==true)].kind}/{.metadata.ownerReferences[?(@.controller==true)].name}|'
@@ -45,7 +47,10 @@ printf '%s\n' "$objects" | {
     elif [ "$action" = grant ]; then document | k auth reconcile -f -
     else
       document | k apply --server-side --field-manager=clusterpanel -f -
-      case $object in 'ServiceAccount '*) has_new_account=true ;; esac
+      case $object in
+        'ServiceAccount '*) has_new_account=true ;;
+        'StorageClass local-path') [ "$name" != local-path ] || annotate_storage_class ;;
+      esac
     fi
   done
   # The pods are Ready, but their tokens have ended with the earlier account.

@@ -1,4 +1,5 @@
 . add-on-objects-functions.sh
+. waits-for-node-function.sh
 columns=K:.kind,N:.metadata.name,S:.metadata.namespace,A:.spec.template.spec.serviceAccountName
 columns=$columns,R:.spec.replicas,D:.status.desiredNumberScheduled,U:.status.readyReplicas,V:.status.numberReady
 container='.spec.template.spec.containers[0]'
@@ -41,6 +42,7 @@ for name in $names; do
   ## No restart brings back the pods of a node that is down.
   echo "$found" | awk '$7 + $8 < $5 + $6 { print $1, $2, $3; exit }' | while read -r kind workload namespace; do
     ! timeout 8 @KUBECTL@ get nodes | grep -q NotReady || break
+    ! waits_for_node "$name" || break
     failing_pods "$kind" "$workload" "$namespace" | sed "s|^|pod $name |" | grep . || echo "short $name $kind $workload"
   done
 done

@@ -20,7 +20,15 @@ public sealed class SameDefaultsTests : WebTestContext
     public async Task Spec_FromOnlyHostsAndVersion_IsTheSameHardenedOneInEveryWayIn(int workerCount)
     {
         var hosts = await AddUsableHostsAsync();
-        var package = Samples.Package();
+        var sample = Samples.Package();
+        var package = new Core.Packages.OfflinePackage
+        {
+            FileName = sample.FileName,
+            Path = sample.Path,
+            Size = sample.Size,
+            Sha256 = sample.Sha256,
+            Manifest = sample.Manifest with { AddOns = [new("local-path", []), new("metrics-server", []), new("shop", [])] },
+        };
         Packages.Packages.Add(package);
         var version = package.Manifest.Version.ToString();
         string[] masters = [hosts[0].Name];
@@ -58,6 +66,7 @@ public sealed class SameDefaultsTests : WebTestContext
         Assert.Single(specs.Select(spec => JsonSerializer.Serialize(spec)).Distinct());
         Assert.True(specs[0] is { Hardening.Level: HardeningLevel.Standard, EncryptsSecrets: true, AuditLog: not null });
         Assert.Equal(workerCount == 0, specs[0].WorkloadsOnMasters);
+        Assert.Equal(["local-path", "metrics-server"], specs[0].AddOns!.Select(a => a.Name));
 
         static object Nodes(string[] names) => names.Select(host => new { host });
     }
