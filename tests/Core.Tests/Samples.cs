@@ -214,6 +214,9 @@ internal static class Samples
         }
 
         var withGateway = odd with { AddOns = [new("traefik", []) { IsGateway = true }] };
+        var withPool = plan.For(new(ClusterId, odd with { LoadBalancerIps = ["10.0.0.200-10.0.0.220"] }, input.Package));
+        withPool.Run(new ConfigureAddressPool(), new AddressPoolOptions(Replace: true)).On(odd.Members[0]);
+        withPool.Run(new RepairPart(new AddressPoolPart())).On(odd.Members[0]);
         var gateway = plan.For(new(ClusterId, withGateway, input.Package));
         foreach (var part in AllParts.InOrder.Where(p => p is GatewayPortsPart or AddOnsPart or KeepalivedPart or AddressPart))
         {

@@ -89,7 +89,7 @@ spec:
         namespaces:
           from: All
 ---
-# Two flags of Traefik. With a gateway IP, the panel overrides them in the DaemonSet's env, so that routes show that address.
+# Flags of Traefik that the panel overrides in the DaemonSet's env: so that routes show the gateway IP, and for the setting "metrics".
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -98,6 +98,7 @@ metadata:
 data:
   INGRESS_PROVIDER: --providers.kubernetesingress=true
   GATEWAY_PROVIDER: --providers.kubernetesgateway=true
+  METRICS_ADDRESS: 127.0.0.1:10253
 ---
 # The pods of a dead node stay endpoints for most of a minute. Traefik retries only a request of which it has sent nothing.
 # All requests share one round robin, so each attempt can meet the dead pod again. Many short attempts fit into a visitor's patience.
@@ -180,6 +181,8 @@ spec:
             - --entrypoints.websecure.http.tls=true
             - --entrypoints.ping.address=:10254
             - --ping.entrypoint=ping
+            - --entrypoints.metrics.address=$(METRICS_ADDRESS)
+            - --metrics.prometheus.entrypoint=metrics
             # When it is told to end, /ping fails at once. It serves on while the gateway IP moves.
             - --entrypoints.web.transport.lifecycle.requestacceptgracetimeout=5s
             - --entrypoints.websecure.transport.lifecycle.requestacceptgracetimeout=5s
@@ -192,6 +195,7 @@ spec:
             - {name: web, containerPort: 80, protocol: TCP}
             - {name: websecure, containerPort: 443, protocol: TCP}
             - {name: ping, containerPort: 10254, protocol: TCP}
+            - {name: metrics, containerPort: 10253, protocol: TCP}
           readinessProbe:
             httpGet: {path: /ping, port: ping}
             periodSeconds: 5

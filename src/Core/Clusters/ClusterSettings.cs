@@ -80,6 +80,14 @@ public record ClusterSettings
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool WorkloadsOnMasters { get; init; }
 
+    /// <summary>The ranges from which MetalLB gives addresses to LoadBalancer Services. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public IReadOnlyList<string>? LoadBalancerIps { get; init; }
+
+    /// <summary>True if the control plane, kube-proxy and the gateway serve their metrics on the nodes' addresses.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Metrics { get; init; }
+
     /// <summary>Files that every master gets. Null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public IReadOnlyList<MasterFile>? Files { get; init; }
@@ -110,6 +118,9 @@ public record ClusterSettings
 
     /// <summary>The names and addresses that users have chosen for clients outside the cluster.</summary>
     public IReadOnlyList<string> OutsideNames() => FloatingIp is null ? ExtraSans : [.. ExtraSans, FloatingIp];
+
+    /// <summary>True if kube-proxy gives every node the addresses of LoadBalancer Services, instead of translating them.</summary>
+    public bool NodesHaveLoadBalancerIps() => LoadBalancerIps is not null && KubeProxyMode == KubeProxyMode.Ipvs && !WithoutKubeProxy;
 
     /// <summary>Splits a text field into names, which line breaks, blanks or commas separate.</summary>
     public static IReadOnlyList<string> SplitSans(string? text) =>

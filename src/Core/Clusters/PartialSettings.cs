@@ -11,6 +11,8 @@ public sealed record PartialSettings
     public bool? WithoutKubeProxy { get; init; }
     public bool? WithoutCoreDns { get; init; }
     public bool? WorkloadsOnMasters { get; init; }
+    public IReadOnlyList<string>? LoadBalancerIps { get; init; }
+    public bool? Metrics { get; init; }
     public IReadOnlyList<(string Path, ClusterSecret? Content)>? Files { get; init; }
     public PartialAuditLog? AuditLog { get; init; }
     public bool? EncryptsSecrets { get; init; }
@@ -33,6 +35,8 @@ public sealed record PartialSettings
             WithoutKubeProxy = WithoutKubeProxy ?? stored.WithoutKubeProxy,
             WithoutCoreDns = WithoutCoreDns ?? stored.WithoutCoreDns,
             WorkloadsOnMasters = WorkloadsOnMasters ?? stored.WorkloadsOnMasters,
+            LoadBalancerIps = Replace(stored.LoadBalancerIps, LoadBalancerIps),
+            Metrics = Metrics ?? stored.Metrics,
             Files = Replace(stored.Files, Files?.Select(f => Merge(f, stored.Files?.FirstOrDefault(s => s.Path == f.Path)))),
             AuditLog = AuditLog is null ? stored.AuditLog : Merge(AuditLog, stored.AuditLog ?? new()),
             EncryptsSecrets = EncryptsSecrets ?? stored.EncryptsSecrets,

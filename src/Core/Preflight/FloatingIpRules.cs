@@ -58,6 +58,11 @@ internal static class FloatingIpRules
             return FloatingIpMessages.InUse(address, node.HostName);
         }
 
+        if (Ipv4Range.ParseAll(spec.LoadBalancerIps).FirstOrDefault(r => r.Contains(address)) is { } range)
+        {
+            return MetalLbMessages.AddressInRange(address, range.ToString());
+        }
+
         if (ip == SharedIp.Api)
         {
             return null;

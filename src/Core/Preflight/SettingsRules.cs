@@ -2,6 +2,7 @@ using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Runtime;
+using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Preflight;
 
@@ -15,6 +16,7 @@ internal static class SettingsRules
         errors.AddRange(PatchRules.Check(spec, stored));
         errors.AddRange([.. MasterFileRules.Check(spec), .. AuditSettings.Check(spec.AuditLog, stored?.AuditLog)]);
         errors.AddRange([.. RegistryRules.Check(spec), .. ImageProxyRules.Check(spec.ImageProxy)]);
+        errors.AddRange(MetalLb.RangesDiffer(stored ?? new ClusterSettings(), spec) ? LoadBalancerRules.Check(spec) : []);
         // The remaining checks read files and patches, which must be within their limits.
         return errors.Count > 0 ? errors : [.. EncryptionSettings.Check(spec), .. AuditSettings.CheckNewValues(stored?.AuditLog, spec)];
     }

@@ -54,6 +54,7 @@ public static class AllSteps
             new VerifyCluster(),
             new SpreadDnsPods(),
             new ApplyAddOn(),
+            new ConfigureAddressPool(),
             new PublishGatewayIp(),
             new ExtendAuthorities(),
             new CopyAuthorities(),

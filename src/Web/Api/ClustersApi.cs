@@ -58,6 +58,8 @@ internal static class ClustersApi
     /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
     /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
     /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods. Default: for one or three masters without workers.</param>
+    /// <param name="LoadBalancerIps">Ranges of free addresses for LoadBalancer Services, such as 10.0.0.200-10.0.0.220.</param>
+    /// <param name="Metrics">True if a Prometheus in the cluster can scrape the control plane, kube-proxy and the gateway.</param>
     /// <param name="Files">Files that every master gets. They are stored encrypted.</param>
     /// <param name="Patches">Patches for what kubeadm writes, in order. They also give single nodes other settings of kubelet.</param>
     /// <param name="Addresses">
@@ -104,6 +106,8 @@ internal static class ClustersApi
         bool? WithoutKubeProxy,
         bool? WithoutCoreDns,
         bool? WorkloadsOnMasters,
+        IReadOnlyList<string>? LoadBalancerIps,
+        bool? Metrics,
         IReadOnlyList<FileSetting>? Files,
         IReadOnlyList<PatchSetting>? Patches,
         IReadOnlyDictionary<string, string>? Addresses,

@@ -22,6 +22,7 @@ internal sealed class ClientCommands(LocalPanels local)
             new AdoptCommand(this).Create(),
             new AdoptCommand(this).CreateTakeOver(),
             .. new FloatingIpCommands(this).Create(),
+            .. new SettingCommands(this).Create(),
             new AddOnsCommand(this).Create(),
             new ImageCommands(this).Create(),
             .. new FileCommands(this).Create(),

@@ -335,6 +335,9 @@ public sealed class FileComparerTests
             WithoutKubeProxy = Any(true, false),
             WithoutCoreDns = Any(true, false),
             WorkloadsOnMasters = Any(true, false),
+            AddOns = [new("metallb", [])],
+            LoadBalancerIps = Any<string[]?>(null, ["10.0.0.200-10.0.0.220", "10.0.0.240/30"]),
+            Metrics = Any(true, false),
             Hardening = Any<HardeningProfile?>(null, new(HardeningLevel.Standard), new(HardeningLevel.Strict)),
             Files = Any<MasterFile[]?>(null, [new("/etc/kubernetes/files/a", secret)]),
             AuditLog = Any(
@@ -414,6 +417,20 @@ public sealed class FileComparerTests
         Assert.Empty((await CompareAsync("{addOns: [shop], withoutAddOns: [metrics-server]}")).Changes);
         var refusal = await Assert.ThrowsAsync<InvalidInputException>(() => CompareAsync("withoutAddOns: [local-path]"));
         Assert.Matches("spec.withoutAddOns: .*local-path", refusal.Message);
+    }
+
+    [Fact]
+    public async Task Compare_FirstAddressesForServices_FollowMetalLbFromTheNamedPackage()
+    {
+        const string Ranges = "loadBalancerIps: [10.0.0.200-10.0.0.220]";
+        var package = Samples.OtherPackage(Samples.OldVersion, m => m with { AddOns = [new("metallb", [])] });
+        _packages.Packages.Add(package);
+
+        var changes = (await CompareAsync($"{{package: {package.Id}, {Ranges}}}")).Changes;
+
+        Assert.Equal(["ApplyAddOns", "ChangeSettings"], changes.Select(c => c.Key));
+        var refusal = await Assert.ThrowsAsync<InvalidInputException>(() => CompareAsync(Ranges));
+        Assert.Matches("spec.loadBalancerIps: .*metallb", refusal.Message);
     }
 
     [Fact]

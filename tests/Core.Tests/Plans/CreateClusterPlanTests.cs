@@ -135,6 +135,7 @@ public sealed class CreateClusterPlanTests
                 "roll-back-network",
                 "room-for-etcd",
                 "keep-pods-admitted",
+                "address-pool",
                 "node-labels",
                 "add-on",
                 "copy-cas",

@@ -63,6 +63,19 @@ internal static class PlannedTexts
         var opened = new OpenFirewall().Commands(floating, firewall.Hosts[0].Member);
         yield return ("step.firewall.h1.floating-ip", firewall, firewall.Hosts[0] with { Commands = opened });
 
+        var watched = Samples.Spec() with
+        {
+            Metrics = true,
+            LoadBalancerIps = ["10.0.0.200-10.0.0.208"],
+            KubeProxyMode = Core.Kubernetes.KubeProxyMode.Ipvs,
+        };
+        var forSettings = new OpenFirewall().Commands(floating.With(watched), firewall.Hosts[0].Member);
+        yield return ("step.firewall.h1.settings", firewall, firewall.Hosts[0] with { Commands = forSettings });
+
+        var addOn = Samples.Stages().First(s => s.Step == "add-on");
+        var storage = new ApplyAddOn().Commands(Samples.Input(), addOn.Hosts[0].Member, new("local-path", Overwrite: false));
+        yield return ("step.add-on.h1.local-path", addOn, addOn.Hosts[0] with { Commands = storage });
+
         // A forced drain.
         var drain = Samples.Stages().First(s => s.Step == "drain-node");
         var drained = drain.Hosts.Single(h => h.Member.HostName == "h4");

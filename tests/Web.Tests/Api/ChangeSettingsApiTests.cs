@@ -29,6 +29,8 @@ public sealed class ChangeSettingsApiTests(SeededPanel panel) : IClassFixture<Se
         EncryptsSecrets = true,
         WithoutCoreDns = true,
         WorkloadsOnMasters = true,
+        LoadBalancerIps = ["10.0.0.200"],
+        Metrics = true,
         Files = [new("/etc/a/b", new("02"))],
         Patches = [new("etcd", "[]") { Type = PatchType.Json, Nodes = ["m1"] }],
     };

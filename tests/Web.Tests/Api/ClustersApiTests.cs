@@ -14,6 +14,7 @@ public sealed class ClustersApiTests
           "virtualIp": "10.3.0.1", "extraSans": ["k8s.blue.test"], "podInterface": "bond0", "podMtu": 1400, "loadBalancer": "Ipvs",
           "kubeProxyMode": "Nftables", "certificateYears": 7, "etcdQuotaGiB": 4, "allowCgroupV1": true, "kubeadmConfiguration": "a: b",
           "encryptsSecrets": true, "withoutKubeProxy": true, "withoutCoreDns": true, "workloadsOnMasters": true,
+          "loadBalancerIps": ["10.0.0.200-10.0.0.220"], "metrics": true,
           "auditLog": {"policy": "c: d", "maxAgeDays": 1, "maxBackups": 2, "maxSizeMiB": 3}, "hardening": "Strict",
           "patches": [{"target": "etcd", "text": "e: f", "type": "Merge", "nodes": ["m1"]}],
           "dataDirectory": "/data", "imageProxy": {"url": "http://proxy.test", "user": "ci", "password": "secret", "noProxy": [".test"]},

@@ -20,6 +20,10 @@ public sealed partial class SentenceTests
         "END { for (i = 1; i <= NR; i++) if (!(i in ours)) print line[i] }",
         // The beginning of a command, which several scripts complete.
         "get configmap kubeadm-config -o",
+        // A command for the user, which is the same in every language.
+        "clusterpanel package build",
+        // The mark in the files of a firewall.
+        "for the settings (",
     ];
 
     [Fact]

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Packages;
+using ClusterPanel.Core.Preflight;
 using ClusterPanel.Core.Steps;
 
 namespace ClusterPanel.Core.Changes;
@@ -19,6 +20,25 @@ internal static class AddOnRules
         }
 
         return [.. package.Manifest.AddOns.IntersectBy(names, a => a.Name)];
+    }
+
+    /// <summary>The add-ons that a new cluster gets by choice, by default, and for its settings.</summary>
+    public static IReadOnlyList<AddOn> ForCreation(ClusterRequest request, OfflinePackage package, List<FieldError> errors)
+    {
+        var names = request.AddOnsFrom(package.Manifest);
+        if (request.Settings.LoadBalancerIps is null)
+        {
+            return Choose(package, names, errors);
+        }
+
+        if (request.CniManifest == ClusterSpec.OwnNetwork)
+        {
+            errors.Add(new(LoadBalancerRules.Field, MetalLbMessages.NoNetwork));
+        }
+
+        errors.AddRange(LoadBalancerRules.CheckPackage(package, isRunning: false));
+        var metalLb = package.Manifest.AddOns.Select(a => a.Name).Intersect([AddOn.MetalLb]);
+        return Choose(package, [.. names.Union(metalLb)], errors);
     }
 
     /// <summary>Why the add-ons of a new cluster may not run.</summary>

@@ -115,6 +115,7 @@ internal sealed class RestoreClusterPlanner(PlannerServices services)
                 input.Spec.Runtime == spec.Runtime ? null : RestoreWarnings.AboutRuntime(spec, input.Spec),
                 images.Count > 0 ? ImageMessages.NotRestored(images.Select(i => i.Name)) : null,
                 withoutAddress,
+                builds && input.Spec.LoadBalancerIps is { } ranges ? MetalLbMessages.AnnouncesAfterRestore(ranges) : null,
                 unread
             ),
         };

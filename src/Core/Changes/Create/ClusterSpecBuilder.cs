@@ -74,7 +74,7 @@ public static class ClusterSpecBuilder
             errors.AddRange(PodNetworkRules.Check(request, package, hosts));
         }
 
-        var addOns = package is null ? [] : AddOnRules.Choose(package, request.AddOnsFrom(package.Manifest), errors);
+        var addOns = package is null ? [] : AddOnRules.ForCreation(request, package, errors);
         var own = package is null ? null : OwnConfiguration.Read(request.Settings.KubeadmConfiguration, package.Manifest.Version, errors);
         List<string> ownNames = [.. (own?.ServerNames ?? []).Except(request.Settings.ExtraSans)];
         List<string> sans = [.. request.Settings.ExtraSans, .. ownNames];
@@ -115,6 +115,7 @@ public static class ClusterSpecBuilder
             .. SettingsRules.Check(spec),
             .. SharedIp.All.SelectMany(ip => FloatingIpRules.CheckCluster(ip, spec)),
         ]);
+        InvalidInputException.ThrowIfAny([.. LoadBalancerRules.CheckHosts(spec, inventory)]);
         return spec;
     }
 
@@ -172,6 +173,7 @@ public static class ClusterSpecBuilder
         errors.AddRange(ClusterRequestRules.CheckNetwork(spec));
         errors.AddRange(PodNetworkRules.CheckInterface(spec.PodInterface, newMasters, "masters"));
         errors.AddRange(PodNetworkRules.CheckInterface(spec.PodInterface, newWorkers, "workers"));
+        errors.AddRange(LoadBalancerRules.CheckFree(spec, [.. newMasters, .. newWorkers]));
         CheckHosts(request, [.. newMasters, .. newWorkers], spec.Members.Count, errors);
         var balancers = newWorkers.ToDictionary(w => w.Id, w => ChooseLoadBalancer(request, w, package, errors));
         InvalidInputException.ThrowIfAny(errors);

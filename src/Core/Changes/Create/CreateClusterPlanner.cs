@@ -64,6 +64,7 @@ internal sealed class CreateClusterPlanner(IHostStore hosts, IPackageStore packa
         }
 
         warnings.AddRange(AddOnRules.Warnings(spec));
+        warnings.AddRange(NetworkStages.MetricsWarnings(new ClusterSettings(), spec));
         if (spec is { Hardening: null, IsSimulator: false })
         {
             warnings.Add(HardeningMessages.NotChosen);

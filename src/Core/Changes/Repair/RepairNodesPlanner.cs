@@ -38,7 +38,7 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
         {
             FailedSettings = [.. reached.SelectMany(r => r.Answer!.Drift.Causes)],
             LackingObjects = lacking.Objects,
-            WithoutFirewallRules = [.. reached.Where(r => r.Answer!.Installed is { HasLostFirewallList: true }).Select(r => r.Member)],
+            WithoutFirewallRules = [.. reached.Where(r => NeedsFirewallRules(cluster.Spec, r.Answer!.Installed)).Select(r => r.Member)],
             LeakingAddresses = [.. reached.Where(r => r.Answer!.Surroundings.HasLeakedAddresses).Select(r => r.Member)],
         };
         if (needs.FailedSettings.Concat(failed).FirstOrDefault(f => f.Fault.NeedsRebuild) is { } lost)
@@ -102,6 +102,10 @@ internal sealed class RepairNodesPlanner(PlannerServices services) : RecordPlann
 
         IEnumerable<SharedIp> StrayAddresses(InstalledOnNode node) => node.StrayAddresses(spec).Except(record.DisputedAddresses);
     }
+
+    private static bool NeedsFirewallRules(ClusterSpec spec, InstalledOnNode? node) =>
+        node is { HasLostFirewallList: true }
+        || (node is { HasPanelsFirewall: true } && spec.HasMissedSettings(node.Node) && (spec.Metrics || spec.LoadBalancerIps is not null));
 
     private static ClusterMember Responding(ClusterSpec spec, CaughtUpRecord record) =>
         spec.ControlPlane.MaxBy(master => record.Nodes.Any(n => n.Node.HostId == master.HostId))!;

@@ -47,13 +47,15 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
         var state = await services.Running.ReadStateAsync(cluster, cancellationToken);
         settings = settings with { IsUpgrading = UpgradePath.IsIncomplete(stored.ControlPlane, stored, state.Nodes) };
         ThrowIfKubeadmIsTooOld(stored, settings, state);
-        var package =
-            wanted.WorkloadsOnMasters && !stored.WorkloadsOnMasters && Traefik.IsIn(stored)
-                ? await services.Joining.PackageForFirewallsAsync(stored, cancellationToken)
-                : null;
         var master = state.RespondingMaster(stored);
+        var network = await new NetworkSettings(services, master).ReadAsync(change, settings, cancellationToken);
+        settings = settings with { After = network.In(settings.After) };
+        var opensFirewalls =
+            network.Firewalled.Count > 0 || (wanted.WorkloadsOnMasters && !stored.WorkloadsOnMasters && Traefik.IsIn(stored));
+        var package = network.WithMetalLb
+            ?? (opensFirewalls ? await services.Joining.PackageForFirewallsAsync(stored, cancellationToken) : null);
         var hardening = await new HardeningCheck(services, cluster, master).CheckAsync(settings, cancellationToken);
-        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits, package);
+        var plan = ChangeSettingsPlan.Build(cluster.Id, settings, etcd, edits, package, network);
         var ignored = OwnConfiguration.Read(change.Settings.KubeadmConfiguration, stored.Version, [])?.Ignored;
         var upgrade = UpgradePath.IsIncomplete(stored.Members, stored, state.Nodes)
             ? ChangeSettingsMessages.UpgradeRemains(stored.Version.ToString())
@@ -106,6 +108,8 @@ internal sealed class ChangeSettingsPlanner(PlannerServices services)
             WithoutKubeProxy = settings.WithoutKubeProxy,
             WithoutCoreDns = settings.WithoutCoreDns,
             WorkloadsOnMasters = settings.WorkloadsOnMasters,
+            LoadBalancerIps = settings.LoadBalancerIps,
+            Metrics = settings.Metrics,
             Files = settings.Files,
             AuditLog = settings.AuditLog,
             EncryptsSecrets = settings.EncryptsSecrets,

@@ -127,6 +127,7 @@ public sealed class FileComparer(
         var package = request.PackageId is { } id ? await packages.FindAsync(id, cancellationToken) : null;
         InvalidInputException.ThrowIfAny([
             .. ClusterRequestRules.Check(request),
+            .. LoadBalancerRules.CheckRanges(request.Settings),
             .. SettingsRules.CheckTexts(request.Settings, package?.Manifest.Version ?? choice.Lowest),
         ]);
         var shown = file.Spec with
@@ -178,13 +179,14 @@ public sealed class FileComparer(
             settings.FloatingIp(),
             settings.Quota(),
             // A flag that the next version lacks must go before the upgrade.
-            settings.NeedNewVersion
-                ? null
-                : settings.Settings(),
+            settings is { NeedNewVersion: false, NeedMetalLb: false }
+                ? settings.Settings()
+                : null,
             settings.Upgrade(request),
-            settings.NeedNewVersion ? settings.Settings() : null,
+            settings is { NeedNewVersion: true, NeedMetalLb: false } ? settings.Settings() : null,
             settings.Images(),
             settings.AddOns(),
+            settings.NeedMetalLb ? settings.Settings() : null,
             settings.GatewayIp(),
             nodes.RemoveOthers(),
         ];

@@ -89,7 +89,7 @@ internal sealed class FilePackages
 
     private OfflinePackage? Newest(string version, int minor, ClusterSpec? spec)
     {
-        var addOns = _file.Spec.AddOns ?? [];
+        var addOns = _file.Spec.NeededAddOns();
         var found = _packages
             .Where(p =>
                 p.Obstacle is null

@@ -59,6 +59,9 @@ internal sealed class SettingChanges
     /// <summary>True if only the version after the upgrade knows the settings.</summary>
     public bool NeedNewVersion { get; }
 
+    /// <summary>True if the settings must wait for that add-on, which can come from another package.</summary>
+    public bool NeedMetalLb => _file.Spec.LoadBalancerIps is [_, ..] && !MetalLb.IsIn(_now);
+
     private bool Upgrades => !_packages.Accepts(_now.Version);
 
     public FileChange? ServerNames() =>
@@ -119,18 +122,22 @@ internal sealed class SettingChanges
 
         // An exported file leaves out the defaults that the cluster lacks, so its user need only add one to addOns.
         var without = (_file.Spec.WithoutAddOns ?? []).Except(_file.Spec.AddOns ?? []).ToList();
-        var wanted = (_file.Spec.AddOns ?? present).Union(present.Intersect(AddOn.Defaults)).Except(without).ToList();
-        List<string> added = [.. wanted.Except(present)];
+        var wanted = (_file.Spec.AddOns ?? present).Union(present.Intersect([.. AddOn.Defaults, AddOn.MetalLb])).Except(without).ToList();
+        List<string> added = [.. _file.Spec.NeededAddOns().Except(present)];
         var package = Upgrades ? _hops.LastOrDefault(p => _packages.Accepts(p.Manifest.Version)) : _packages.ForAddOns(_now);
         List<FieldError> errors = [.. AddOn.CheckLeftOut(without, [], "withoutAddOns")];
         if (package is not null)
         {
-            AddOnRules.Choose(package, added, errors);
+            errors.AddRange(NeedMetalLb ? LoadBalancerRules.CheckPackage(package, isRunning: false) : []);
+            AddOnRules.Choose(package, errors.Count == 0 ? added : [], errors);
         }
 
         InvalidInputException.ThrowIfAny(errors);
         return present.Except(wanted).FirstOrDefault() is { } removed
-            ? throw _file.Invalid(without.Contains(removed) ? "spec.withoutAddOns" : "spec.addOns", ClusterFileMessages.AddOnRemoved(removed))
+            ? throw _file.Invalid(
+                without.Contains(removed) ? "spec.withoutAddOns" : "spec.addOns",
+                ClusterFileMessages.AddOnRemoved(removed)
+            )
             : Of(DeploymentKind.ApplyAddOns, FileChange.Lines([], added), new ApplyAddOns(_id, added, package?.Id));
     }
 

@@ -33,6 +33,8 @@ internal static class FileSettings
             WithoutKubeProxy = settings.WithoutKubeProxy ? true : null,
             WithoutCoreDns = settings.WithoutCoreDns ? true : null,
             WorkloadsOnMasters = settings.WorkloadsOnMasters,
+            LoadBalancerIps = settings.LoadBalancerIps,
+            Metrics = settings.Metrics ? true : null,
             AuditLog = settings.AuditLog is { } audit
                 ? new(true, audit.Policy, audit.MaxAgeDays, audit.MaxBackups, audit.MaxSizeMiB)
                 : new(false, null, null, null, null),
@@ -104,6 +106,8 @@ internal static class FileSettings
             WithoutKubeProxy = spec.WithoutKubeProxy,
             WithoutCoreDns = spec.WithoutCoreDns,
             WorkloadsOnMasters = spec.WorkloadsOnMasters,
+            LoadBalancerIps = spec.LoadBalancerIps,
+            Metrics = spec.Metrics,
             Files = spec.Files?.Select(f => (f.Path, content(f.ContentFrom) is { } given ? ClusterSecret.Of(given) : null)).ToList(),
             AuditLog = spec.AuditLog,
             Hardening = spec.Hardening,

@@ -1,5 +1,6 @@
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Packages;
 
 namespace ClusterPanel.Core.ClusterFiles;
 
@@ -35,6 +36,8 @@ internal sealed record FileSpec
     public bool? WithoutKubeProxy { get; init; }
     public bool? WithoutCoreDns { get; init; }
     public bool? WorkloadsOnMasters { get; init; }
+    public IReadOnlyList<string>? LoadBalancerIps { get; init; }
+    public bool? Metrics { get; init; }
     public PartialAuditLog? AuditLog { get; init; }
     public Schedule? Backups { get; init; }
     public IReadOnlyList<Registry>? Registries { get; init; }
@@ -43,6 +46,9 @@ internal sealed record FileSpec
     public IReadOnlyList<File>? Files { get; init; }
     public IReadOnlyList<Patch>? Patches { get; init; }
     public string? KubeadmConfiguration { get; init; }
+
+    /// <summary>The add-ons that a package must have for this file.</summary>
+    public IReadOnlyList<string> NeededAddOns() => [.. (AddOns ?? []).Union(LoadBalancerIps is [_, ..] ? [AddOn.MetalLb] : [])];
 
     internal sealed record Login(string? Credential, string? User, int? Port, string? Bastion);
 

@@ -21,6 +21,9 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
     /// </summary>
     public const int CurrentFormat = 4;
 
+    /// <summary>Key of the stage in which a change of settings gives firewalls other rules.</summary>
+    internal const string FirewallForSettings = "firewall-for-settings";
+
     [JsonConstructor]
     private Plan(Message title, IReadOnlyList<Stage> stages, ClusterSpec spec, int format)
         : this(title, stages, spec) => Format = format;
@@ -177,16 +180,14 @@ public sealed record Plan(Message Title, IReadOnlyList<Stage> Stages, ClusterSpe
             is { } end
         && (end.Effect == StageEffect.Uncordons ? status(end) is null : status(end) != StepStatus.Succeeded);
 
-    /// <summary>True for a member whose kubelet or runtime lacks the cluster's settings when the plan has ended.</summary>
+    /// <summary>True for a member whose kubelet, runtime or firewall lacks the cluster's settings when the plan has ended.</summary>
     /// <param name="isSkipped">True if a user has skipped the host.</param>
     /// <param name="succeeded">Returns whether a stage has succeeded on the host.</param>
     public bool LeavesWithoutSettings(ClusterMember member, bool isSkipped, Func<Stage, bool> succeeded)
     {
         var own = Stages.Where(s => s.Includes(member)).ToList();
-        if (
-            isSkipped
-            && own.Exists(s => s is { Optional: false, Step: "configure-kubelet" or "registries" or "image-proxy" } && !succeeded(s))
-        )
+        var ofSettings = own.Where(s => s.Step is "configure-kubelet" or "registries" or "image-proxy" || s.Key == FirewallForSettings);
+        if (isSkipped && ofSettings.Any(s => !s.Optional && !succeeded(s)))
         {
             return true;
         }

@@ -12,7 +12,8 @@ internal static class EffectiveConfiguration
         var disabled = KubeadmAddOn.All.Where(a => !a.IsIn(spec) && KubeadmApi.IsV1Beta4(spec.Version)).ToList();
         if (
             disabled.Count == 0
-            && spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null, Hardening: null }
+            && spec is { Files: null or [], AuditLog: null, EncryptsSecrets: false, EncryptionKey: null, Hardening: null, Metrics: false }
+            && !spec.NodesHaveLoadBalancerIps()
             && HardenedSettings.AdmissionFile(spec) is null
         )
         {
@@ -28,7 +29,7 @@ internal static class EffectiveConfiguration
             AddFlag(cluster, name, value);
         }
 
-        foreach (var (component, name, value) in HardenedSettings.Flags(spec))
+        foreach (var (component, name, value) in HardenedSettings.Flags(spec).Concat(MetricsEndpoints.Flags(spec)))
         {
             if (cluster.Find($"{component}.extraArgs")?.Pairs.Any(f => f.Name == name) != true)
             {
@@ -47,6 +48,7 @@ internal static class EffectiveConfiguration
             }
         }
 
+        AddForKubeProxy(documents, spec);
         return ConfigurationText.Write(documents);
     }
 
@@ -70,6 +72,31 @@ internal static class EffectiveConfiguration
         cluster.Add(Map((component, Map((list, List(item))))));
 
     public static ConfigurationNode FileVolume(string path) => Volume(SettingFiles.NameOf(path), path, "File", readOnly: true);
+
+    // Without strictARP, every node would answer for the addresses that kube-proxy gives it in IPVS mode.
+    private static void AddForKubeProxy(List<ConfigurationNode> documents, ClusterSpec spec)
+    {
+        const string Kind = ConfigurationFields.KubeProxy;
+        var own = documents.Find(d => d.Find("kind")?.Value == Kind);
+        var added = Map();
+        if (spec.Metrics && string.IsNullOrEmpty(own?.Find("metricsBindAddress")?.Value))
+        {
+            added.Add(Map(("metricsBindAddress", Text(MetricsEndpoints.OfKubeProxy))));
+        }
+
+        if (spec.NodesHaveLoadBalancerIps())
+        {
+            added.Add(Map(("ipvs", Map(("strictARP", Literal("true"))))));
+        }
+
+        if (own is null && added.Fields!.Count > 0)
+        {
+            own = Map(("apiVersion", Text(OwnConfiguration.ApisOf(Kind)[^1])), ("kind", Text(Kind)));
+            documents.Add(own);
+        }
+
+        own?.Add(added);
+    }
 
     private static IEnumerable<ConfigurationNode> Volumes(ClusterSpec spec, string component)
     {

@@ -39,6 +39,8 @@ public static class SettingsDifference
             new { settings.WithoutKubeProxy },
             new { settings.WithoutCoreDns },
             new { settings.WorkloadsOnMasters },
+            new { settings.LoadBalancerIps },
+            new { settings.Metrics },
             new { settings.Files },
             new { settings.Patches },
         }

@@ -22,10 +22,8 @@ internal sealed record SettingsMap(string Kind, string Key)
         : version.IsAtLeast(1, 24) ? "kubelet-config"
         : FormattableString.Invariant($"kubelet-config-1.{version.Minor}");
 
-    /// <summary>True if the owner's settings in its document change.</summary>
-    public bool Differs(SettingsChange change) =>
-        ConfigurationMerge.Canonical(OwnConfiguration.Document(change.Before.KubeadmConfiguration, Kind, change.Before.Version))
-        != ConfigurationMerge.Canonical(OwnConfiguration.Document(change.After.KubeadmConfiguration, Kind, change.After.Version));
+    /// <summary>True if the settings in its document change.</summary>
+    public bool Differs(SettingsChange change) => SettingsIn(change.Before) != SettingsIn(change.After);
 
     /// <summary>The ConfigMap's document after a change. If the live one is no YAML, exceptions have several types.</summary>
     /// <param name="live">The document in the cluster. It is returned as it is if it has all settings.</param>
@@ -48,6 +46,13 @@ internal sealed record SettingsMap(string Kind, string Key)
         var found = ConfigurationMerge.Canonical(document);
         change(document);
         return ConfigurationMerge.Canonical(document) == found ? live : Write(document);
+    }
+
+    // The panel's own settings of kubelet are patches, and large clusters ask this for each node.
+    private string SettingsIn(ClusterSpec spec)
+    {
+        var text = this == Kubelet ? spec.KubeadmConfiguration : EffectiveConfiguration.Of(spec);
+        return ConfigurationMerge.Canonical(OwnConfiguration.Document(text, Kind, spec.Version));
     }
 
     // Indented as kubeadm does it, and without further quotation marks, because scripts of other changes edit these lines.

@@ -48,6 +48,9 @@ internal sealed partial record InstalledOnNode(ClusterMember Node)
     /// <summary>When health's reading began. A slow host keeps its previous reading.</summary>
     public DateTimeOffset SeenAt { get; init; }
 
+    /// <summary>True if it has a firewall that the panel has opened.</summary>
+    public bool HasPanelsFirewall => FirewallLists.Count > 0;
+
     /// <summary>True if its firewall has the rules of version 1.2, which open the cluster's ports to everybody.</summary>
     public bool HasOpenFirewall => FirewallLists.Contains("open");
 

@@ -132,6 +132,11 @@ public static class RestorePlan
         plan.ThenAddTo(SharedIp.Gateway, bare);
         plan.ThenShareAmongRemaining(SharedIp.Gateway).When(!bare.Exists(m => SharedIp.Gateway.IsSharedBy(spec, m)));
         plan.ThenPublishGatewayIp();
+        plan.Then()
+            .Run(new ConfigureAddressPool(), new AddressPoolOptions(Replace: true))
+            .On(first)
+            .Optional()
+            .When(MetalLb.RangesDiffer(then, spec));
         plan.ThenPruneFirewalls();
         plan.ThenSpreadDns();
         return plan.Build(BackupPlanMessages.Restore(spec.Name, backup.TakenAt.ToUniversalTime()));

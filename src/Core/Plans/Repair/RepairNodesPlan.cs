@@ -75,6 +75,7 @@ public static class RepairNodesPlan
         plan.Repair<GatewayPortsPart>(nodes);
         var addOns = new AddOnsPart { Lacking = needs.LackingObjects };
         plan.Run(new RepairPart(addOns)).On(nodes).OneByOne().When(AllParts.Has(input.Spec, input.Spec.ControlPlane.First(), addOns));
+        plan.Repair<AddressPoolPart>(nodes);
         plan.Repair<KeepalivedPart>(nodes);
         foreach (var ip in SharedIp.All.Except(needs.LeftAddresses))
         {

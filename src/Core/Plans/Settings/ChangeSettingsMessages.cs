@@ -24,4 +24,6 @@ internal static class ChangeSettingsMessages
     public static Message KubeadmTooOld(string master, string version) => Texts.Get([master, version]);
 
     public static Message UpgradeRemains(string version) => Texts.Get([version]);
+
+    public static Message MetricsAreOpen => Texts.Get();
 }

@@ -20,16 +20,19 @@ public static class ChangeSettingsPlan
     /// <param name="change">The settings before and after it.</param>
     /// <param name="etcd">The members of etcd. The master of the leader comes last.</param>
     /// <param name="edits">What happens to edits by hand.</param>
-    /// <param name="package">The cluster's package, if masters begin to run the gateway.</param>
+    /// <param name="package">The cluster's package, if a firewall changes or an add-on is installed.</param>
+    /// <param name="network">What the cluster needs for other metrics or addresses.</param>
     /// <exception cref="ConflictException">A member is unhealthy, so nothing can restart on another master.</exception>
     public static Plan Build(
         Guid clusterId,
         SettingsChange change,
         IReadOnlyList<EtcdMemberState> etcd,
         EditHandling? edits = null,
-        OfflinePackage? package = null
+        OfflinePackage? package = null,
+        NetworkNeeds? network = null
     )
     {
+        network ??= NetworkNeeds.None;
         var masters = change.After.ControlPlane.OrderBy(m => etcd.Any(e => e.Leader && e.Member.Serves(m.Address))).ToList();
         var restarted = masters.SelectMany(m => ChangedComponents.On(m, change)).ToList();
         var restartsPods = restarted.Count > 0 || edits?.Undone.Any(d => d.IsCopy) == true;
@@ -48,6 +51,7 @@ public static class ChangeSettingsPlan
         plan.Then().CheckEdits(edits, change.After.Members.Where(change.Rewrites).Union([masters[0]]));
         plan.StoreEdits(edits, masters[0]);
         plan.MoveStrayManifests(edits);
+        plan.OpenFirewalls(network);
         // API servers that verify kubelets could otherwise read no logs.
         plan.Then()
             .Run(new IssueKubeletCertificates())
@@ -63,6 +67,8 @@ public static class ChangeSettingsPlan
         plan.ConfigureKubeadmAddOns(masters[0], change);
         plan.Then().SwitchWorkloads(change.After.ControlPlane, when: change.After.WorkloadsOnMasters != change.Before.WorkloadsOnMasters);
         plan.SwitchGateway(change.Before);
+        plan.SwitchGatewayMetrics(masters[0], change);
+        plan.ConfigureMetalLb(masters[0], change, network);
 
         plan.Then()
             .Run(new StoreSettings(), new EarlierSettings(EffectiveConfiguration.Of(change.Before)))
@@ -76,6 +82,7 @@ public static class ChangeSettingsPlan
         [
             .. KubeadmAddOnStages.Warnings(change.Before, change.After),
             .. MasterWorkloadStages.Warnings(change.Before, change.After),
+            .. NetworkStages.MetricsWarnings(change.Before, change.After),
         ];
         if (pauses)
         {

@@ -42,7 +42,7 @@ internal static class KubeadmAddOnStages
                     new(addOn.Name)
                     {
                         Targets = targets,
-                        Before = change.Before.KubeadmConfiguration,
+                        Before = EffectiveConfiguration.Of(change.Before),
                         Waits = true,
                         IsUpgrade = change.IsUpgrading,
                     }

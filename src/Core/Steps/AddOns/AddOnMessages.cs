@@ -55,11 +55,11 @@ internal static class AddOnMessages
 
     public static Message PublishStalled => Texts.Get();
 
-    public static Message NoDefault(string name) => Texts.Get([name, AddOn.Defaults]);
-
-    public static Message ChosenAndLeftOut(string name) => Texts.Get([name]);
-
     public static Message DefaultsWait(IEnumerable<AddOn> addOns) => Texts.Get([Names(addOns)]);
 
     public static Message AdaptLocalPath(string folder) => Texts.Get([folder]);
+
+    public static Message SwitchMetricsTitle => Texts.Get();
+
+    public static Message GatewayLacksMetrics => Texts.Get();
 }

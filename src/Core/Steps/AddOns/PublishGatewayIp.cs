@@ -6,8 +6,8 @@ using ClusterPanel.Core.Kubeadm;
 namespace ClusterPanel.Core.Steps;
 
 /// <summary>
-/// Lets Ingresses and Gateways show the gateway IP, or none. Any master does the work, so the stage's host only gives it a place in the
-/// plan.
+/// Lets Ingresses and Gateways show the gateway IP, or none, and tells Traefik where to serve its metrics. Any master does the work, so the
+/// stage's host only gives it a place in the plan.
 /// </summary>
 internal sealed class PublishGatewayIp : IStep
 {
@@ -23,7 +23,7 @@ internal sealed class PublishGatewayIp : IStep
 
     /// <summary>Also follows each script that creates the gateway's DaemonSet.</summary>
     public static string Script(ClusterSpec spec) =>
-        ShellScript.Text("publish-gateway-ip", ("KUBECTL", KubeadmText.Kubectl), ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")));
+        ShellScript.Text("publish-gateway-ip", [("KUBECTL", KubeadmText.Kubectl), .. Traefik.Addresses(spec)]);
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
     {

@@ -1,4 +1,5 @@
 using ClusterPanel.Core.Clusters;
+using ClusterPanel.Core.Hosts;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Packages;
 
@@ -13,9 +14,22 @@ internal static class Traefik
     /// <summary>The port of <c>/ping</c>, which fails as soon as Traefik is told to end, while it still serves.</summary>
     public const int PingPort = 10254;
 
+    /// <summary>The port of its metrics. It is only on loopback, unless the cluster has <see cref="ClusterSettings.Metrics"/>.</summary>
+    public const int MetricsPort = 10253;
+
     public static IReadOnlyList<int> Ports { get; } = [80, 443, PingPort];
 
     public static bool IsIn(ClusterSpec spec) => spec.AddOns?.Any(a => a.IsGateway) == true;
+
+    /// <summary>The builder's manifest got its metrics in the same release as the redirect.</summary>
+    public static bool HasMetrics(ClusterSpec spec) => spec.AddOns?.Any(a => a is { IsGateway: true, RedirectsHttp: true }) == true;
+
+    /// <summary>The arguments of a script that calls <c>publish_gateway_ip</c>.</summary>
+    public static (string, object)[] Addresses(ClusterSpec spec) =>
+        [
+            ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
+            ("METRICS", spec.Metrics && HasMetrics(spec) ? $"METRICS_ADDRESS=:{MetricsPort}" : "METRICS_ADDRESS-"),
+        ];
 
     /// <summary>True if nodes of this role run workloads.</summary>
     public static bool Suits(ClusterSettings settings, NodeRole role) => role == NodeRole.Worker || settings.WorkloadsOnMasters;

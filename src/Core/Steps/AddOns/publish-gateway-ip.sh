@@ -1,2 +1,2 @@
 . publish-gateway-ip-function.sh
-publish_gateway_ip @ADDRESS@
+publish_gateway_ip @ADDRESS@ @METRICS@

@@ -2,6 +2,7 @@ using System.Globalization;
 using ClusterPanel.Core.Clusters;
 using ClusterPanel.Core.Engine;
 using ClusterPanel.Core.Hosts;
+using ClusterPanel.Core.Kubeadm;
 using ClusterPanel.Core.Kubernetes;
 using ClusterPanel.Core.Networking;
 using ClusterPanel.Core.PodNetworks;
@@ -45,6 +46,7 @@ internal sealed class OpenFirewall : IStep
             "30000-32767/tcp",
             "30000-32767/udp",
             .. network?.Ports ?? [],
+            .. PortsOfSettings(role, settings, hasGateway),
         ];
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target)
@@ -53,13 +55,27 @@ internal sealed class OpenFirewall : IStep
         var hasGateway = Traefik.RunsOn(input.Spec, target.Role);
         var ports = Ports(target.Role, input.Spec.ApiServerPort, input.Spec, network, hasGateway);
         var pods = Ipv4Networks.Parse(input.Spec.PodSubnet);
-        var ofMembers = ports.Intersect([Etcd, Kubelet, .. network?.Ports ?? []]).ToList();
+        var ofSettings = PortsOfSettings(target.Role, input.Spec, hasGateway);
+        var ofMembers = ports.Intersect([Etcd, Kubelet, .. network?.Ports ?? [], .. ofSettings]).ToList();
         var open = ports.Except(ofMembers).ToList();
+        var destinations = Destinations(input.Spec);
+
+        // The files have this text in a comment, by which the check notices that a setting was switched on or off.
+        var settings = string.Join(' ', [.. ofSettings, .. destinations]);
+        string[] marks = settings.Length > 0 ? [$"for the settings ({settings})"] : [];
+        List<string> ofUfw =
+        [
+            .. ofMembers.Select(ForIptables),
+            .. destinations.Select(destination => $"-A clusterpanel-input -d {destination} -j ACCEPT"),
+            .. marks.Select(mark => $"# {mark}"),
+        ];
+        List<string> ofFirewalld = [.. ofMembers.Select(ForFirewalld), .. marks.Select(mark => $"  <!-- {mark} -->")];
+        var richRules = destinations.Select(d => $"""  <rule family="ipv4"><destination address="{d}"/><accept/></rule>""" + "\n");
         (string, object)[] rules =
         [
             ("TCP", ForUfw(open, "/tcp")),
             ("UDP", ForUfw(open, "/udp")),
-            ("INTERNAL", string.Join('\n', ofMembers.Select(ForIptables))),
+            ("INTERNAL", string.Join('\n', ofUfw)),
             ("PODS", pods),
         ];
         List<(string State, string Change)> ofItsRole = [];
@@ -82,17 +98,21 @@ internal sealed class OpenFirewall : IStep
         [
             IsOpen.Plan(
                 HostStepMessages.CheckFirewall,
-                ShellScript.Text("firewall-state", [.. rules, ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.State)))]),
+                ShellScript.Text(
+                    "firewall-state",
+                    [.. rules, ("SETTINGS", settings), ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.State)))]
+                ),
                 input: HostStepMessages.MembersInput
             ),
             Open.Plan(
-                HostStepMessages.OpenFirewall(open, ofMembers, pods),
+                HostStepMessages.OpenFirewall([.. open, .. destinations], ofMembers, pods),
                 ShellScript.Text(
                     "open-firewall",
                     [
                         .. rules,
                         ("SERVICE", string.Join('\n', open.Select(ForFirewalld))),
-                        ("MEMBERS_SERVICE", string.Join('\n', ofMembers.Select(ForFirewalld))),
+                        ("MEMBERS_SERVICE", string.Join('\n', ofFirewalld)),
+                        ("DESTINATIONS", string.Concat(richRules)),
                         ("OF_ITS_ROLE", string.Join('\n', ofItsRole.Select(r => r.Change)).TrimEnd()),
                     ]
                 ),
@@ -103,6 +123,24 @@ internal sealed class OpenFirewall : IStep
     }
 
     public Task RunAsync(StepContext context) => FirewallMembers.EnsureAsync(context, IsOpen, Open);
+
+    private static List<string> PortsOfSettings(NodeRole role, ClusterSettings settings, bool hasGateway)
+    {
+        List<string> ports = [.. settings.LoadBalancerIps is null ? [] : MetalLb.Ports];
+        if (settings.Metrics)
+        {
+            ports.AddRange(MetricsEndpoints.Ports(role));
+            ports.AddRange(hasGateway ? [FormattableString.Invariant($"{Traefik.MetricsPort}/tcp")] : []);
+        }
+
+        return ports;
+    }
+
+    // Packets to an address that the node has itself pass the firewall's rules for input before IPVS sees them.
+    private static List<string> Destinations(ClusterSpec spec) =>
+        spec.NodesHaveLoadBalancerIps()
+            ? [.. Ipv4Range.ParseAll(spec.LoadBalancerIps).SelectMany(r => r.Networks()).Select(n => n.ToString())]
+            : [];
 
     private static List<string> LaterPorts(NodeRole role, ClusterSettings settings, bool hasGateway) =>
         [

@@ -17,6 +17,10 @@ case $on in
     [ -z "$(surplus_ufw_rules)" ] || { echo "ufw accepts more than the cluster needs"; exit 0; }
     ! ufw_chains | grep -qvxFf "$rules" || { echo "$rules lacks rules of the cluster"; exit 0; } ;;
 esac
+has_settings() { [ "$(sed -n 's/.* for the settings (\(.*\)).*/\1/p' "$1" 2> /dev/null)" = '@SETTINGS@' ]; }
+service=/etc/firewalld/services/clusterpanel-members.xml
+case $on in *firewalld*) has_settings $service || { echo "firewalld has the rules of other settings"; exit 0; } ;; esac
+case $on in *ufw*) has_settings "$rules" || { echo "ufw has the rules of other settings"; exit 0; } ;; esac
 members_differ
 @OF_ITS_ROLE@
 echo right

@@ -39,7 +39,7 @@ XML
 <policy priority="100" target="CONTINUE">
   <service name="clusterpanel"/>
   <rule family="ipv4"><source ipset="clusterpanel"/><service name="clusterpanel-members"/><accept/></rule>
-  <ingress-zone name="ANY"/>
+@DESTINATIONS@  <ingress-zone name="ANY"/>
   <egress-zone name="HOST"/>
 </policy>
 XML

@@ -71,7 +71,7 @@ internal sealed class ConfigureKubeadmAddOn : IStep<KubeadmAddOnChange>
             SettingsMap.KubeProxy.Merge(
                 text.Length == 0 ? InitConfiguration.KubeProxy(spec) : text,
                 before,
-                spec.KubeadmConfiguration,
+                EffectiveConfiguration.Of(spec),
                 spec
             )
         );

@@ -31,6 +31,7 @@ internal static class AllParts
         new DnsPart(),
         new GatewayPortsPart(),
         new AddOnsPart(),
+        new AddressPoolPart(),
         .. SharedIp.All.Select(ip => new KeepalivedPart(ip)),
         .. SharedIp.All.Select(ip => new AddressPart(ip)),
     ];

@@ -11,6 +11,8 @@ namespace ClusterPanel.Web.Api.Contracts;
 /// <param name="WithoutKubeProxy">True if the cluster has no kube-proxy.</param>
 /// <param name="WithoutCoreDns">True if the cluster has no CoreDNS.</param>
 /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
+/// <param name="LoadBalancerIps">Ranges of free addresses for LoadBalancer Services, such as 10.0.0.200-10.0.0.220.</param>
+/// <param name="Metrics">True if a Prometheus in the cluster can scrape the control plane, kube-proxy and the gateway.</param>
 /// <param name="Files">Files on every master.</param>
 /// <param name="Patches">Patches, in order.</param>
 internal sealed record ClusterSettingsAnswer(
@@ -24,6 +26,8 @@ internal sealed record ClusterSettingsAnswer(
     bool WithoutKubeProxy,
     bool WithoutCoreDns,
     bool WorkloadsOnMasters,
+    IReadOnlyList<string> LoadBalancerIps,
+    bool Metrics,
     IReadOnlyList<FileSetting> Files,
     IReadOnlyList<PatchSetting> Patches
 )
@@ -42,6 +46,8 @@ internal sealed record ClusterSettingsAnswer(
             settings.WithoutKubeProxy,
             settings.WithoutCoreDns,
             settings.WorkloadsOnMasters,
+            settings.LoadBalancerIps ?? [],
+            settings.Metrics,
             [.. (settings.Files ?? []).Select(f => new FileSetting(f.Path, null, null))],
             [.. (settings.Patches ?? []).Select(p => new PatchSetting(p.Target, p.Text, p.Type.ToContract(), p.Nodes))]
         );

@@ -17,10 +17,12 @@ namespace ClusterPanel.Web.Api.Changes;
 /// <param name="WithoutKubeProxy">True if your pod network replaces kube-proxy.</param>
 /// <param name="WithoutCoreDns">True if you install your own cluster DNS.</param>
 /// <param name="WorkloadsOnMasters">True if masters also run ordinary pods.</param>
+/// <param name="LoadBalancerIps">Ranges of free addresses for LoadBalancer Services, such as 10.0.0.200-10.0.0.220.</param>
+/// <param name="Metrics">True if a Prometheus in the cluster can scrape the control plane, kube-proxy and the gateway.</param>
 /// <param name="Files">Files that every master gets. They are stored encrypted.</param>
 /// <param name="Patches">Patches for what kubeadm writes, in order. They also give single nodes other settings of kubelet.</param>
 /// <param name="Revert">IDs of the edits by hand to undo. The others become settings.</param>
-/// <param name="Accept">IDs of the edits by hand whose loss you accept, also in the dry run.</param>
+/// <param name="Accept">Names of the risks that you accept, such as IDs of edits by hand, also in the dry run.</param>
 internal sealed record NewClusterSettings(
     string? PlanHash,
     string? Revision,
@@ -33,6 +35,8 @@ internal sealed record NewClusterSettings(
     bool? WithoutKubeProxy,
     bool? WithoutCoreDns,
     bool? WorkloadsOnMasters,
+    IReadOnlyList<string>? LoadBalancerIps,
+    bool? Metrics,
     IReadOnlyList<FileSetting>? Files,
     IReadOnlyList<PatchSetting>? Patches,
     IReadOnlyList<string>? Revert,

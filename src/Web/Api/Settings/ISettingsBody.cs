@@ -14,6 +14,8 @@ internal interface ISettingsBody
     bool? WithoutKubeProxy { get; }
     bool? WithoutCoreDns { get; }
     bool? WorkloadsOnMasters { get; }
+    IReadOnlyList<string>? LoadBalancerIps { get; }
+    bool? Metrics { get; }
     IReadOnlyList<FileSetting>? Files { get; }
     IReadOnlyList<PatchSetting>? Patches { get; }
 }

@@ -21,6 +21,8 @@ internal static class SettingsBody
             WithoutKubeProxy = body.WithoutKubeProxy,
             WithoutCoreDns = body.WithoutCoreDns,
             WorkloadsOnMasters = body.WorkloadsOnMasters,
+            LoadBalancerIps = WithoutNull("loadBalancerIps", body.LoadBalancerIps),
+            Metrics = body.Metrics,
             Files = WithoutNull("files", body.Files)?.Select(f => (f.Path ?? "", Content(f))).ToList(),
             Patches = WithoutNull("patches", body.Patches)?.Select(Read).ToList(),
         }.ApplyTo(stored);

@@ -20,6 +20,7 @@ internal sealed partial class ApplyFlow(Session session, HostAccess hosts)
         ["extraSans"] = "--cert-sans",
         ["floatingIp"] = "--floating-ip",
         ["gatewayIp"] = "--gateway-ip",
+        ["loadBalancerIps"] = "--load-balancer-ips",
         ["addOns"] = "--add-on",
         ["withoutAddOns"] = "--without-add-on",
         ["images"] = "--images",

@@ -26,8 +26,18 @@ internal sealed class InitFlags(Flags flags)
     private readonly Option<string[]> _sans = Flags.New<string[]>("--cert-sans", "NAME", "Additional API server names");
     private readonly Option<string> _floatingIp = Flags.New<string>("--floating-ip", "ADDRESS", "A free address for clients of the API");
     private readonly Option<string[]> _addOns = Flags.New<string[]>("--add-on", "NAME", "An add-on, such as the gateway traefik");
-    private readonly Option<string[]> _withoutAddOns = Flags.New<string[]>("--without-add-on", "NAME", "Leave out local-path or metrics-server");
+    private readonly Option<string[]> _withoutAddOns = Flags.New<string[]>(
+        "--without-add-on",
+        "NAME",
+        "Leave out local-path or metrics-server"
+    );
     private readonly Option<string> _gatewayIp = Flags.New<string>("--gateway-ip", "ADDRESS", "A free address for clients of the gateway");
+    private readonly Option<string[]> _loadBalancerIps = Flags.New<string[]>(
+        "--load-balancer-ips",
+        "RANGE",
+        "Free addresses for LoadBalancer Services, such as 10.0.0.200-10.0.0.220"
+    );
+    private readonly Option<bool> _metrics = Flags.Switch("--metrics", "Let a Prometheus in the cluster scrape the control plane");
     private readonly Option<string[]> _images = Flags.New<string[]>("--images", "FILE", "An archive of your own images, from docker save");
     private readonly Option<bool> _withoutCni = Flags.Switch("--without-cni", "Install no pod network");
     private readonly Option<string> _network = Flags.New<string>("--network", "NAME", "calico or flannel [default: the package's]");
@@ -68,6 +78,8 @@ internal sealed class InitFlags(Flags flags)
             _addOns,
             _withoutAddOns,
             _gatewayIp,
+            _loadBalancerIps,
+            _metrics,
             _images,
             _withoutCni,
             _network,
@@ -102,6 +114,8 @@ internal sealed class InitFlags(Flags flags)
         spec["addOns"] = Flags.List(line, _addOns) is [_, ..] addOns ? addOns : null;
         spec["withoutAddOns"] = Flags.List(line, _withoutAddOns) is [_, ..] without ? without : null;
         spec["gatewayIp"] = line.GetValue(_gatewayIp);
+        spec["loadBalancerIps"] = Flags.List(line, _loadBalancerIps) is [_, ..] ranges ? ranges : null;
+        spec["metrics"] = line.GetValue(_metrics) ? true : null;
         spec["images"] = line.GetValue(_images) is [_, ..] files ? await ImageCommands.UploadAsync(session.Api, _images.Name, files) : null;
         spec["cniManifest"] = line.GetValue(_withoutCni) ? ClusterSpec.OwnNetwork : Manifest(package, Network(line));
         spec["podInterface"] = Interface(line.GetValue(_interface));

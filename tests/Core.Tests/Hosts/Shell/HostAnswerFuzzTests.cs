@@ -100,6 +100,12 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void LoadBalancerUse_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["managers clusterpanel\nrange 10.0.0.200-10.0.0.220\nservice shop/db 10.0.0.200 fd00::1\n"], answer =>
+            HostAnswer.Read("h1", "it", answer, Core.Changes.LoadBalancerUse.Parse).Pool
+        );
+
+    [Fact]
     public void DockerNode_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["mirror https://m.example/\ninsecure r:5000\nca r:443 YQ==\nsetting proxy\nimages 9\nmounts a b c\n"], answer =>
             HostAnswer.Read("h1", "it", answer, Core.Changes.DockerNode.Parse).Registries

@@ -58,6 +58,27 @@ public sealed class OpenFirewallShellTests : IDisposable
         Assert.Equal(UfwRules, ours.Output.Split('\n')[..^1]);
     }
 
+    [Theory]
+    [InlineData(true, "etc/ufw/after.rules", "--dport 2381 -j clusterpanel-members")]
+    [InlineData(false, "etc/firewalld/services/clusterpanel-members.xml", "port=\"2381\"")]
+    public async Task OpenFirewall_MetricsAreSwitchedOnAndOff_Follows(bool isUfw, string file, string rule)
+    {
+        (isUfw ? (Action)(() => PretendUfw("")) : () => PretendFirewalld("--get-policies"))();
+        await OpenAsync();
+
+        foreach (var isOn in (bool[])[true, false])
+        {
+            var spec = Samples.Spec() with { Metrics = isOn };
+            var commands = new OpenFirewall().Commands(Samples.Input().With(spec), spec.Members[0]);
+            Assert.NotEqual("right\n", (await _box.RunAsync(commands[0].Script, Members)).Output);
+
+            await _box.RunAsync(Samples.Fence.Guard(commands[1].Script), Members);
+
+            Assert.Equal("right\n", (await _box.RunAsync(commands[0].Script, Members)).Output);
+            Assert.Equal(isOn, _box.Folder.Read(file).Contains(rule, StringComparison.Ordinal));
+        }
+    }
+
     [Fact]
     public async Task OpenFirewall_UfwIsOpenToAllAsInVersion12_LosesThoseRules()
     {

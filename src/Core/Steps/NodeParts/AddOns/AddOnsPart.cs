@@ -73,7 +73,7 @@ internal sealed class AddOnsPart : NodePart
                             .. LackingObject.Arguments(spec),
                             ("FOLDER", LocalPathVolumes.FolderIn(spec)),
                             ("NAMED", ShellText.Quote(string.Join('\n', Lacking.Select(o => o.ToLine())))),
-                            ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
+                            .. Traefik.Addresses(spec),
                             ("GATEWAY", Gateway(spec)),
                         ]
                     ),

@@ -56,7 +56,7 @@ printf '%s\n' "$objects" | {
   # The pods are Ready, but their tokens have ended with the earlier account.
   if "$has_new_account" && is_panels; then each_workload restart; fi
 }
-[ "$name" != @GATEWAY@ ] || publish_gateway_ip @ADDRESS@
+[ "$name" != @GATEWAY@ ] || publish_gateway_ip @ADDRESS@ @METRICS@
 printf '%s\n' "$failing" | while read -r space pod verdict; do
   case $verdict in
     replace) k -n "$space" delete pod "$pod" --wait=false --ignore-not-found ;;

@@ -14,7 +14,7 @@ static_words() {
 }
 ## etcd opens this port once it has read its data, also without a quorum.
 etcd_is_closed() {
-  grep -qs 'listen-metrics-urls=http://127.0.0.1:2381' /etc/kubernetes/manifests/etcd.yaml || return 1
+  grep -qsE 'listen-metrics-urls=http://(127.0.0.1|0.0.0.0):2381' /etc/kubernetes/manifests/etcd.yaml || return 1
   curl -s -o /dev/null --noproxy '*' --max-time 1 http://127.0.0.1:2381/
   [ $? = 7 ]
 }

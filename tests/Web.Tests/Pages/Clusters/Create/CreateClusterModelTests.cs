@@ -54,7 +54,7 @@ public sealed partial class CreateClusterModelTests
         Assert.Equal(NodesStep.Fields.Order(), Shown("NodesStep"));
         // A choice between yes and no has no error.
         Assert.Equal(
-            NetworkStep.Fields.Except(["allowsCgroupV1", "workloadsOnMasters"]).Order(),
+            NetworkStep.Fields.Except(["allowsCgroupV1", "workloadsOnMasters", "metrics"]).Order(),
             Shown("NetworkStep").Concat(Shown("../Settings/SettingsFields")).Order()
         );
     }

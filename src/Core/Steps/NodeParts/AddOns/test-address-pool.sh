@@ -1,0 +1,2 @@
+. address-pool-functions.sh
+wrong_objects | xargs | sed -n 's/^uninstalled$/& metallb/p; t; s/^./missing &/p'
