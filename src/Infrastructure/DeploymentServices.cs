@@ -69,6 +69,7 @@ public static class DeploymentServices
         services.AddSingleton<SharedReadings>();
         services.AddScoped<DiagnosisService>();
         services.AddScoped<WhatIfService>();
+        services.AddScoped<VolumeService>();
         services.AddScoped<ClusterService>();
         services.AddScoped<AdminKubeconfigService>();
         services.AddScoped<PersonalKubeconfigService>();

@@ -75,6 +75,7 @@ public abstract class WebTestContext : BunitContext
             .AddScoped<UpgradeService>()
             .AddScoped<DiagnosisService>()
             .AddScoped<WhatIfService>()
+            .AddScoped<VolumeService>()
             .AddScoped<HostLeftovers>()
             .AddSingleton<MemberReader>()
             .AddScoped<HostsHealthService>()

@@ -83,14 +83,16 @@ public sealed class ClusterChangeService
         var (cluster, preview) = await PlanAsync(change, cancellationToken);
         // These findings are no part of the plan, because its hash would change with the cluster's pods and the hosts' files.
         var placement = new Lazy<Task<PodPlacement>>(() => _api.ReadPlacementAsync(cluster, cancellationToken));
-        var whatIf = Absence.In(preview.Plan) is { } absence
+        var absence = Absence.In(preview.Plan);
+        var whatIf = absence is not null
             ? new WhatIfReader(_services.Health).ReadAsync(cluster, absence, placement.Value, cancellationToken)
             : null;
         var drained = DrainNode.EvictedIn(preview.Plan);
         var (drainWarning, risks) = await DrainPreview.CheckAsync(_services.Members, cluster.Spec, drained, cancellationToken);
+        var waiting = await WaitingPods.WarnAsync(change, absence, () => placement.Value);
         return preview with
         {
-            Warnings = [.. preview.Warnings, .. drainWarning?.Lines() ?? []],
+            Warnings = [.. preview.Warnings, .. drainWarning?.Lines() ?? [], .. waiting],
             Risks = [.. await DataLosses.FindAsync(change, preview.Plan, () => placement.Value), .. risks],
             WhatIf = whatIf is null ? null : await whatIf,
         };

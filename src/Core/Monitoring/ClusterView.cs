@@ -20,6 +20,9 @@ public sealed record ClusterView(ClusterState? State, Message? Error, HostsHealt
     /// <summary>The last reading of whether the control plane does its work, or null.</summary>
     public ClusterWork? Work { get; init; }
 
+    /// <summary>The volumes with a claim whose Node did not exist at their last reading.</summary>
+    public IReadOnlyList<NodeVolume> StrandedVolumes { get; init; } = [];
+
     /// <summary>The state of its backups, or null if it has none.</summary>
     public BackupState? Backups { get; init; }
 

@@ -27,6 +27,10 @@ public interface IClusterApi
     /// <exception cref="Hosts.HostException">A page could not be read, or all of them take too long.</exception>
     Task<PodPlacement> ReadPlacementAsync(Cluster cluster, CancellationToken cancellationToken);
 
+    /// <summary>Reads the volumes that are bound to a node by their affinity. It lists no pods.</summary>
+    /// <exception cref="Hosts.HostException">A page could not be read, or all of them take too long.</exception>
+    Task<IReadOnlyList<NodeVolume>> ReadVolumesAsync(Cluster cluster, CancellationToken cancellationToken);
+
     /// <summary>Cordons or uncordons a node. Does nothing if the Node does not exist.</summary>
     /// <exception cref="Hosts.HostUnreachableException">No master responded. The message contains the error of each.</exception>
     Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken);

@@ -96,7 +96,13 @@ internal sealed class ClusterApi(
     public async Task<PodPlacement> ReadPlacementAsync(Cluster cluster, CancellationToken cancellationToken)
     {
         var reader = new PlacementReader(this, cluster, await ReadRedactorAsync(cluster.Spec, cancellationToken), time);
-        return await SlotOf(cluster).Placement.RunAsync(() => reader.ReadAsync(cancellationToken), cancellationToken);
+        return await SlotOf(cluster).Placement.RunAsync(() => reader.ReadAsync(withPods: true, cancellationToken), cancellationToken);
+    }
+
+    public async Task<IReadOnlyList<NodeVolume>> ReadVolumesAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        var reader = new PlacementReader(this, cluster, await ReadRedactorAsync(cluster.Spec, cancellationToken), time);
+        return (await reader.ReadAsync(withPods: false, cancellationToken)).NodeVolumes;
     }
 
     public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)

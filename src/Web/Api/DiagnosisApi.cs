@@ -17,6 +17,7 @@ internal static class DiagnosisApi
         group.MapGet("/nodes/{name}/pods", PodsAsync).WithSummary("Read a node's pods");
         group.MapGet("/nodes/{name}/what-if", WhatIfAsync).WithSummary("Read what the loss of a node would cost");
         group.MapGet("/node-requests", RequestsAsync).WithSummary("Read the requested and allocatable CPU and memory of all nodes");
+        group.MapGet("/volumes", VolumesAsync).WithSummary("Read the volumes that are bound to a node, with their used space");
         group
             .MapGet("/nodes/{name}/logs/{log}", NodeLogAsync)
             .WithSummary("Read the last lines of a node's unit or static pod, such as kubelet or etcd")
@@ -117,10 +118,25 @@ internal static class DiagnosisApi
         ClusterService clusters,
         WhatIfService whatIf,
         CancellationToken cancellationToken
-    ) =>
-        (await whatIf.ReadRequestsAsync(await ClustersApi.RequireAsync(id, clusters, cancellationToken), cancellationToken)).Select(r =>
-            r.ToContract()
-        );
+    )
+    {
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        return (await whatIf.ReadPlacementAsync(cluster, cancellationToken)).Requests.Select(r => r.ToContract());
+    }
+
+    private static async Task<IEnumerable<VolumeAnswer>> VolumesAsync(
+        Guid id,
+        ClusterService clusters,
+        WhatIfService whatIf,
+        VolumeService volumes,
+        CancellationToken cancellationToken
+    )
+    {
+        var cluster = await ClustersApi.RequireAsync(id, clusters, cancellationToken);
+        var placement = await whatIf.ReadPlacementAsync(cluster, cancellationToken);
+        var measured = await volumes.MeasureAsync(cluster, placement.NodeVolumes, cancellationToken);
+        return measured.Select(v => new VolumeAnswer(v.Name, v.Claim, v.Node, v.LacksNode, v.Path, v.UsedBytes));
+    }
 
     private static async Task<LastLinesAnswer> NodeLogAsync(
         Guid id,

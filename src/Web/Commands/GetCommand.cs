@@ -11,6 +11,7 @@ internal sealed class GetCommand(ClientCommands commands)
     private readonly Argument<string> _what = new Argument<string>("WHAT") { HelpName = "WHAT" }.AcceptOnlyFromAmong(
         "clusters",
         "nodes",
+        "volumes",
         "parts",
         "hosts",
         "packages",
@@ -27,7 +28,7 @@ internal sealed class GetCommand(ClientCommands commands)
     public Command Create() =>
         commands.New(
             "get",
-            "List clusters, nodes, parts, hosts, packages, deployments, backups, personal kubeconfigs or grants",
+            "List clusters, nodes, volumes, parts, hosts, packages, deployments, backups, personal kubeconfigs or grants",
             [_what, _output, commands.Flags.Cluster],
             RunAsync,
             "get clusters",
@@ -38,7 +39,8 @@ internal sealed class GetCommand(ClientCommands commands)
     {
         var (api, what) = (session.Api, session.Line.GetRequiredValue(_what));
         var cluster =
-            what is "nodes" or "parts" or "kubeconfigs" or "grants" || session.Line.GetValue(commands.Flags.Cluster) is not null
+            what is "nodes" or "volumes" or "parts" or "kubeconfigs" or "grants"
+            || session.Line.GetValue(commands.Flags.Cluster) is not null
                 ? await session.ClusterAsync()
                 : null;
         switch (what)
@@ -58,6 +60,12 @@ internal sealed class GetCommand(ClientCommands commands)
                     : throw new CommandException(state.Error ?? "The panel has not read the nodes yet.", CommandException.Failed);
                 Print(nodes, "NAME STATUS ROLE VERSION ADDRESS", n =>
                     [n.Name, Status(n), n.Role == NodeRole.Worker ? "worker" : "master", n.Version, n.Address]
+                );
+                break;
+            case "volumes":
+                var measuring = api.GetAsync<List<VolumeAnswer>>($"/clusters/{cluster!.Id}/volumes");
+                Print(await Terminal.WaitAsync("Measuring the volumes…", measuring), "CLAIM NODE MIB PATH VOLUME", v =>
+                    [v.Claim, v.LacksNode ? $"{v.Node},Left" : v.Node, v.UsedBytes >> 20, v.Path, v.Name]
                 );
                 break;
             case "parts":

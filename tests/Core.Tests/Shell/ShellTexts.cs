@@ -76,6 +76,8 @@ internal static class ShellTexts
             ["found-network-objects"] = Core.Changes.UpdatePodNetworkPlanner.ReadScript(Upgrades.NetworkSamples.Update().Added),
             ["found-panel-files"] = Core.Changes.NewerFlags.Script,
             ["found-image-users"] = Core.Changes.ImageUsers.Script,
+            ["found-load-balancers"] = Core.Changes.LoadBalancerUse.Script,
+            ["diagnosis-volumes"] = VolumeUsage.Script([new("pvc-1", "shop/data", "h4", "/opt/a"), new("pvc-2", null, "h4", null)]),
             ["found-plain-ingresses"] = Core.Changes.PlainIngresses.Script,
             ["found-kubelet-copy"] = ShellScript.Text("copy-kubelet-configuration", ("COPY", ConfigureKubelet.Copy)),
             ["found-registries"] = ShellScript.Text("registries-as-left", ("RUNTIME", "containerd")),

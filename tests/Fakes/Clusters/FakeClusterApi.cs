@@ -103,6 +103,16 @@ public sealed class FakeClusterApi(TimeProvider? time = null) : IClusterApi, ICl
             : Task.FromResult(Placement);
     }
 
+    public int VolumeReads { get; private set; }
+
+    public Task<IReadOnlyList<NodeVolume>> ReadVolumesAsync(Cluster cluster, CancellationToken cancellationToken)
+    {
+        VolumeReads++;
+        return Placement is null
+            ? Task.FromException<IReadOnlyList<NodeVolume>>(new HostUnreachableException(cluster.Name, "No master lists the volumes."))
+            : Task.FromResult(Placement.NodeVolumes);
+    }
+
     public Task SetSchedulableAsync(Cluster cluster, string node, bool schedulable, CancellationToken cancellationToken)
     {
         Answer(cluster);

@@ -105,6 +105,40 @@ public sealed class PlacementTests : IDisposable
     }
 
     [Fact]
+    public void NodeVolumes_OfAllKinds_HaveTheirNodeAlsoIfItHasLeft()
+    {
+        var found = Tally(
+            [
+                Bound("lvm", "csi:{}", "disk", "m1"),
+                Bound("lost", "local:{path:'/opt/lost'}", "kubernetes.io/hostname", "m9"),
+                Bound("driver", "csi:{}", "topology.topolvm.io/node", "m9"),
+                Bound("zonal", "csi:{}", "topology.kubernetes.io/zone", "b"),
+                Bound("released", "local:{path:'/opt/old'}", "disk", "m2").Replace("Bound", "Released", StringComparison.Ordinal),
+            ],
+            Pod("m1", "name:'db-0'," + Owner("StatefulSet", "db"), "volumes:[{persistentVolumeClaim:{claimName:'lvm'}}]")
+        );
+
+        Assert.Equal(
+            [
+                new("lvm", "kube-system/lvm", "m1", null),
+                new("released", null, "m2", "/opt/old"),
+                new("driver", "kube-system/driver", "m9", null) { LacksNode = true },
+                new NodeVolume("lost", "kube-system/lost", "m9", "/opt/lost") { LacksNode = true },
+            ],
+            found.NodeVolumes
+        );
+        Assert.Equal(("kube-system/db-0", "m1"), Assert.Single(found.TiedPods));
+
+        static string Bound(string name, string source, string key, string value) =>
+            Json(
+                $$"""
+                {metadata:{name:'{{name}}'},status:{phase:'Bound'},spec:{claimRef:{namespace:'kube-system',name:'{{name}}'},{{source}},
+                nodeAffinity:{required:{nodeSelectorTerms:[{matchExpressions:[{key:'{{key}}',operator:'In',values:['{{value}}']}]}]} } } }
+                """
+            );
+    }
+
+    [Fact]
     public void Volumes_OfAllKinds_AreLocalIfOneNodeHasTheirData()
     {
         var found = Tally(

@@ -80,6 +80,7 @@ public sealed class ApiAccessTests(PanelHost host) : IClassFixture<PanelHost>
         ["GET /clusters/{id:guid}/warnings"] = Role.Viewer,
         ["GET /clusters/{id:guid}/failing-pods"] = Role.Viewer,
         ["GET /clusters/{id:guid}/node-requests"] = Role.Viewer,
+        ["GET /clusters/{id:guid}/volumes"] = Role.Viewer,
         ["GET /clusters/{id:guid}/nodes/{name}/what-if"] = Role.Viewer,
         ["GET /clusters/{id:guid}/nodes/{name}/usage"] = Role.Viewer,
         ["GET /clusters/{id:guid}/nodes/{name}/conditions"] = Role.Viewer,

@@ -171,7 +171,8 @@ public sealed class DiagnosisService(
         throw new HostUnreachableException(cluster.Name, DiagnosisMessages.NoMasterResponds(Message.Join(" ", errors)));
     }
 
-    private async Task<T> ReadAsync<T>(ClusterMember member, string script, Func<string, T> parse, CancellationToken cancellationToken)
+    /// <summary>Runs a script that changes nothing. Callers who want the same at the same time share one run.</summary>
+    internal async Task<T> ReadAsync<T>(ClusterMember member, string script, Func<string, T> parse, CancellationToken cancellationToken)
     {
         var result = await shared.RunAsync(member.HostId, script, () => RunAsync(member, script)).WaitAsync(cancellationToken);
         return result.Succeeded

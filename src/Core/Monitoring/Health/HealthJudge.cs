@@ -178,6 +178,7 @@ public static class HealthJudge
             .. state is null ? [] : network.JudgePods(state).Concat(network.JudgeOldCounts(state)),
             .. new PartFindings(readings).OfOtherNodes(explained.Except(nodes.Unsteady.Select(m => m.NodeName)).ToHashSet()),
             .. InstalledFindings.Of(readings, explained),
+            .. VolumeFindings.Of(spec, readings.View),
             .. network.JudgeBalancers(masters.Probes),
             .. FloatingIpFindings.JudgeStrangers(readings),
             .. FloatingIpFindings.JudgeApi(readings, masters.Probes),

@@ -17,6 +17,12 @@ public sealed record PodPlacement(
     /// <summary>Each PersistentVolumeClaim that is bound to a local volume, with the nodes that have its data.</summary>
     public IReadOnlyList<PlacedWorkload> LocalClaims { get; init; } = [];
 
+    /// <summary>Each PersistentVolume whose data is on one node, by node and claim.</summary>
+    public IReadOnlyList<NodeVolume> NodeVolumes { get; init; } = [];
+
+    /// <summary>The pods, as <c>NAMESPACE/NAME</c>, that a volume ties to their node.</summary>
+    public IReadOnlyList<(string Pod, string Node)> TiedPods { get; init; } = [];
+
     /// <summary>Each workload with the nodes on which a drain would delete its owner's data in an emptyDir.</summary>
     public IReadOnlyList<PlacedWorkload> WithEmptyDir { get; init; } = [];
 }

@@ -17,7 +17,7 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(60);
 
-    public async Task<PodPlacement> ReadAsync(CancellationToken cancellationToken)
+    public async Task<PodPlacement> ReadAsync(bool withPods, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(Timeout, time);
         using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
@@ -26,7 +26,11 @@ internal sealed class PlacementReader(ClusterApi api, Cluster cluster, Redactor 
         {
             await ListAsync<PlacementNode>("nodes", tally.Add, cancellation.Token);
             await ListAsync<PlacementVolume>("persistentvolumes", tally.Add, cancellation.Token);
-            await ListAsync<PlacementPod>("pods", tally.Add, cancellation.Token);
+            if (withPods)
+            {
+                await ListAsync<PlacementPod>("pods", tally.Add, cancellation.Token);
+            }
+
             return tally.Result();
         }
         catch (Exception e) when (timeout.IsCancellationRequested && !cancellationToken.IsCancellationRequested)

@@ -83,6 +83,8 @@ internal sealed class PlacementTally(KeptNames names)
         {
             LocalClaims = ByOwner(_volumes.Claims()),
             WithEmptyDir = ByOwner(_withEmptyDir),
+            NodeVolumes = [.. _volumes.OnNodes().Select(Shown).OrderBy(v => $"{v.Node} {v.Claim} {v.Name}", StringComparer.Ordinal)],
+            TiedPods = [.. _volumes.TiedPods.Select(p => (names.Show(p.Pod), names.Show(p.Node)))],
         };
     }
 
@@ -90,6 +92,15 @@ internal sealed class PlacementTally(KeptNames names)
         spec.Volumes?.Any(v => v.EmptyDir is not null) == true
         && pod.Annotations?.SafeToEvict != "true"
         && EmptyDirs.AreOwners(pod.Namespace, pod.Labels?.Select(l => $"{l.Key}:{l.Value}") ?? []);
+
+    private NodeVolume Shown(NodeVolume volume) =>
+        volume with
+        {
+            Name = names.Show(volume.Name),
+            Claim = volume.Claim is null ? null : names.Show(volume.Claim),
+            Node = names.Show(volume.Node),
+            Path = volume.Path is null ? null : names.Show(volume.Path),
+        };
 
     private List<PlacedWorkload> ByOwner(IEnumerable<(WorkloadName Owner, string Node)> places) =>
         [.. places.GroupBy(p => p.Owner, p => p.Node).Select(nodes => Placed(nodes.Key, nodes, null))];

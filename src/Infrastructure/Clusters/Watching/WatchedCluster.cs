@@ -45,6 +45,7 @@ internal sealed class WatchedCluster(
     private static readonly TimeSpan AskedEdits = TimeSpan.FromSeconds(90);
 
     private readonly ReturnedWorkers _returned = new();
+    private readonly VolumeWatch _volumes = new(api);
     private readonly ReturnWatch _returns = new(new(connections, panel), scopes, logger);
     private Dictionary<Guid, PeriodicReading> _masters = [];
     private HostsReader? _hosts;
@@ -198,9 +199,9 @@ internal sealed class WatchedCluster(
                     WorkloadsAt = before.State?.WorkloadsAt ?? DateTimeOffset.MinValue,
                 };
             // A command without a panel prints the first report, so that one waits for this reading. Later, the Nodes do not wait for it.
-            await (before.State is null ? ReadWorkAsync(began, cancellationToken) : Task.CompletedTask);
+            await (before.State is null ? ReadWorkAsync(state, began, cancellationToken) : Task.CompletedTask);
             Set(v => v with { State = state, Error = null, NodesBeganAt = began });
-            await (before.State is null ? Task.CompletedTask : ReadWorkAsync(began, cancellationToken));
+            await (before.State is null ? Task.CompletedTask : ReadWorkAsync(state, began, cancellationToken));
         }
         catch (HostException e)
         {
@@ -211,7 +212,7 @@ internal sealed class WatchedCluster(
             }
         }
 
-        if (before.NodesBeganAt != default && !Readiness(before).SequenceEqual(Readiness(View)))
+        if (before.NodesBeganAt != default && ReadingChanges.InNodes(before, View))
         {
             Changed(Probes, Hosts);
         }
@@ -233,7 +234,7 @@ internal sealed class WatchedCluster(
 
         var health = await _hosts.ReadAsync(cluster, cancellationToken);
         Set(v => v with { Health = health });
-        if (before is not null && Faults(before) != Faults(health))
+        if (before is not null && ReadingChanges.InHosts(before, health))
         {
             Changed(Probes, Nodes);
             LookForCause(Certificates, Edits);
@@ -303,7 +304,7 @@ internal sealed class WatchedCluster(
         _judged = cluster;
     }
 
-    private async Task ReadWorkAsync(DateTimeOffset now, CancellationToken cancellationToken)
+    private async Task ReadWorkAsync(ClusterState state, DateTimeOffset now, CancellationToken cancellationToken)
     {
         var isFresh = !_isWorkOutdated && (now - View.Work?.ReadAt)?.Duration() < WorkInterval;
         _isWorkOutdated = false;
@@ -311,16 +312,16 @@ internal sealed class WatchedCluster(
         {
             Set(v => v with { Work = done.After(v.Work) });
         }
+
+        var stranded = await _volumes.ReadAsync(Cluster, state, cancellationToken);
+        if (!stranded.SequenceEqual(View.StrandedVolumes))
+        {
+            Set(v => v with { StrandedVolumes = stranded });
+        }
     }
 
     private static bool IsLeft(ClusterSpec spec, NodeState node) =>
         spec.NotCleaned.Any(m => m.NodeName == node.Name) && spec.Members.All(m => m.NodeName != node.Name);
-
-    private static IEnumerable<(string, bool?)> Readiness(ClusterView view) =>
-        view is { Error: null, State: { } state } ? state.Nodes.Select(n => (n.Name, n.Ready)) : [];
-
-    private static (int, int, int, int, int) Faults(HostsHealth health) =>
-        (health.Unreachable.Count, health.Drift.Count, health.HealthyVoters, health.Exits.Count, health.WrongKubeletSettings);
 
     private async Task<Plan?> ReadPlanAsync(Guid id, CancellationToken cancellationToken)
     {

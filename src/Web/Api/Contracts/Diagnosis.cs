@@ -85,3 +85,12 @@ internal sealed record ContainerState(string Name, bool Running, int? ExitCode, 
 /// <summary>The end of a log.</summary>
 /// <param name="Lines">The lines, oldest first, without secrets.</param>
 internal sealed record LastLinesAnswer(IReadOnlyList<string> Lines);
+
+/// <summary>A PersistentVolume whose data is on one node.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="Claim">The claim that is bound to it, as NAMESPACE/NAME. Null if it is available or released.</param>
+/// <param name="Node">The name of that node.</param>
+/// <param name="LacksNode">True if the cluster no longer has that Node.</param>
+/// <param name="Path">Its folder on the host. Null if only its driver knows it.</param>
+/// <param name="UsedBytes">The space that its files take. Null if the host has not told it in time.</param>
+internal sealed record VolumeAnswer(string Name, string? Claim, string Node, bool LacksNode, string? Path, long? UsedBytes);

@@ -106,6 +106,12 @@ public sealed class HostAnswerFuzzTests
         );
 
     [Fact]
+    public void VolumeUsage_AnyAnswer_IsReadOrRefused() =>
+        Mutations.Check(["0 4096\n1 \n"], answer =>
+            HostAnswer.Read("h1", "it", answer, output => Core.Monitoring.VolumeUsage.Parse([new("a", null, "h1", "/a")], output))
+        );
+
+    [Fact]
     public void DockerNode_AnyAnswer_IsReadOrRefused() =>
         Mutations.Check(["mirror https://m.example/\ninsecure r:5000\nca r:443 YQ==\nsetting proxy\nimages 9\nmounts a b c\n"], answer =>
             HostAnswer.Read("h1", "it", answer, Core.Changes.DockerNode.Parse).Registries

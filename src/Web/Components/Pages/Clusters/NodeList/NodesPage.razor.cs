@@ -25,9 +25,14 @@ public sealed partial class NodesPage
     private ILookup<string, NodeRequests>? _requests;
     private Message? _requestsError;
     private DateTimeOffset _requestsReadAt;
+    private IReadOnlyList<NodeVolume> _volumes = [];
+    private bool _isMeasuring;
 
     [Inject]
     public required WhatIfService WhatIf { get; init; }
+
+    [Inject]
+    public required VolumeService Volumes { get; init; }
 
     [Inject]
     public required TimeProvider Time { get; init; }
@@ -89,12 +94,24 @@ public sealed partial class NodesPage
         (_requests, _requestsError, _requestsReadAt) = (null, null, Time.GetUtcNow());
         try
         {
-            _requests = (await WhatIf.ReadRequestsAsync(Cluster, Leaving)).ToLookup(r => r.Node);
+            var placement = await WhatIf.ReadPlacementAsync(Cluster, Leaving);
+            _requests = placement.Requests.ToLookup(r => r.Node);
+            await MeasureAsync(placement.NodeVolumes);
         }
         catch (HostException e)
         {
             _requestsError = e.Reason;
         }
+    }
+
+    // The list does not wait for the hosts, of which one can be off.
+    private async Task MeasureAsync(IReadOnlyList<NodeVolume> volumes)
+    {
+        _volumes = volumes;
+        _isMeasuring = true;
+        StateHasChanged();
+        _volumes = await Volumes.MeasureAsync(Cluster, volumes, Leaving);
+        _isMeasuring = false;
     }
 
     private async Task LoadAsync(bool soon)
