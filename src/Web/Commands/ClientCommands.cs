@@ -30,6 +30,7 @@ internal sealed class ClientCommands(LocalPanels local)
             .. new ClusterCommands(this).Create(),
             new DoctorCommand(this).Create(),
             .. new RemedyCommands(this).Create(),
+            new MaintainCommand(this).Create(),
             new BackupCommands(this).Create(),
             .. LoginCommands.Create(),
         ];

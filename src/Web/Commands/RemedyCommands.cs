@@ -111,8 +111,8 @@ internal sealed class RemedyCommands(ClientCommands commands)
             ),
         ];
 
-    // The API takes the names and IDs of hosts.
-    private static List<string> Hosts(ClusterAnswer cluster, string[]? nodes) =>
+    /// <summary>The names and IDs of hosts, which the API takes, for the names and addresses of nodes.</summary>
+    public static List<string> Hosts(ClusterAnswer cluster, string[]? nodes) =>
         [
             .. (nodes ?? []).Select(n =>
                 cluster.Members.FirstOrDefault(m => n == m.NodeName || n == m.Address)?.HostId.ToString() ?? Terminal.Hosts.InInventory(n)
