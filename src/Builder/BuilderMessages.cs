@@ -125,4 +125,12 @@ internal static class BuilderMessages
     public static Message NotABuiltPackage(string path) => Texts.Get([path]);
 
     public static Message DefaultLeftOut(string name, Message why) => Texts.Get([name, why]);
+
+    public static Message NoImages(string manifest) => Texts.Get([manifest]);
+
+    public static Message AlwaysPulled(IEnumerable<string> images) => Texts.Get([images]);
+
+    public static Message PulledByDigest(IEnumerable<string> images) => Texts.Get([images]);
+
+    public static Message OfKubernetes(IEnumerable<string> images) => Texts.Get([images]);
 }

@@ -41,20 +41,32 @@ public sealed class PackageBuild
         _finder.FindAsync(request, cancellationToken);
 
     /// <summary>Downloads what the cache lacks, and returns the parts with their checksums.</summary>
-    public async Task<PartList> FetchAsync(PartList list, CancellationToken cancellationToken)
+    public async Task<PartList> FetchAsync(PartList list, CancellationToken cancellationToken) =>
+        list with
+        {
+            Parts = await FetchAsync(list.Parts, list.Architecture, cancellationToken),
+        };
+
+    /// <summary>Downloads images without a package. The archive gets its name only when it is whole.</summary>
+    public async Task SaveImagesAsync(IReadOnlyList<Part> images, string architecture, string path, CancellationToken cancellationToken)
     {
-        var parts = list.Parts.ToArray();
-        await Parallel.ForAsync(
-            0,
-            parts.Length,
-            new ParallelOptions { MaxDegreeOfParallelism = DownloadsAtOnce, CancellationToken = cancellationToken },
-            async (i, token) =>
+        var platform = PartFinder.Architecture(architecture);
+        var draft = $"{path}.part";
+        var file = File.Create(draft);
+        try
+        {
+            await using (file)
             {
-                parts[i] = await _fetcher.FetchAsync(parts[i], list.Architecture, token);
-                Fetched?.Invoke();
+                await ImageArchive.WriteAsync(await FetchAsync(images, platform, cancellationToken), _cache, file, cancellationToken);
+                file.Flush(flushToDisk: true);
             }
-        );
-        return list with { Parts = parts };
+
+            File.Move(draft, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(draft);
+        }
     }
 
     /// <summary>Packs fetched parts. The file gets its name only after <paramref name="reader"/> has accepted it.</summary>
@@ -98,5 +110,21 @@ public sealed class PackageBuild
         {
             File.Delete(draft);
         }
+    }
+
+    private async Task<Part[]> FetchAsync(IReadOnlyList<Part> wanted, string architecture, CancellationToken cancellationToken)
+    {
+        var parts = wanted.ToArray();
+        await Parallel.ForAsync(
+            0,
+            parts.Length,
+            new ParallelOptions { MaxDegreeOfParallelism = DownloadsAtOnce, CancellationToken = cancellationToken },
+            async (i, token) =>
+            {
+                parts[i] = await _fetcher.FetchAsync(parts[i], architecture, token);
+                Fetched?.Invoke();
+            }
+        );
+        return parts;
     }
 }

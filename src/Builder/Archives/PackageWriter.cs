@@ -1,6 +1,5 @@
 using System.Formats.Tar;
 using System.IO.Compression;
-using System.Text.Json;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
 
@@ -42,7 +41,7 @@ internal sealed class PackageWriter(PartList list, Cache cache, string path, Can
             await using var images = Scratch();
             await Task.WhenAll(
                 Task.Run(() => WriteRuntimeAsync(runtime)),
-                Task.Run(() => WriteImagesAsync(images)),
+                Task.Run(() => ImageArchive.WriteAsync(Of(PartKind.Image), cache, images, cancellationToken)),
                 AddFilesAsync(package)
             );
             await package.AddAsync($"kube/containerd/cri-containerd-cni-linux-{list.Architecture}.tar.gz", runtime);
@@ -81,49 +80,6 @@ internal sealed class PackageWriter(PartList list, Cache cache, string path, Can
         await AddProgramsAsync(runtime, "opt/cni/bin", Of(PartKind.CniPlugins).Single());
         await AddProgramsAsync(runtime, "usr/local/bin", containerd);
         await runtime.AddFileAsync("usr/local/sbin/runc", PathOf(Of(PartKind.Runc).Single()), Archive.Program);
-    }
-
-    // An OCI layout. It names each platform's manifest, because older versions of ctr want all platforms of an index.
-    private async Task WriteImagesAsync(Stream output)
-    {
-        await using var images = new Archive(output, compress: false, cancellationToken);
-        var (manifests, saved, blobs) = (new List<object>(), new List<object>(), new SortedSet<string>(StringComparer.Ordinal));
-        foreach (var image in Of(PartKind.Image))
-        {
-            var manifest = ImageManifest.Parse(await File.ReadAllTextAsync(PathOf(image), cancellationToken))!;
-            blobs.UnionWith([image.Sha256!, .. manifest.Blobs.Select(b => b.Sha256)]);
-            var files = manifest.Blobs.Select(b => $"blobs/sha256/{b.Sha256}").ToList();
-            saved.Add(
-                new
-                {
-                    Config = files[0],
-                    RepoTags = new[] { image.Name },
-                    Layers = files[1..],
-                }
-            );
-            manifests.Add(
-                new
-                {
-                    mediaType = manifest.MediaType,
-                    digest = $"sha256:{image.Sha256}",
-                    size = new FileInfo(PathOf(image)).Length,
-                    annotations = new Dictionary<string, string>
-                    {
-                        ["io.containerd.image.name"] = image.Name,
-                        ["org.opencontainers.image.ref.name"] = image.Name,
-                    },
-                }
-            );
-        }
-
-        await images.AddTextAsync("oci-layout", """{"imageLayoutVersion":"1.0.0"}""");
-        await images.AddTextAsync("index.json", JsonSerializer.Serialize(new { schemaVersion = 2, manifests }));
-        // As "docker save" writes it. In an OCI layout, skopeo does not find the images that have Docker's media types.
-        await images.AddTextAsync("manifest.json", JsonSerializer.Serialize(saved));
-        foreach (var blob in blobs)
-        {
-            await images.AddFileAsync($"blobs/sha256/{blob}", cache.PathOf(blob));
-        }
     }
 
     // Only by their own names and without links, so that no download chooses where a host writes.

@@ -146,7 +146,7 @@ internal sealed class PartFinder(Mirrors mirrors, Downloader downloader, NewestP
         }
     }
 
-    private static string Architecture(string name) =>
+    public static string Architecture(string name) =>
         name switch
         {
             "amd64" or "x86_64" => "amd64",

@@ -11,9 +11,16 @@ internal static class PodImages
     private const int Deepest = 200;
 
     /// <exception cref="FormatException">The text is no manifest. The message completes a sentence about the file.</exception>
-    public static IReadOnlyList<string> Read(string manifest)
+    public static IReadOnlyList<string> Read(string manifest) =>
+        [.. Uses(manifest).Where(u => u.IsContainer).Select(u => u.Image).Distinct()];
+
+    /// <summary>Every field that can name an image, also in custom resources.</summary>
+    /// <exception cref="FormatException">The text is no manifest. The message completes a sentence about the file.</exception>
+    public static IReadOnlyList<Use> Uses(string manifest)
     {
-        var (images, anchors, path) = (new List<string>(), new Dictionary<AnchorName, string>(), new List<Level>());
+        List<Use> uses = [];
+        Dictionary<AnchorName, string> anchors = [];
+        List<Level> path = [];
         var hasKind = false;
         var parser = new Parser(new StringReader(manifest));
         while (Next(parser) is { } next)
@@ -26,6 +33,12 @@ internal static class PodImages
                     path.Add(new(next is MappingStart, null));
                     break;
                 case MappingEnd or SequenceEnd:
+                    if (path[^1] is { Image: { } image } ended)
+                    {
+                        var isContainer = path is [.., { Key: "containers" or "initContainers" }, { IsMapping: false }, _];
+                        uses.Add(new(image, ended.PullPolicy, isContainer));
+                    }
+
                     path.RemoveAt(path.Count - 1);
                     See("");
                     break;
@@ -38,19 +51,20 @@ internal static class PodImages
             }
         }
 
-        return hasKind ? [.. images.Distinct()] : throw new MalformedException(BuilderMessages.ManifestEmpty);
+        return hasKind ? uses : throw new MalformedException(BuilderMessages.ManifestEmpty);
 
         void See(string text)
         {
             hasKind |= path is [{ Key: "kind" }];
-            if (path is [.., { Key: "containers" or "initContainers" }, { IsMapping: false }, { Key: "image" }])
-            {
-                images.Add(text);
-            }
-
             if (path is [.., { IsMapping: true } last])
             {
-                path[^1] = last with { Key = last.Key is null ? text : null };
+                path[^1] = last.Key switch
+                {
+                    null => last with { Key = text },
+                    "image" or "imageName" => last with { Key = null, Image = text },
+                    "imagePullPolicy" => last with { Key = null, PullPolicy = text },
+                    _ => last with { Key = null },
+                };
             }
         }
     }
@@ -67,6 +81,8 @@ internal static class PodImages
         }
     }
 
+    internal sealed record Use(string Image, string? PullPolicy, bool IsContainer);
+
     // In a mapping, the key is null until it was read.
-    private sealed record Level(bool IsMapping, string? Key);
+    private sealed record Level(bool IsMapping, string? Key, string? Image = null, string? PullPolicy = null);
 }

@@ -106,6 +106,7 @@ internal static class CommandLine
             root.Subcommands.Insert(index, client);
         }
 
+        root.Subcommands.Single(c => c.Name == "images").Add(new SaveImagesCommand(settings).Create());
         root.Add(Completion.Create(root));
         Flags.AcceptYes(root);
         return root;

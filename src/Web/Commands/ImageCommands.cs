@@ -8,7 +8,7 @@ internal sealed class ImageCommands(ClientCommands commands)
 {
     private readonly Flags _flags = commands.Flags;
     private readonly Argument<string[]> _names = new("NAME") { Description = "Images of the cluster", Arity = ArgumentArity.OneOrMore };
-    private readonly Argument<string> _file = new("FILE") { Description = "From docker save, podman save or ctr images export" };
+    private readonly Argument<string> _file = new("FILE") { Description = "From images save, docker save, podman save or ctr" };
 
     /// <summary>Brings archives to the panel, and returns the names of their images.</summary>
     public static async Task<List<string>> UploadAsync(PanelClient api, string what, params IEnumerable<string> paths)

@@ -1,18 +1,15 @@
 using System.CommandLine;
 using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
-using ClusterPanel.Builder.Sources;
-using ClusterPanel.Core;
 using ClusterPanel.Core.Packages;
+using static ClusterPanel.Web.Commands.SourceOptions;
 
 namespace ClusterPanel.Web.Commands;
 
 /// <summary><c>clusterpanel package build</c>. It reads none of the panel's files, so it needs no installation and no root.</summary>
 internal sealed class BuildCommand(IPackageReader reader, string[] settings)
 {
-    // ENOSPC and EDQUOT
-    private static readonly int[] DiskFull = [28, 122];
-
+    private readonly SourceOptions _sources = new(settings);
     private readonly Option<string> _version = New<string>(
         "--version",
         "VERSION",
@@ -42,29 +39,13 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
     private readonly Option<FileInfo> _like = Existing("--like", "The contents of this package or manifest.json, with the newest patches");
 
     private readonly Option<string> _output = New("--output", "DIR", "The folder for the package", ".");
-    private readonly Option<string> _cache = New("--cache", "DIR", "The folder for downloads", DefaultCache);
-    private readonly Option<string[]> _mirrors = New<string[]>(
-        "--mirror",
-        "FROM=TO",
-        "china, or a rule such as images=harbor.example.org/k8s"
-    );
-    private readonly Option<FileInfo> _logins = Existing("--auth-file", "Logins for servers, as \"docker login\" stores them");
-    private readonly Option<FileInfo> _authorities = Existing("--ca", "More CAs to trust, in PEM");
     private readonly Option<bool> _list = new("--list") { Description = "Only print every URL and image that the build needs" };
-
-    private static string DefaultCache =>
-        Path.Combine(
-            Environment.GetEnvironmentVariable("XDG_CACHE_HOME") is { Length: > 0 } folder
-                ? folder
-                : Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".cache"),
-            "clusterpanel"
-        );
 
     public Command Create()
     {
         Option[] contents = [_like, _version, _arch, _network, _addOns, _without, _with, _images, _programs];
         var command = new Command("build", "Download a version of Kubernetes, pack it, and print the package's path");
-        Array.ForEach([.. contents, _from, _output, _cache, _mirrors, _logins, _authorities, _list], command.Add);
+        Array.ForEach([.. contents, _from, _output, .. _sources.Options, _list], command.Add);
         command.Validators.Add(result =>
         {
             if (result.GetResult(_from) is null && result.GetResult(_like) is null && result.GetResult(_version) is null)
@@ -88,13 +69,12 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         var ownFiles = Path.Combine(Path.GetTempPath(), $"clusterpanel-{Guid.NewGuid():N}");
         try
         {
-            await BuildAsync(line, ownFiles, cancellationToken);
-            return 0;
-        }
-        catch (Exception e) when (Explain(e) is { } reason)
-        {
-            await line.InvocationConfiguration.Error.WriteLineAsync($"package build stopped: {reason}", CancellationToken.None);
-            return e is OperationCanceledException ? 130 : 1;
+            return await _sources.RunAsync(
+                "package build",
+                line,
+                build => BuildAsync(build, line, ownFiles, cancellationToken),
+                cancellationToken
+            );
         }
         finally
         {
@@ -105,30 +85,11 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         }
     }
 
-    private async Task BuildAsync(ParseResult line, string ownFiles, CancellationToken cancellationToken)
+    private async Task BuildAsync(PackageBuild build, ParseResult line, string ownFiles, CancellationToken cancellationToken)
     {
         var (output, error) = (line.InvocationConfiguration.Output, line.InvocationConfiguration.Error);
-        var mirrors = new Mirrors(line.GetValue(_mirrors) ?? []);
-        var logins = line.GetValue(_logins) is { } file
-            ? Logins.Parse(await File.ReadAllTextAsync(file.FullName, cancellationToken))
-            : new();
-        var authorities = line.GetValue(_authorities) is { } pem
-            ? Authorities.Parse(await File.ReadAllTextAsync(pem.FullName, cancellationToken), "ca")
-            : null;
-        var local = new ConfigurationBuilder().AddCommandLine(settings).Build().GetSection("Panel:LocalPackageServers").Get<string[]>();
-
-        // Whoever types a mirror on loopback can reach it anyway. The servers that it names in turn are checked.
-        using var client = new SourceClient([.. mirrors.LocalServers, .. local ?? []], authorities);
-        var build = new PackageBuild(
-            client,
-            mirrors,
-            logins,
-            Folder(line, _cache),
-            TimeProvider.System,
-            new TransferLines(error, TimeProvider.System).Show
-        );
         var like = line.GetValue(_like) is { } earlier
-            ? await EarlierPackage.ReadAsync(earlier.FullName, Folder(line, _cache), ownFiles, cancellationToken)
+            ? await EarlierPackage.ReadAsync(earlier.FullName, _sources.Cache(line), ownFiles, cancellationToken)
             : null;
         var parts = line.GetValue(_from) is { } from
             ? PartList.Parse(await File.ReadAllTextAsync(from.FullName, cancellationToken), from.DirectoryName!)
@@ -208,40 +169,4 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         var note = $"\nNote: Your own manifests get no patches: {string.Join(", ", own)}. To replace one, use --pod-network or --add-on.";
         return $"Versions: {string.Join(", ", versions)}{(own.Count > 0 ? note : "")}";
     }
-
-    private static string? Explain(Exception e) =>
-        e switch
-        {
-            InvalidInputException { Errors: [{ Field: not "path" and var field }] } => $"--{field}: {e.Message}",
-            InvalidInputException or SourceException => e.Message,
-            OperationCanceledException => "It was canceled. The next build resumes.",
-            IOException when DiskFull.Contains(e.HResult) => $"{e.Message}. Free disk space, or choose another --output or --cache.",
-            IOException or UnauthorizedAccessException => e.Message,
-            _ => null,
-        };
-
-    private static string Folder(ParseResult line, Option<string> option)
-    {
-        var path = line.GetRequiredValue(option);
-        try
-        {
-            return Directory.CreateDirectory(path).FullName;
-        }
-        catch (Exception e) when (e is ArgumentException or IOException or UnauthorizedAccessException)
-        {
-            throw new InvalidInputException(option.Name[2..], $"The folder \"{path}\" cannot be created. Choose another one.");
-        }
-    }
-
-    private static Option<FileInfo> Existing(string name, string description) =>
-        New<FileInfo>(name, "FILE", description).AcceptExistingOnly();
-
-    private static Option<T> New<T>(string name, string word, string description, T? usual = null)
-        where T : class =>
-        new(name)
-        {
-            HelpName = word,
-            Description = description,
-            DefaultValueFactory = usual is null ? null : _ => usual,
-        };
 }
