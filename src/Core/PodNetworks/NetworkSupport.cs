@@ -42,14 +42,9 @@ internal sealed partial record NetworkSupport(string Name, Version Version)
             ? new(match.Groups["calico"].Success ? OfCalico : OfFlannel, Version.Parse(match.Groups["version"].Value))
             : null;
 
-    /// <summary>Null for a part that is neither Calico nor Flannel.</summary>
+    /// <summary>Null for another part than Calico, because only Calico tells on which versions it is tested.</summary>
     public static NetworkSupport? Of(PartLine line) =>
-        line.Part switch
-        {
-            "calico" => new(OfCalico, new(line.Oldest.Major, line.Oldest.Minor)),
-            "flannel" => new(OfFlannel, new(line.Oldest.Major, line.Oldest.Minor)),
-            _ => null,
-        };
+        line.Part == "calico" ? new(OfCalico, new(line.Oldest.Major, line.Oldest.Minor)) : null;
 
     /// <summary>Why it fails on this version, with what to do. Null if no failure is known.</summary>
     public Message? WhyItFailsOn(KubernetesVersion kubernetes) =>
