@@ -71,6 +71,9 @@ public sealed class ClusterChangeService
         );
     }
 
+    /// <summary>The code of the conflict with which <see cref="StartAsync"/> refuses a plan that has changed.</summary>
+    public static string PlanOutdatedCode => ChangesMessages.ChangePlanOutdated.Code!;
+
     /// <summary>Computes the plan of a change. Stores nothing and changes no host.</summary>
     /// <exception cref="InvalidInputException">A field is invalid.</exception>
     /// <exception cref="ConflictException">

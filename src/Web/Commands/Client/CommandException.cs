@@ -10,6 +10,9 @@ internal sealed class CommandException(string message, int exitCode = CommandExc
 
     public int ExitCode => exitCode;
 
+    /// <summary>The code of the panel's refusal, or null.</summary>
+    public string? Code { get; init; }
+
     /// <summary>What the user can accept, so that the panel takes the request.</summary>
     public IReadOnlyList<Api.Contracts.RiskAnswer> Risks { get; init; } = [];
 

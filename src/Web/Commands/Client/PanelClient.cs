@@ -184,6 +184,7 @@ internal sealed class PanelClient : IDisposable
                 : problem?.Detail ?? problem?.Title ?? $"{Url} answers with status {(int)response.StatusCode}.";
             return new(reason)
             {
+                Code = problem?.Extensions.TryGetValue("code", out var code) == true ? $"{code}" : null,
                 Risks =
                     problem?.Extensions.TryGetValue("risks", out var risks) == true
                         ? ((JsonElement)risks!).Deserialize<RiskAnswer[]>(Json)!

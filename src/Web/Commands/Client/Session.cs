@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
+using ClusterPanel.Core.Changes;
 using ClusterPanel.Web.Api.Contracts;
 
 namespace ClusterPanel.Web.Commands;
@@ -8,6 +9,9 @@ namespace ClusterPanel.Web.Commands;
 internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
 {
     public const string ChecksAgain = "Checking that the plan still fits the cluster…";
+
+    // A failing cluster can answer differently each time that it is read.
+    private const int MostPlans = 3;
 
     public bool Yes { get; init; } = Line.GetValue(Flags.Yes) || Line.GetValue(Flags.Force);
 
@@ -24,29 +28,28 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
     /// <param name="name">What the user must type, or null.</param>
     public async Task ChangeAsync(string path, object body, string? name = null)
     {
-        PlanAnswer? plan = null;
-        while (plan is null || AcceptMore(plan.Risks))
+        DeploymentAnswer? deployment = null;
+        for (var round = 1; deployment is null; round++)
         {
+            var plan = await PlanAsync(path, body);
+            if (!Approves(plan, plan.Warnings, name, plan.WhatIf is { } report ? [report] : []))
+            {
+                return;
+            }
+
+            var approved = JsonSerializer.SerializeToNode(body, PanelClient.Json)!;
+            approved["planHash"] = plan.Hash;
             try
             {
-                plan = await Terminal.WaitAsync(
-                    "Checking the cluster, and planning…",
-                    Api.PostAsync<PlanAnswer>($"{path}?dryRun=true", body)
-                );
+                deployment = await Terminal.WaitAsync(ChecksAgain, Api.PostAsync<DeploymentAnswer>(path, approved));
             }
-            catch (CommandException e) when (e.Risks.Any(r => !Accepted.Contains(r.Name)))
+            catch (CommandException e) when (e.Code == ClusterChangeService.PlanOutdatedCode && round < MostPlans)
             {
-                plan = null;
-                AcceptMore(e.Risks);
+                Terminal.Say("The cluster or a host has changed in the meantime, so here is a new plan.");
             }
         }
 
-        if (Approves(plan, plan.Warnings, name, plan.WhatIf is { } report ? [report] : []))
-        {
-            var approved = JsonSerializer.SerializeToNode(body, PanelClient.Json)!;
-            approved["planHash"] = plan.Hash;
-            await FollowAsync(await Terminal.WaitAsync(ChecksAgain, Api.PostAsync<DeploymentAnswer>(path, approved)));
-        }
+        await FollowAsync(deployment);
     }
 
     public async Task FollowAsync(DeploymentAnswer deployment)
@@ -103,6 +106,28 @@ internal sealed record Session(PanelClient Api, ParseResult Line, Flags Flags)
         }
 
         return !isDry;
+    }
+
+    private async Task<PlanAnswer> PlanAsync(string path, object body)
+    {
+        PlanAnswer? plan = null;
+        while (plan is null || AcceptMore(plan.Risks))
+        {
+            try
+            {
+                plan = await Terminal.WaitAsync(
+                    "Checking the cluster, and planning…",
+                    Api.PostAsync<PlanAnswer>($"{path}?dryRun=true", body)
+                );
+            }
+            catch (CommandException e) when (e.Risks.Any(r => !Accepted.Contains(r.Name)))
+            {
+                plan = null;
+                AcceptMore(e.Risks);
+            }
+        }
+
+        return plan;
     }
 
     private static void Print(PlanAnswer plan, bool withCommands)
