@@ -27,6 +27,11 @@ public sealed class BadDayOfPartsTests
         foreach (var (number, round) in Rounds.Index())
         {
             var days = round.Where(day => Scenario.Faults?.Any(f => day.Report.Contains(f, StringComparison.Ordinal)) != false).ToList();
+            if (days.Count == 0)
+            {
+                continue;
+            }
+
             // h4 then holds the gateway IP.
             await scenario.Lab.RunAsync("h5", "systemctl restart clusterpanel-gateway-ip");
             await Task.WhenAll(days.Select(day => OnAsync(scenario, day, day.Plant)));
