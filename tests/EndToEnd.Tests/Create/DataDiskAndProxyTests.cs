@@ -13,15 +13,6 @@ namespace ClusterPanel.EndToEnd.Tests;
 [Slow]
 public sealed class DataDiskAndProxyTests
 {
-    // The lab's hosts have Docker's folder on a real disk. They have no udev, without which systemd does not mount it from /etc/fstab.
-    private const string AddDisk = """
-        mkdir /data /var/lib/docker/disk; echo own > /var/lib/docker/disk/notes
-        echo '/var/lib/docker/disk /data none bind,noauto' >> /etc/fstab
-        printf '%s\n' '[Unit]' DefaultDependencies=no Before=sysinit.target '[Service]' Type=oneshot 'ExecStart=/bin/mount /data' \
-          '[Install]' WantedBy=sysinit.target > /etc/systemd/system/disk.service
-        systemctl enable --now disk
-        """;
-
     private const string Password = "p@ss \"for\" the $proxy";
 
     private static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
@@ -32,7 +23,7 @@ public sealed class DataDiskAndProxyTests
     {
         await using var scenario = await Scenario.BeginAsync(2);
         var (lab, hosts) = (scenario.Lab, await scenario.AddHostsAsync(await scenario.RootPasswordAsync()));
-        await OnBothAsync(AddDisk);
+        await Task.WhenAll(lab.AddDataDiskAsync("h1"), lab.AddDataDiskAsync("h2"));
         await lab.RunAsync("h2", "rm /usr/bin/zstd; echo own > /var/lib/kubelet/notes");
         using var proxy = new TcpListener(IPAddress.Parse(hosts[0].Address[..^1]), 0);
         proxy.Start();

@@ -57,9 +57,7 @@ public sealed class NeighborTests
         await using var scenario = await Scenario.BeginAsync(3);
         using var api = await scenario.ApiAsync();
         var lab = scenario.Lab;
-        await Task.WhenAll(lab.InstallAsync("h1", null, "firewalld"), lab.InstallAsync("h2", null, "ufw"));
-        await lab.RunAsync("h1", "systemctl enable --now firewalld");
-        await lab.RunAsync("h2", "ufw allow 22/tcp; ufw --force enable; systemctl daemon-reload; systemctl start ufw");
+        await lab.SwitchFirewallsOnAsync("h1", "h2");
         var hosts = await scenario.AddHostsAsync(await scenario.RootPasswordAsync());
         var before = await HostSnapshot.TakeAsync(lab, "h2");
         var request = await scenario.RequestAsync([.. hosts.Take(2)], 1, await upstream.BuildWithGatewayAsync());

@@ -9,6 +9,15 @@ internal sealed class LabHosts : IAsyncDisposable
         + "--endpoints https://127.0.0.1:2379 --cacert /etc/kubernetes/pki/etcd/ca.crt "
         + "--cert /etc/kubernetes/pki/etcd/server.crt --key /etc/kubernetes/pki/etcd/server.key";
 
+    // The lab's hosts have Docker's folder on a real disk. They have no udev, without which systemd does not mount it from /etc/fstab.
+    private const string AddDisk = """
+        mkdir /data /var/lib/docker/disk; echo own > /var/lib/docker/disk/notes
+        echo '/var/lib/docker/disk /data none bind,noauto' >> /etc/fstab
+        printf '%s\n' '[Unit]' DefaultDependencies=no Before=sysinit.target '[Service]' Type=oneshot 'ExecStart=/bin/mount /data' \
+          '[Install]' WantedBy=sysinit.target > /etc/systemd/system/disk.service
+        systemctl enable --now disk
+        """;
+
     private readonly string _tool;
 
     private LabHosts(string tool, IReadOnlyList<(string Name, string Address)> hosts)
@@ -82,6 +91,17 @@ internal sealed class LabHosts : IAsyncDisposable
             ["install", host, .. release is null ? Array.Empty<string>() : ["--from", release], package],
             TimeSpan.FromMinutes(5)
         );
+
+    /// <summary>Switches the real firewalld on for one host, and ufw for another. Both admit only SSH.</summary>
+    public async Task SwitchFirewallsOnAsync(string withFirewalld, string withUfw)
+    {
+        await Task.WhenAll(InstallAsync(withFirewalld, null, "firewalld"), InstallAsync(withUfw, null, "ufw"));
+        await RunAsync(withFirewalld, "systemctl enable --now firewalld");
+        await RunAsync(withUfw, "ufw allow 22/tcp; ufw --force enable; systemctl daemon-reload; systemctl start ufw");
+    }
+
+    /// <summary>Mounts a disk at /data, also at every boot. It has the owner's file "notes".</summary>
+    public Task AddDataDiskAsync(string host) => RunAsync(host, AddDisk);
 
     /// <summary>Makes a host resemble a stock server: bare, rhel or ubuntu.</summary>
     public Task FlavorAsync(string host, string flavor) => Shell.RunAsync(_tool, ["flavor", host, flavor], TimeSpan.FromMinutes(10));

@@ -29,10 +29,23 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
         return await StartAsync(folder, package, []);
     }
 
-    /// <summary>Builds a package with the add-on traefik on the command line, and returns its path.</summary>
-    public async Task<string> BuildWithGatewayAsync()
+    /// <summary>Also serves local-path and metallb. <see cref="Folder"/> gets the files of <c>lab/real/add-on-parts</c>.</summary>
+    public static async Task<LabUpstream> WithAddOnsAsync(string package, bool withGateway = false)
     {
-        string[] build = ["package", "build", "--add-on=traefik", $"--cache={folder}/c", $"--output={folder}", .. options];
+        var folder = NewFolder();
+        string[] tools = withGateway ? ["real/gateway-parts", "real/add-on-parts"] : ["real/add-on-parts"];
+        foreach (var tool in tools)
+        {
+            await LabPackage.MakeAsync(tool, folder);
+        }
+
+        return await StartAsync(folder, package, []);
+    }
+
+    /// <summary>Builds a package with the add-on traefik on the command line, and returns its path.</summary>
+    public async Task<string> BuildWithGatewayAsync(params string[] more)
+    {
+        string[] build = ["package", "build", "--add-on=traefik", $"--cache={folder}/c", $"--output={folder}", .. options, .. more];
         await Shell.RunAsync("dotnet", [PanelProcess.Program, .. build], TimeSpan.FromMinutes(20));
         return Assert.Single(Directory.GetFiles(folder, "kube*.tar.gz"));
     }
