@@ -27,7 +27,7 @@ public sealed class OutdatedPlanTests
         builder.Logging.ClearProviders();
         builder.WebHost.ConfigureKestrel(k => k.Listen(IPAddress.Loopback, 0));
         await using var panel = builder.Build();
-        panel.MapGet("/api/v1/clusters", () => new { items = new[] { new { name = "prod" } }, total = 1 });
+        panel.MapGet("/api/v1/clusters", () => new { items = new[] { new { name = "prod", members = Array.Empty<object>() } }, total = 1 });
         panel.MapGet("/api/v1/hosts", () => new { items = Array.Empty<object>(), total = 0 });
         panel.MapPost("/api/v1/clusters/{id}/settings", Change);
         await panel.StartAsync(Stop);
