@@ -63,7 +63,7 @@ public sealed class SourceFaultTests : BuildBench
 
         var e = await Assert.ThrowsAsync<SourceException>(() => downloader.ReadAsync("kubelet", new(Server.Url + Kubelet), Token));
 
-        Assert.Matches("stopped sending kubelet. Build again later", e.Message);
+        Assert.Matches("stopped sending kubelet. Try again later", e.Message);
         Assert.Equal([1, 2, 4, 8, 16], Time.Pauses);
     }
 
@@ -75,7 +75,7 @@ public sealed class SourceFaultTests : BuildBench
     [InlineData("etcd/blobs", 200, "x", "etcd:3.* has the SHA-256")]
     [InlineData("etcd/manifests", 403, Page, "refuses registry.k8s.io/etcd:3.*-0 .403")]
     [InlineData("etcd/manifests", 200, """{"config": {"digest": "sha256:../x"}}""", "did not send an OCI")]
-    [InlineData("etcd/manifests", 429, "", "too many requests.* Build again later")]
+    [InlineData("etcd/manifests", 429, "", "too many requests.* Try again later")]
     [InlineData("stable", 404, Page, "^Kubernetes 1.34 is not at http.* Check the version")]
     [InlineData("stable", 200, "v1.33.0", "does not describe Kubernetes 1.34")]
     [InlineData("constants", 200, "package constants", "constants.go .* as coredns=TAG, pause=TAG, etcd=TAG")]
