@@ -43,7 +43,8 @@ internal sealed record Ipv4Range(uint First, uint Last)
     /// <summary>The fewest networks that have exactly these addresses.</summary>
     public IEnumerable<IPNetwork> Networks()
     {
-        for (long next = First; next <= Last; )
+        long next = First;
+        while (next <= Last)
         {
             var hostBits = Math.Min(BitOperations.TrailingZeroCount(next), BitOperations.Log2((ulong)(Last - next + 1)));
             yield return new(Address((uint)next), 32 - hostBits);
