@@ -84,7 +84,8 @@ internal sealed class StepBench
     public IEnumerable<string> Changes =>
         Did.Where(d => !_work.Commands.Any(c => c.Kind == CommandKind.Read && d.EndsWith(" " + c.Key, StringComparison.Ordinal)));
 
-    public double Seconds => (Time.GetUtcNow() - Samples.Now).TotalSeconds;
+    /// <summary>When the step ended. The clock runs on while a thread of the pool closes the log.</summary>
+    public double Seconds { get; private set; }
 
     /// <summary>Sets other arguments of the step.</summary>
     public StepBench With<T>(IStep<T> step, T arguments)
@@ -195,7 +196,14 @@ internal sealed class StepBench
                 StartedAt = Samples.Now,
             };
             var context = new StepContext(new AttemptScope(run, _stage, _work, attempt), CancellationToken.None);
-            await method(EarlierPlans.Catalog.Find(_stage.Step), context);
+            try
+            {
+                await method(EarlierPlans.Catalog.Find(_stage.Step), context);
+            }
+            finally
+            {
+                Seconds = (Time.GetUtcNow() - Samples.Now).TotalSeconds;
+            }
         });
 
     private static ClusterSpec WithMember(ClusterSpec spec, ClusterMember member) => spec with { Members = [.. spec.Members, member] };
