@@ -51,10 +51,14 @@ public static class Ipv4Networks
     /// <summary>
     /// The address at an offset from the network address. 1 is the Service <c>kubernetes</c>, 10 is cluster DNS (kubeadm's GetDNSIP).
     /// </summary>
-    public static string AddressAt(this IPNetwork network, int index)
+    public static string AddressAt(this IPNetwork network, int index) => Address(Number(network.BaseAddress) + (uint)index).ToString();
+
+    internal static uint Number(IPAddress address) => BinaryPrimitives.ReadUInt32BigEndian(address.GetAddressBytes());
+
+    internal static IPAddress Address(uint number)
     {
-        var bytes = network.BaseAddress.GetAddressBytes();
-        BinaryPrimitives.WriteUInt32BigEndian(bytes, BinaryPrimitives.ReadUInt32BigEndian(bytes) + (uint)index);
-        return new IPAddress(bytes).ToString();
+        var bytes = new byte[4];
+        BinaryPrimitives.WriteUInt32BigEndian(bytes, number);
+        return new(bytes);
     }
 }

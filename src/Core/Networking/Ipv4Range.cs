@@ -1,6 +1,6 @@
-using System.Buffers.Binary;
 using System.Net;
 using System.Numerics;
+using static ClusterPanel.Core.Networking.Ipv4Networks;
 
 namespace ClusterPanel.Core.Networking;
 
@@ -10,13 +10,13 @@ internal sealed record Ipv4Range(uint First, uint Last)
     /// <summary>Reads <c>FIRST-LAST</c>, a CIDR without host bits, or one address. Null for any other text.</summary>
     public static Ipv4Range? Parse(string text)
     {
-        if (Ipv4Networks.TryParse(text, out var network))
+        if (TryParse(text, out var network))
         {
             return network.ToString() == text ? Of(network) : null;
         }
 
         var ends = text.Split('-');
-        if (ends.Length > 2 || !ends.All(Ipv4Networks.IsIPv4))
+        if (ends.Length > 2 || !ends.All(IsIPv4))
         {
             return null;
         }
@@ -34,7 +34,7 @@ internal sealed record Ipv4Range(uint First, uint Last)
         return new(first, (uint)(first + (1L << (32 - network.PrefixLength)) - 1));
     }
 
-    public bool Contains(string address) => Ipv4Networks.IsIPv4(address) && Contains(Parse(address)!);
+    public bool Contains(string address) => IsIPv4(address) && Contains(Parse(address)!);
 
     public bool Contains(Ipv4Range other) => First <= other.First && other.Last <= Last;
 
@@ -53,13 +53,4 @@ internal sealed record Ipv4Range(uint First, uint Last)
     }
 
     public override string ToString() => $"{Address(First)}-{Address(Last)}";
-
-    private static uint Number(IPAddress address) => BinaryPrimitives.ReadUInt32BigEndian(address.GetAddressBytes());
-
-    private static IPAddress Address(uint number)
-    {
-        var bytes = new byte[4];
-        BinaryPrimitives.WriteUInt32BigEndian(bytes, number);
-        return new(bytes);
-    }
 }

@@ -31,21 +31,13 @@ internal static class AddressRange
             throw new MalformedException(HostsMessages.RangeEndInvalid(text));
         }
 
-        var (first, count) = (Number(from), (long)Number(end) - Number(from) + 1);
-        return count is > 0 and <= HostList.MaxHosts
-            ? [.. Enumerable.Range(0, (int)count).Select(i => Text(first + (uint)i))]
-            : throw new MalformedException(
-                count <= 0 ? HostsMessages.RangeReversed(text) : HostsMessages.RangeTooLong(text, count, HostList.MaxHosts)
-            );
-    }
-
-    private static uint Number(string address) =>
-        System.Buffers.Binary.BinaryPrimitives.ReadUInt32BigEndian(IPAddress.Parse(address).GetAddressBytes());
-
-    private static string Text(uint number)
-    {
-        var bytes = new byte[4];
-        System.Buffers.Binary.BinaryPrimitives.WriteUInt32BigEndian(bytes, number);
-        return new IPAddress(bytes).ToString();
+        var first = Ipv4Networks.Number(IPAddress.Parse(from));
+        var count = (long)Ipv4Networks.Number(IPAddress.Parse(end)) - first + 1;
+        return count switch
+        {
+            <= 0 => throw new MalformedException(HostsMessages.RangeReversed(text)),
+            > HostList.MaxHosts => throw new MalformedException(HostsMessages.RangeTooLong(text, count, HostList.MaxHosts)),
+            _ => [.. Enumerable.Range(0, (int)count).Select(i => Ipv4Networks.Address(first + (uint)i).ToString())],
+        };
     }
 }
