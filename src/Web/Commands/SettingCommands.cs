@@ -33,7 +33,7 @@ internal sealed class SettingCommands(ClientCommands commands)
     private string[] Ranges(Session session)
     {
         var words = session.Line.GetRequiredValue(_ranges);
-        return words is ["none"] ? [] : [.. words.SelectMany(word => word.Split(','))];
+        return words is ["none"] ? [] : Flags.List(words);
     }
 
     private Command New(string name, string description, Argument argument, Func<Session, object> body, string example) =>

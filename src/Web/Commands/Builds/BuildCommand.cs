@@ -2,7 +2,7 @@ using System.CommandLine;
 using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core.Packages;
-using static ClusterPanel.Web.Commands.SourceOptions;
+using static ClusterPanel.Web.Commands.Flags;
 
 namespace ClusterPanel.Web.Commands;
 
@@ -15,8 +15,8 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
         "VERSION",
         "Kubernetes 1.24 or later: 1.34.3, or 1.34 for its newest patch"
     );
-    private readonly Option<string> _arch = New("--arch", "amd64|arm64", "The hosts' architecture", "amd64");
-    private readonly Option<string> _network = New(
+    private readonly Option<string> _arch = WithDefault("--arch", "amd64|arm64", "The hosts' architecture", "amd64");
+    private readonly Option<string> _network = WithDefault(
         "--pod-network",
         "NAME",
         "calico, flannel, none, or a manifest's file",
@@ -38,7 +38,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
     private readonly Option<FileInfo> _from = Existing("--from", "Take exactly the parts in this manifest.json");
     private readonly Option<FileInfo> _like = Existing("--like", "The contents of this package or manifest.json, with the newest patches");
 
-    private readonly Option<string> _output = New("--output", "DIR", "The folder for the package", ".");
+    private readonly Option<string> _output = WithDefault("--output", "DIR", "The folder for the package", ".");
     private readonly Option<bool> _list = new("--list") { Description = "Only print every URL and image that the build needs" };
 
     public Command Create()
@@ -106,7 +106,7 @@ internal sealed class BuildCommand(IPackageReader reader, string[] settings)
             return;
         }
 
-        var folder = Folder(line, _output);
+        var folder = SourceOptions.Folder(line, _output);
         await error.WriteLineAsync(
             $"Fetching {parts.Parts.Count} parts of Kubernetes {parts.Kubernetes} for {parts.Architecture}…",
             cancellationToken

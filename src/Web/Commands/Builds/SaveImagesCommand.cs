@@ -2,7 +2,7 @@ using System.CommandLine;
 using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Core;
-using static ClusterPanel.Web.Commands.SourceOptions;
+using static ClusterPanel.Web.Commands.Flags;
 
 namespace ClusterPanel.Web.Commands;
 
@@ -14,8 +14,8 @@ internal sealed class SaveImagesCommand(string[] settings)
     {
         Description = "Such as the output of helm template; \"-\" is standard input",
     };
-    private readonly Option<string> _output = Flags.New<string>("--output", "FILE", "The archive [default: MANIFEST-images.tar]", "-o");
-    private readonly Option<string> _arch = New("--arch", "amd64|arm64", "The hosts' architecture", "amd64");
+    private readonly Option<string> _output = New<string>("--output", "FILE", "The archive [default: MANIFEST-images.tar]", "-o");
+    private readonly Option<string> _arch = WithDefault("--arch", "amd64|arm64", "The hosts' architecture", "amd64");
     private readonly Option<string[]> _more = New<string[]>("--image", "NAME:TAG", "One more image, such as one that an operator starts");
 
     public Command Create()

@@ -3,6 +3,7 @@ using ClusterPanel.Builder;
 using ClusterPanel.Builder.Parts;
 using ClusterPanel.Builder.Sources;
 using ClusterPanel.Core;
+using static ClusterPanel.Web.Commands.Flags;
 
 namespace ClusterPanel.Web.Commands;
 
@@ -12,7 +13,7 @@ internal sealed class SourceOptions(string[] settings)
     // ENOSPC and EDQUOT
     private static readonly int[] DiskFull = [28, 122];
 
-    private readonly Option<string> _cache = New("--cache", "DIR", "The folder for downloads", DefaultCache);
+    private readonly Option<string> _cache = WithDefault("--cache", "DIR", "The folder for downloads", DefaultCache);
     private readonly Option<string[]> _mirrors = New<string[]>(
         "--mirror",
         "FROM=TO",
@@ -60,18 +61,6 @@ internal sealed class SourceOptions(string[] settings)
             throw new InvalidInputException(option.Name[2..], $"The folder \"{path}\" cannot be created. Choose another one.");
         }
     }
-
-    public static Option<FileInfo> Existing(string name, string description) =>
-        New<FileInfo>(name, "FILE", description).AcceptExistingOnly();
-
-    public static Option<T> New<T>(string name, string word, string description, T? usual = null)
-        where T : class =>
-        new(name)
-        {
-            HelpName = word,
-            Description = description,
-            DefaultValueFactory = usual is null ? null : _ => usual,
-        };
 
     private async Task WorkAsync(ParseResult line, Func<PackageBuild, Task> work, CancellationToken cancellationToken)
     {

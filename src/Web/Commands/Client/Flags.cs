@@ -54,6 +54,16 @@ internal sealed class Flags
     public static Option<T> New<T>(string name, string word, string description, params string[] aliases) =>
         new(name, aliases) { HelpName = word, Description = description };
 
+    public static Option<string> WithDefault(string name, string word, string description, string value)
+    {
+        var option = New<string>(name, word, description);
+        option.DefaultValueFactory = _ => value;
+        return option;
+    }
+
+    public static Option<FileInfo> Existing(string name, string description) =>
+        New<FileInfo>(name, "FILE", description).AcceptExistingOnly();
+
     public static Option<bool> Switch(string name, string description, params string[] aliases) =>
         new(name, aliases) { Description = description };
 
@@ -68,12 +78,10 @@ internal sealed class Flags
     }
 
     /// <summary>As in Sealos, a list is a repeated option, values with commas, or both.</summary>
-    public static string[] List(ParseResult line, Option<string[]> option) =>
-        [
-            .. (line.GetValue(option) ?? []).SelectMany(v =>
-                v.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
-            ),
-        ];
+    public static string[] List(ParseResult line, Option<string[]> option) => List(line.GetValue(option) ?? []);
+
+    public static string[] List(string[] words) =>
+        [.. words.SelectMany(word => word.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries))];
 
     public static string ReadText(string what, string path) => PastedText.Decode(Read(what, path));
 
