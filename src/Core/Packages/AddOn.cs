@@ -17,6 +17,9 @@ public sealed record AddOn(string Name, IReadOnlyList<string> Images)
     /// <summary>The label of a gateway whose Ingresses serve only HTTPS by default.</summary>
     public const string RedirectLabel = "clusterpanel.io/redirects-http";
 
+    /// <summary>The variable through which the panel tells the gateway where to serve metrics.</summary>
+    public const string MetricsVariable = "METRICS_ADDRESS";
+
     /// <summary>The add-ons of a new package, and of a new cluster whose package has them.</summary>
     public static IReadOnlyList<string> Defaults { get; } = [LocalPath, MetricsServer];
 
@@ -27,6 +30,10 @@ public sealed record AddOn(string Name, IReadOnlyList<string> Images)
     /// <summary>True if the manifest has the <see cref="RedirectLabel"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool RedirectsHttp { get; init; }
+
+    /// <summary>True if the manifest takes the address of its metrics from the <see cref="MetricsVariable"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasMetrics { get; init; }
 
     /// <summary>The mistakes in the names of add-ons that a user leaves out of a package or a cluster.</summary>
     public static IEnumerable<FieldError> CheckLeftOut(IReadOnlyList<string> without, IEnumerable<string> chosen, string field) =>

@@ -28,6 +28,18 @@ public sealed class RenderedChartTests
         AssertNote($"    description: It begins with {beginning}", null);
     }
 
+    [Theory]
+    [InlineData("- --entrypoints.metrics.address=$(METRICS_ADDRESS)", true)]
+    [InlineData("clusterpanel.io/redirects-http: yes", false)]
+    public void In_Gateway_HasMetricsIfItUsesTheVariable(string line, bool hasMetrics)
+    {
+        var files = new AddOnFiles();
+        var manifest = System.Text.Encoding.UTF8.GetBytes($"clusterpanel.io/gateway: traefik\n{line}\n");
+        files.Read("addons/edge.yaml", new MemoryStream(manifest), 1);
+
+        Assert.Equal(hasMetrics, files.In([]).Single().HasMetrics);
+    }
+
     [Fact]
     public void In_ManifestWithTheLabel_IsTheGateway()
     {

@@ -21,14 +21,13 @@ internal static class Traefik
 
     public static bool IsIn(ClusterSpec spec) => spec.AddOns?.Any(a => a.IsGateway) == true;
 
-    /// <summary>The builder's manifest got its metrics in the same release as the redirect.</summary>
-    public static bool HasMetrics(ClusterSpec spec) => spec.AddOns?.Any(a => a is { IsGateway: true, RedirectsHttp: true }) == true;
+    public static bool HasMetrics(ClusterSpec spec) => spec.AddOns?.Any(a => a is { IsGateway: true, HasMetrics: true }) == true;
 
     /// <summary>The arguments of a script that calls <c>publish_gateway_ip</c>.</summary>
     public static (string, object)[] Addresses(ClusterSpec spec) =>
         [
             ("ADDRESS", ShellText.Quote(spec.GatewayIp ?? "")),
-            ("METRICS", spec.Metrics && HasMetrics(spec) ? $"METRICS_ADDRESS=:{MetricsPort}" : "METRICS_ADDRESS-"),
+            ("METRICS", spec.Metrics && HasMetrics(spec) ? $"{AddOn.MetricsVariable}=:{MetricsPort}" : $"{AddOn.MetricsVariable}-"),
         ];
 
     /// <summary>True if nodes of this role run workloads.</summary>

@@ -28,12 +28,14 @@ internal sealed partial class AddOnFiles
         var (images, policies) = (new HashSet<string>(), new HashSet<string>());
         var (chart, isGateway) = (new RenderedChart(), false);
         var redirects = false;
+        var hasMetrics = false;
         using var reader = new StreamReader(data, leaveOpen: true);
         while (reader.ReadLine() is { } line)
         {
             chart.Read(line);
             isGateway |= line.AsSpan().TrimStart().StartsWith(AddOn.GatewayLabel + ":", StringComparison.Ordinal);
             redirects |= line.AsSpan().TrimStart().StartsWith(AddOn.RedirectLabel + ":", StringComparison.Ordinal);
+            hasMetrics |= line.Contains($"$({AddOn.MetricsVariable})", StringComparison.Ordinal);
             foreach (var field in FieldPattern().Matches(line.AsSpan().TrimStart() is ['#', ..] ? "" : line).Take(Most))
             {
                 (field.Groups["policy"].Success ? policies : images).Add(field.Groups["value"].Value);
@@ -42,7 +44,11 @@ internal sealed partial class AddOnFiles
 
         List<string> full = [.. images.Select(ImageName.Full).Distinct().Take(Most)];
         var pulls = policies.Count == 0 ? full.Exists(i => i.EndsWith(":latest", StringComparison.Ordinal)) : policies.Contains("Always");
-        _found[name.Groups[1].Value] = new(full, pulls, isGateway, [.. chart.Notes(file)]) { RedirectsHttp = redirects };
+        _found[name.Groups[1].Value] = new(full, pulls, isGateway, [.. chart.Notes(file)])
+        {
+            RedirectsHttp = redirects,
+            HasMetrics = isGateway && hasMetrics,
+        };
     }
 
     public IReadOnlyList<AddOn> In(IReadOnlyList<string> images) =>
@@ -51,6 +57,7 @@ internal sealed partial class AddOnFiles
             {
                 IsGateway = f.Value.IsGateway,
                 RedirectsHttp = f.Value.RedirectsHttp,
+                HasMetrics = f.Value.HasMetrics,
             }),
         ];
 
@@ -88,5 +95,7 @@ internal sealed partial class AddOnFiles
     private sealed record Found(List<string> Images, bool Pulls, bool IsGateway, List<Message> Warnings)
     {
         public bool RedirectsHttp { get; init; }
+
+        public bool HasMetrics { get; init; }
     }
 }

@@ -13,7 +13,7 @@ public sealed class MetricsSettingTests
     [InlineData(false)]
     public async Task Change_Switched_RestartsAllThatServeThemAndNotTheApiServer(bool isOn)
     {
-        var gateway = new Core.Packages.AddOn("traefik", []) { IsGateway = true, RedirectsHttp = true };
+        var gateway = new Core.Packages.AddOn("traefik", []) { IsGateway = true, HasMetrics = true };
         _bench.Cluster.Spec = _bench.Cluster.Spec with { Metrics = !isOn, AddOns = [gateway] };
 
         var plan = await _bench.PlanAsync(new ChangeSettings(Samples.ClusterId, new() { Metrics = isOn }));
