@@ -45,9 +45,18 @@ public static class DeploymentKinds
                 or DeploymentKind.ResetCluster
             );
 
-    /// <summary>True if the edits by hand stay on their nodes while it runs, so that they become settings only if it succeeds.</summary>
-    public static bool LeavesEditsInPlace(this DeploymentKind kind) =>
-        kind is DeploymentKind.RepairNodes or DeploymentKind.AddNodes or DeploymentKind.ReplaceMaster or DeploymentKind.RecoverEtcd;
+    /// <summary>
+    /// True if edits by hand become settings only when it succeeds, because they can be why it fails. An upgrade is different: it rewrites
+    /// every node, so that its record must have the edits from the first one on.
+    /// </summary>
+    public static bool StoresEditsOnSuccess(this DeploymentKind kind) =>
+        kind
+            is DeploymentKind.RepairNodes
+                or DeploymentKind.RebuildNode
+                or DeploymentKind.AddNodes
+                or DeploymentKind.ReplaceMaster
+                or DeploymentKind.RecoverEtcd
+                or DeploymentKind.ChangeSettings;
 
     /// <summary>True if the cluster can have another spec afterwards, so that plans of waiting deployments are outdated.</summary>
     public static bool ChangesSpec(this DeploymentKind kind) =>

@@ -43,9 +43,8 @@ internal sealed class RecordKeeper(DeploymentRun run, Plan plan, ClusterSpec rec
         }
     }
 
-    // An upgrade or a rebuild overwrites the edits, and can stop at a moment when only its plan has them.
     private ClusterSpec WithoutKeptEdits(ClusterSpec spec) =>
-        run.Kind.LeavesEditsInPlace() || run.Kind == DeploymentKind.ChangeSettings
+        run.Kind.StoresEditsOnSuccess()
             ? spec with
             {
                 Patches = recorded.Patches,

@@ -47,12 +47,28 @@ public sealed class RecordKeeperTests
         Assert.Equal((encrypts, 6), (cluster.Spec.EncryptsSecrets, cluster.Spec.Members.Count));
     }
 
+    [Theory]
+    [InlineData(DeploymentKind.RepairNodes, false)]
+    [InlineData(DeploymentKind.RebuildNode, false)]
+    [InlineData(DeploymentKind.UpgradeCluster, true)]
+    public void Record_DeploymentWithAKeptEditIsStopped_HasItOnlyInAnUpgrade(DeploymentKind kind, bool isStored)
+    {
+        var sending = Samples.Stages().First(s => Plan.SendsPackage([s])) with { WithPrevious = false, After = null };
+        var changing = Samples.Stages().First(s => s.Effect == StageEffect.Drains) with { WithPrevious = false, UndoneBy = null };
+        var edited = Before with { Patches = [new("kubeletconfiguration", "maxPods: 50")] };
+
+        var cluster = Run(new Plan("", [sending, changing], edited), changing.Key, kind);
+
+        Assert.Equal(isStored, cluster.Spec.Patches is not null);
+    }
+
     // Stops the deployment during a stage, or with null at once.
-    private static Cluster Run(Plan plan, string? stage)
+    private static Cluster Run(Plan plan, string? stage, DeploymentKind kind = DeploymentKind.Restore)
     {
         var bench = new RunnerBench { Spec = plan.Spec };
         var cluster = bench.Clusters.Clusters.Single();
         (cluster.Spec, cluster.Status) = (Before, ClusterStatus.Ready);
+        bench.Store.Deployments[Samples.DeploymentId] = Deployment.Queued(cluster, kind, "ada", Samples.Now, Samples.DeploymentId);
         bench.StagesOf(plan, async (context, stop) =>
         {
             if (bench.Events[^1].StartsWith(stage + " ", StringComparison.Ordinal))
