@@ -42,10 +42,12 @@ internal sealed class LabUpstream(string folder, string[] options) : IAsyncDispo
         return await StartAsync(folder, package, []);
     }
 
-    /// <summary>Builds a package with the add-on traefik on the command line, and returns its path.</summary>
-    public async Task<string> BuildWithGatewayAsync(params string[] more)
+    public Task<string> BuildWithGatewayAsync(params string[] more) => BuildByCommandAsync(["--add-on=traefik", .. more]);
+
+    /// <summary>Builds a package on the command line, and returns its path.</summary>
+    public async Task<string> BuildByCommandAsync(params string[] more)
     {
-        string[] build = ["package", "build", "--add-on=traefik", $"--cache={folder}/c", $"--output={folder}", .. options, .. more];
+        string[] build = ["package", "build", $"--cache={folder}/c", $"--output={folder}", .. options, .. more];
         await Shell.RunAsync("dotnet", [PanelProcess.Program, .. build], TimeSpan.FromMinutes(20));
         return Assert.Single(Directory.GetFiles(folder, "kube*.tar.gz"));
     }
