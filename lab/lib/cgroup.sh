@@ -44,6 +44,7 @@ cgroup_make() {
   fi
   cgroup_locked cgroup_create "$list"
   cgroup_weigh_host "$host"
+  cgroup_cap_host "$host"
 }
 cgroup_create() {
   local directory
@@ -75,6 +76,27 @@ cgroup_weigh_host() { # HOST: applies the weight that was set
   local directory
   [ -e "$HOSTS/$1/weight" ] || return 0
   while read -r directory; do cgroup_set_weight "$directory" "$(cat "$HOSTS/$1/weight")"; done < "$HOSTS/$1/cgroups"
+}
+
+# HOST PERCENT|off: limits its CPU time to a part of one core, for now and for later boots. Hosts that stay within their limits do not
+# slow each other down, like separate servers.
+cgroup_cap() {
+  echo "$2" > "$HOSTS/$1/cap"
+  ! powered "$1" || cgroup_cap_host "$1"
+}
+cgroup_cap_host() { # HOST: applies its own limit, or that of all hosts
+  local percent=${CLUSTERPANEL_LAB_CAP:-} directory of_v1=-1 of_v2=max
+  [ ! -e "$HOSTS/$1/cap" ] || percent=$(cat "$HOSTS/$1/cap")
+  [ -n "$percent" ] || return 0
+  if [ "$percent" != off ]; then
+    # Microseconds in each of the kernel's periods of 100 ms.
+    of_v1=$((percent * 1000))
+    of_v2=$of_v1
+  fi
+  while read -r directory; do
+    [ ! -e "$directory/cpu.cfs_quota_us" ] || echo "$of_v1" > "$directory/cpu.cfs_quota_us"
+    [ ! -e "$directory/cpu.max" ] || echo "$of_v2" > "$directory/cpu.max"
+  done < "$HOSTS/$1/cgroups"
 }
 
 # GUEST: counts the calling process as one of the lab's machines. Next to their weight it would otherwise hardly get the CPU.

@@ -108,6 +108,10 @@ selftest_checks() {
   check "reboot" "$SELF" reboot h1
   check "  … still yields" selftest_yields
   check "  … no longer" "$SELF" cpu h1 100
+  check "cap: a tenth of a core" "$SELF" cap h1 10
+  check "  … although the machine is idle" selftest_capped
+  check "cap off" "$SELF" cap h1 off
+  check "  … more again" not selftest_capped
   check "disk kept, links gone, new boot id" by_key h1 "grep -q kept /root/file && ! ip link show br7 2> /dev/null && [ \$(cat /proc/sys/kernel/random/boot_id) != $before ]"
   by_key h1 'touch /run/before; systemctl reboot' > /dev/null 2>&1 || true
   check "reboot from inside" until_true 30 by_key h1 'test ! -e /run/before'
@@ -160,6 +164,11 @@ selftest_yields() {
   local code=$?
   rm -f "$others"
   return $code
+}
+
+# A tenth of two seconds, and some tolerance.
+selftest_capped() {
+  "$SELF" exec h1 bash -c 'timeout 2 sh -c "while :; do :; done"; times' | awk -F '[ms]' 'NR == 2 { exit $1 * 60 + $2 < 0.3 ? 0 : 1 }'
 }
 
 # In v1 a host copies its CPUs and memory nodes from the lab's cgroup, which the first host fills, in this test slowly.
