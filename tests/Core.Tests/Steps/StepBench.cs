@@ -84,8 +84,7 @@ internal sealed class StepBench
     public IEnumerable<string> Changes =>
         Did.Where(d => !_work.Commands.Any(c => c.Kind == CommandKind.Read && d.EndsWith(" " + c.Key, StringComparison.Ordinal)));
 
-    /// <summary>When the step ended. The clock runs on while a thread of the pool closes the log.</summary>
-    public double Seconds { get; private set; }
+    public double Seconds => (Time.GetUtcNow() - Samples.Now).TotalSeconds;
 
     /// <summary>Sets other arguments of the step.</summary>
     public StepBench With<T>(IStep<T> step, T arguments)
@@ -196,14 +195,7 @@ internal sealed class StepBench
                 StartedAt = Samples.Now,
             };
             var context = new StepContext(new AttemptScope(run, _stage, _work, attempt), CancellationToken.None);
-            try
-            {
-                await method(EarlierPlans.Catalog.Find(_stage.Step), context);
-            }
-            finally
-            {
-                Seconds = (Time.GetUtcNow() - Samples.Now).TotalSeconds;
-            }
+            await method(EarlierPlans.Catalog.Find(_stage.Step), context);
         });
 
     private static ClusterSpec WithMember(ClusterSpec spec, ClusterMember member) => spec with { Members = [.. spec.Members, member] };

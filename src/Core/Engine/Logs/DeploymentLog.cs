@@ -12,6 +12,10 @@ public sealed class DeploymentLog : IAsyncDisposable
 {
     private const int QueueLength = 5000;
     private const int BatchLength = 2000;
+
+    // The writer stays in its caller's context, so that a test's clock cannot advance while the writer waits for a thread.
+    private const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
+
     private static readonly TimeSpan FlushInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly ILogLineStore _store;
@@ -144,7 +148,7 @@ public sealed class DeploymentLog : IAsyncDisposable
                 // lines may still be in the queue.
                 if (length < BatchLength)
                 {
-                    await _flushRequested.Task.WaitAsync(FlushInterval, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    await _flushRequested.Task.WaitAsync(FlushInterval, _time).ConfigureAwait(Quietly);
                     if (_flushRequested.Task.IsCompleted)
                     {
                         _flushRequested = NewSignal();
