@@ -53,7 +53,7 @@ public sealed class RecordKeeperTests
     [InlineData(DeploymentKind.UpgradeCluster, true)]
     public void Record_DeploymentWithAKeptEditIsStopped_HasItOnlyInAnUpgrade(DeploymentKind kind, bool isStored)
     {
-        var sending = Samples.Stages().First(s => Plan.SendsPackage([s])) with { WithPrevious = false, After = null };
+        var sending = Samples.Stages().First(s => Plan.SendsPackage([s])) with { Key = "sends", WithPrevious = false, After = null };
         var changing = Samples.Stages().First(s => s.Effect == StageEffect.Drains) with { WithPrevious = false, UndoneBy = null };
         var edited = Before with { Patches = [new("kubeletconfiguration", "maxPods: 50")] };
 
