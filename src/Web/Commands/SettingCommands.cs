@@ -30,11 +30,14 @@ internal sealed class SettingCommands(ClientCommands commands)
             ),
         ];
 
-    private string[] Ranges(Session session)
-    {
-        var words = session.Line.GetRequiredValue(_ranges);
-        return words is ["none"] ? [] : Flags.List(words);
-    }
+    private string[] Ranges(Session session) =>
+        Flags.List(session.Line.GetRequiredValue(_ranges)) switch
+        {
+            // An unset variable in a script must not remove all addresses.
+            [] => throw new CommandException("RANGE is empty. Give a range such as 10.0.0.200-10.0.0.220, or none to remove all."),
+            ["none"] => [],
+            var ranges => ranges,
+        };
 
     private Command New(string name, string description, Argument argument, Func<Session, object> body, string example) =>
         commands.New(

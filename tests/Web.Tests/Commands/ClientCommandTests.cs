@@ -64,6 +64,7 @@ public sealed class ClientCommandTests(SeededPanel panel) : IClassFixture<Seeded
     [InlineData("grant maria --cluster prod --remove --namespace shop", 2, "--remove takes the whole grant")]
     [InlineData("get grants --cluster prod -o json", 0, @"^\[\]")]
     [InlineData("gateway-ip 10.0.0.101 --cluster prod --dry-run", 2, "needs the add-on traefik")]
+    [InlineData("load-balancer-ips , --cluster prod --dry-run", 2, "RANGE is empty")]
     [InlineData("images load /missing.tar --cluster prod", 2, "FILE: There is no file /missing.tar")]
     [InlineData("images remove shop:1 --cluster prod", 2, "has no image docker.io/library/shop:1")]
     [InlineData("add-ons traefik --cluster prod --dry-run", 2, "Build a package with the add-ons")]
