@@ -28,7 +28,7 @@ internal sealed class PlannedUpload(AttemptScope scope)
         }
         finally
         {
-            await uploads.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            await uploads.ConfigureAwait(Awaiting.Quietly);
             _forecast.End(scope.Target.HostId);
         }
 

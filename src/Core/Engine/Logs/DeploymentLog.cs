@@ -13,9 +13,6 @@ public sealed class DeploymentLog : IAsyncDisposable
     private const int QueueLength = 5000;
     private const int BatchLength = 2000;
 
-    // The writer stays in its caller's context, so that a test's clock cannot advance while the writer waits for a thread.
-    private const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
-
     private static readonly TimeSpan FlushInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly ILogLineStore _store;
@@ -148,7 +145,7 @@ public sealed class DeploymentLog : IAsyncDisposable
                 // lines may still be in the queue.
                 if (length < BatchLength)
                 {
-                    await _flushRequested.Task.WaitAsync(FlushInterval, _time).ConfigureAwait(Quietly);
+                    await _flushRequested.Task.WaitAsync(FlushInterval, _time).ConfigureAwait(Awaiting.Quietly);
                     if (_flushRequested.Task.IsCompleted)
                     {
                         _flushRequested = NewSignal();

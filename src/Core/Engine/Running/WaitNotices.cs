@@ -29,10 +29,9 @@ internal sealed class WaitNotices(AttemptScope scope, Message what)
     public async Task DuringAsync(Task work, CancellationToken cancellationToken)
     {
         var start = scope.Run.Time.GetTimestamp();
-        const ConfigureAwaitOptions Quietly = ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext;
         while (true)
         {
-            await work.WaitAsync(Interval, scope.Run.Time, cancellationToken).ConfigureAwait(Quietly);
+            await work.WaitAsync(Interval, scope.Run.Time, cancellationToken).ConfigureAwait(Awaiting.Quietly);
             if (work.IsCompleted || cancellationToken.IsCancellationRequested)
             {
                 return;
@@ -43,7 +42,7 @@ internal sealed class WaitNotices(AttemptScope scope, Message what)
             await scope
                 .SayAsync(EngineMessages.StillWaiting(what, scope.Run.Time.GetElapsedTime(start), last), cancellationToken)
                 .AsTask()
-                .ConfigureAwait(Quietly);
+                .ConfigureAwait(Awaiting.Quietly);
         }
     }
 }

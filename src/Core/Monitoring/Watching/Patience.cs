@@ -1,3 +1,5 @@
+using ClusterPanel.Core.Engine;
+
 namespace ClusterPanel.Core.Monitoring;
 
 internal static class Patience
@@ -7,7 +9,7 @@ internal static class Patience
     {
         if (limit > TimeSpan.Zero)
         {
-            await task.WaitAsync(limit, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await task.WaitAsync(limit, time).ConfigureAwait(Awaiting.Quietly);
         }
 
         return task.IsCompleted;
