@@ -21,7 +21,7 @@ internal static class Traefik
 
     public static bool IsIn(ClusterSpec spec) => spec.AddOns?.Any(a => a.IsGateway) == true;
 
-    public static bool HasMetrics(ClusterSpec spec) => spec.AddOns?.Any(a => a is { IsGateway: true, HasMetrics: true }) == true;
+    public static bool HasMetrics(ClusterSpec spec) => spec.AddOns?.Any(a => a.HasMetrics) == true;
 
     /// <summary>The arguments of a script that calls <c>publish_gateway_ip</c>.</summary>
     public static (string, object)[] Addresses(ClusterSpec spec) =>

@@ -44,22 +44,17 @@ internal sealed partial class AddOnFiles
 
         List<string> full = [.. images.Select(ImageName.Full).Distinct().Take(Most)];
         var pulls = policies.Count == 0 ? full.Exists(i => i.EndsWith(":latest", StringComparison.Ordinal)) : policies.Contains("Always");
-        _found[name.Groups[1].Value] = new(full, pulls, isGateway, [.. chart.Notes(file)])
+        var addOn = new AddOn(name.Groups[1].Value, full)
         {
+            IsGateway = isGateway,
             RedirectsHttp = redirects,
             HasMetrics = isGateway && hasMetrics,
         };
+        _found[addOn.Name] = new(addOn, pulls, [.. chart.Notes(file)]);
     }
 
     public IReadOnlyList<AddOn> In(IReadOnlyList<string> images) =>
-        [
-            .. _found.Select(f => new AddOn(f.Key, [.. f.Value.Images.Intersect(images)])
-            {
-                IsGateway = f.Value.IsGateway,
-                RedirectsHttp = f.Value.RedirectsHttp,
-                HasMetrics = f.Value.HasMetrics,
-            }),
-        ];
+        [.. _found.Values.Select(f => f.AddOn with { Images = [.. f.AddOn.Images.Intersect(images)] })];
 
     public IEnumerable<Message> Notes(IReadOnlyList<string> images)
     {
@@ -68,20 +63,20 @@ internal sealed partial class AddOnFiles
             yield return PackageFileMessages.AddOnIgnored(_ignored, Most, LongestMiB);
         }
 
-        foreach (var (name, (named, pulls, _, warnings)) in _found)
+        foreach (var (addOn, pulls, warnings) in _found.Values)
         {
             foreach (var warning in warnings)
             {
                 yield return warning;
             }
 
-            if (named.Except(images).ToList() is { Count: > 0 } missing)
+            if (addOn.Images.Except(images).ToList() is { Count: > 0 } missing)
             {
-                yield return PackageFileMessages.AddOnLacksImages(name, missing);
+                yield return PackageFileMessages.AddOnLacksImages(addOn.Name, missing);
             }
             else if (pulls)
             {
-                yield return PackageFileMessages.AddOnNeedsRegistry(name);
+                yield return PackageFileMessages.AddOnNeedsRegistry(addOn.Name);
             }
         }
     }
@@ -92,10 +87,5 @@ internal sealed partial class AddOnFiles
     [GeneratedRegex("""(?:^[ -]*|[{,] *)"?image(?<policy>PullPolicy)?"?: *["']?(?<value>\w[\w./:@-]{0,511})""", RegexOptions.ECMAScript)]
     private static partial Regex FieldPattern();
 
-    private sealed record Found(List<string> Images, bool Pulls, bool IsGateway, List<Message> Warnings)
-    {
-        public bool RedirectsHttp { get; init; }
-
-        public bool HasMetrics { get; init; }
-    }
+    private sealed record Found(AddOn AddOn, bool Pulls, List<Message> Warnings);
 }
