@@ -7,6 +7,7 @@ MAX=12
 known() {
   { [[ ${1:-} =~ ^h([1-9][0-9]?)$ ]] && [ "${BASH_REMATCH[1]}" -le $MAX ]; } || die "a host's name is h1 to h$MAX, not '${1:-}'"
 }
+exists() { [ -d "$HOSTS/$1" ] || die "$1 does not exist. Create it: lab/hosts start $1"; }
 all_hosts() { find "$HOSTS" -mindepth 1 -maxdepth 1 -printf '%f\n' 2> /dev/null | sort -V; }
 
 powered() { [ -e "$HOSTS/$1/lock" ] && ! flock -n "$HOSTS/$1/lock" true; }

@@ -101,6 +101,11 @@ selftest_checks() {
   check "slow off" "$SELF" slow h2 off
   check "  … fast again" takes_a_megabyte h2
 
+  check "cap: a tenth of a core" "$SELF" cap h1 10
+  check "  … although the machine is idle" selftest_capped
+  check "cap off" "$SELF" cap h1 off
+  check "  … more again" not selftest_capped
+
   check "cpu: a host that yields" "$SELF" cpu h1 5
   check "  … to the others" selftest_yields
 
@@ -108,10 +113,6 @@ selftest_checks() {
   check "reboot" "$SELF" reboot h1
   check "  … still yields" selftest_yields
   check "  … no longer" "$SELF" cpu h1 100
-  check "cap: a tenth of a core" "$SELF" cap h1 10
-  check "  … although the machine is idle" selftest_capped
-  check "cap off" "$SELF" cap h1 off
-  check "  … more again" not selftest_capped
   check "disk kept, links gone, new boot id" by_key h1 "grep -q kept /root/file && ! ip link show br7 2> /dev/null && [ \$(cat /proc/sys/kernel/random/boot_id) != $before ]"
   by_key h1 'touch /run/before; systemctl reboot' > /dev/null 2>&1 || true
   check "reboot from inside" until_true 30 by_key h1 'test ! -e /run/before'
