@@ -52,6 +52,8 @@ internal static class EditMessages
 
     public static Message NotReproduced => Texts.Get();
 
+    public static Message FailsTest => Texts.Get();
+
     public static Message CannotBeKept(Message edit, Message why) => Texts.Get([edit, why]);
 
     public static Message Named(Message what, string name) => Texts.Get([what, name]);

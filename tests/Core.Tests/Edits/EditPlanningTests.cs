@@ -238,17 +238,27 @@ public sealed class EditPlanningTests
     [Fact]
     public async Task Repair_ProgramExitsWithAnEdit_NamesItAndKeepsNoSetting()
     {
-        _hosts.Flags["h2"] += " --no-such-flag=1";
-        var other = _bench.Sessions.Respond;
-        _bench.Sessions.Respond = (host, command, stop) =>
-            host.Name == "h2" && command.Summary == MonitoringMessages.ReadNodeState
-                ? Task.FromResult(FakeSessions.Ok("exits kube-apiserver unknown flag"))
-                : other(host, command, stop);
+        BreakApiServerByHand();
 
         var plan = await _bench.PlanAsync(new RepairNodes(Samples.ClusterId, [Samples.HostId(2)]));
 
         Assert.Null(plan.Spec.Patches);
         Assert.Contains("--no-such-flag", plan.Warning!.English, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Upgrade_ProgramExitsWithAnEdit_NeverMakesItASetting()
+    {
+        var next = Samples.OtherPackage("v1.21.2");
+        _bench.Packages.Packages.Add(next);
+        var upgrade = new UpgradeCluster(Samples.ClusterId, [next.Id]);
+        BreakApiServerByHand();
+
+        var risk = Assert.Single((await Assert.ThrowsAsync<ConflictException>(() => _bench.PlanAsync(upgrade))).Risks);
+        var plan = await _bench.PlanAsync(upgrade with { Accepted = [risk.Name] });
+
+        Assert.Matches("--no-such-flag.*fails a test", risk.What.English);
+        Assert.Null(plan.Spec.Patches);
     }
 
     [Fact]
@@ -359,4 +369,14 @@ public sealed class EditPlanningTests
             Samples.Now,
             TestContext.Current.CancellationToken
         );
+
+    private void BreakApiServerByHand()
+    {
+        _hosts.Flags["h2"] += " --no-such-flag=1";
+        var other = _bench.Sessions.Respond;
+        _bench.Sessions.Respond = (host, command, stop) =>
+            host.Name == "h2" && command.Summary == MonitoringMessages.ReadNodeState
+                ? Task.FromResult(FakeSessions.Ok("exits kube-apiserver unknown flag"))
+                : other(host, command, stop);
+    }
 }

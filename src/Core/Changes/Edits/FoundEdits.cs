@@ -72,6 +72,18 @@ internal sealed class FoundEdits(Guid clusterId, EditReader reader, SettingSecre
         }
     }
 
+    /// <summary>Keeps all edits but those with which a node fails a test, which it refuses.</summary>
+    public async Task<EditHandling> KeepHarmlessAsync(
+        HostsHealthService health,
+        KubernetesVersion version,
+        CancellationToken cancellationToken
+    )
+    {
+        var harmful = await HarmfulEdits.FindAsync(health, cluster, suspectsAll: true, cancellationToken);
+        Refuse(harmful.ToDictionary(d => d.Id, _ => EditMessages.FailsTest));
+        return await KeepAsync(cluster.Edits.Except(harmful), version, cancellationToken);
+    }
+
     /// <summary>Other settings with the kept edits.</summary>
     /// <exception cref="ConflictException">The settings cannot hold one of the edits.</exception>
     public Task<ClusterSpec> AddKeptAsync(ClusterSpec spec, CancellationToken cancellationToken)

@@ -1,6 +1,7 @@
 using ClusterPanel.Core.Checks;
 using ClusterPanel.Core.Edits;
 using ClusterPanel.Core.Kubernetes;
+using ClusterPanel.Core.Monitoring;
 using ClusterPanel.Core.Upgrades;
 
 namespace ClusterPanel.Core.Changes;
@@ -13,13 +14,14 @@ internal static class UpgradeEdits
     /// <exception cref="ConflictException">The upgrade would lose an edit.</exception>
     public static async Task<EditHandling> ForUpgradeAsync(
         this FoundEdits found,
+        HostsHealthService health,
         ClusterChange change,
         KubernetesVersion version,
         IReadOnlySet<string> repositories,
         CancellationToken cancellationToken
     )
     {
-        var kept = await found.KeepAsync(found.Cluster.Edits, version, cancellationToken);
+        var kept = await found.KeepHarmlessAsync(health, version, cancellationToken);
         found.ThrowUnlessAccepted(Lost(found), _ => true, change, OwnRepository(found, repositories));
         return found.Complete(kept, [.. Lost(found), .. found.Refused.Where(d => d.IsImage)]);
     }
@@ -27,13 +29,14 @@ internal static class UpgradeEdits
     /// <summary>The upgrade check.</summary>
     public static async Task<Finding> CheckAsync(
         this FoundEdits found,
+        HostsHealthService health,
         KubernetesVersion version,
         IReadOnlySet<string> repositories,
         CancellationToken cancellationToken
     )
     {
         var cluster = found.Cluster;
-        await found.KeepAsync(cluster.Edits, version, cancellationToken);
+        await found.KeepHarmlessAsync(health, version, cancellationToken);
         var lost = Lost(found);
         var problems = cluster.Problems(_ => true).Concat(OwnRepository(found, repositories)).ToList();
         if (cluster.Edits.Count + problems.Count == 0)

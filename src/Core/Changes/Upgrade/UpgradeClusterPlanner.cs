@@ -21,7 +21,8 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         var etcd = await services.Health.ReadEtcdStateAsync(spec, cancellationToken);
         var found = await services.ReadEditsAsync(cluster.Id, spec, cancellationToken);
         var repositories = await services.Upgrades.ListRepositoriesAsync(cancellationToken);
-        var edits = await found.ForUpgradeAsync(change, packages[^1].Manifest.Version, repositories, cancellationToken);
+        var version = packages[^1].Manifest.Version;
+        var edits = await found.ForUpgradeAsync(services.Health, change, version, repositories, cancellationToken);
         var running = change.UpdatesParts ? await RunningParts.ReadAsync(spec, state, services.Members, cancellationToken) : null;
         var parts = running is null ? null : PartsChoice.Of(spec, running, packages[^1].Manifest, change.AllowDowngrade);
         var current = edits.Spec with { AllowsCgroupV1 = spec.AllowsCgroupV1 || change.AllowCgroupV1 };
@@ -44,7 +45,7 @@ internal sealed class UpgradeClusterPlanner(PlannerServices services)
         {
             Warning = ChangesMessages.Together(
                 spec.ControlPlane.Count() < 3 ? ChangesMessages.ApiInterrupted : null,
-                KubernetesReleases.Notice(packages[^1].Manifest.Version),
+                KubernetesReleases.Notice(version),
                 AddOnRules.MissingImages(parts?.In(spec) ?? spec, packages[^1]),
                 parts is null && spec.Runtime == RuntimeKind.Containerd ? PartMessages.PartsStay : parts?.Notice,
                 edits.Notice

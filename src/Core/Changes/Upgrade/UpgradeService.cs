@@ -131,7 +131,7 @@ public sealed class UpgradeService(
         var ofHosts = await CheckHostsAsync(input, cancellationToken);
         var found = await edits;
         var repositories = await _path.ListRepositoriesAsync(cancellationToken);
-        var ofEdits = await found.CheckAsync(next.Version, repositories, cancellationToken);
+        var ofEdits = await found.CheckAsync(health, next.Version, repositories, cancellationToken);
         var findings = (await clusterCheck).Concat(ofHosts).Append(ofEdits).ToLookup(f => f.Check);
         return [.. UpgradeChecks.All.Where(findings.Contains).Select(c => Worst(findings[c])).OrderByDescending(f => f.Verdict)];
 

@@ -47,7 +47,7 @@ public static class DeploymentKinds
 
     /// <summary>
     /// True if edits by hand become settings only when it succeeds, because they can be why it fails. An upgrade is different: it rewrites
-    /// every node, so that its record must have the edits from the first one on.
+    /// every node, so that its record must have the edits from the first one on. Its planner keeps only edits that break no test.
     /// </summary>
     public static bool StoresEditsOnSuccess(this DeploymentKind kind) =>
         kind
