@@ -32,10 +32,17 @@ last_words='
   }
   END { for (start in words) print start "\t" words[start] }'
 # Reads the files, because not every host has crictl. With Docker, they are links to JSON.
-pod_words() {
-  for program in etcd kube-apiserver kube-controller-manager kube-scheduler; do static_logs "$program"; done |
-    xargs -I LOG find -L LOG -newer "$1" 2>/dev/null | log_words
-}
+## It runs every second while a control plane starts, so it starts few processes.
+pod_words() (
+  newer_than=$1
+  set --
+  for of_node in $(static_pods ''); do
+    for program in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+      set -- "$@" /var/log/pods/kube-system_"$program$of_node"_*/"$program"/*.log
+    done
+  done
+  find -L "$@" -newer "$newer_than" 2>/dev/null | log_words
+)
 log_words() {
   awk "$last_words"'
     {

@@ -111,11 +111,16 @@ internal static class CommonStages
         plan.Input.Spec.OtherMaker is null ? plan.Run(new ConfigureKubectl()) : plan.Run(new PassOnAdminKubeconfig()).OneByOne();
 
     /// <summary>Masters join one by one, because etcd accepts only one new member at a time.</summary>
-    public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters, string? after = null)
+    public static void JoinMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters)
+    {
+        plan.Run(new JoinControlPlane()).On(masters).OneByOne();
+        plan.AfterJoinOfMasters(masters);
+    }
+
+    public static void AfterJoinOfMasters(this PlanBuilder plan, IReadOnlyList<ClusterMember> masters)
     {
         var spec = plan.Input.Spec;
         var hadOneMaster = spec.ControlPlane.Count() - masters.Count == 1;
-        plan.Run(new JoinControlPlane()).On(masters).OneByOne().After(after);
         // Lets new leaders start at once after the second master has joined.
         plan.Run(new ReleaseExpiredLeases())
             .On(masters.Take(1))

@@ -58,6 +58,15 @@ internal static class PlannedTexts
         );
         yield return ("step.send-package.h1.from-address", send, send.Hosts[0] with { Commands = commands });
 
+        var join = Samples.Stages().First(s => s.Step == "join-control-plane");
+        var laterJoin = new JoinControlPlane().Commands(Samples.Input(), join.Hosts[0].Member);
+        yield return ("step.join-control-plane.h2.later", join, join.Hosts[0] with { Commands = laterJoin });
+        foreach (var (name, part) in new[] { ("until-vote", JoinPart.UntilVote), ("rest", JoinPart.Rest) })
+        {
+            var ofPart = new JoinControlPlane(part, savesEtcd: false).Commands(Samples.Input("v1.34.3"), join.Hosts[0].Member);
+            yield return ($"step.join-control-plane.h2.{name}", join, join.Hosts[0] with { Commands = ofPart });
+        }
+
         var firewall = Samples.Stages().First(s => s.Step == "firewall");
         var floating = new PlanInput(Samples.ClusterId, Samples.Spec() with { FloatingIp = Samples.FloatingIp }, Samples.Package());
         var opened = new OpenFirewall().Commands(floating, firewall.Hosts[0].Member);

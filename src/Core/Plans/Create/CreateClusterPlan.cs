@@ -34,13 +34,14 @@ public static class CreateClusterPlan
         plan.Run(new InstallPodNetwork()).On(masters[0]).OneByOne().When(!input.Spec.HasOwnNetwork);
 
         var initialized = plan.LastKey;
-        plan.JoinMasters(masters[1..], after: initialized);
+        var allVote = plan.JoinOtherMasters(masters[1..], initialized);
         plan.Run(new InstallLoadBalancer()).On(workers).After(initialized);
         plan.Run(new JoinWorker()).On(workers);
         plan.PatchKubelets(all);
         plan.Label(all);
         plan.Run(new ConfigureKubectl()).On(masters);
-        plan.Run(new IssueKubeletCertificates()).On(all);
+        // From here on, every node asks the first master, which the joins need until all masters vote.
+        plan.Run(new IssueKubeletCertificates()).On(all).After(allVote);
         plan.FreeDisks(all);
         // The time limits of the verification assume that the nodes for cluster DNS have all their images, and are about to join.
         var lastImages = input.Spec.Images is null ? new ImportImages().Key : new LoadImages().Key;
@@ -58,5 +59,21 @@ public static class CreateClusterPlan
         plan.ThenApply(input.Spec.AddOns ?? [], masters[0], overwrite: false, followsChange: true);
         plan.ThenAddTo(SharedIp.Gateway, all);
         return plan.Build(PlanMessages.CreateCluster(input.Spec));
+    }
+
+    // Returns the key of the stage after which all masters vote in etcd while their joins go on, or null if there is none.
+    private static string? JoinOtherMasters(this PlanBuilder plan, List<ClusterMember> masters, string initialized)
+    {
+        var overlaps = masters.Count > 0 && JoinPart.CanSplit(plan.Input.Spec);
+        var firstPart = overlaps ? JoinPart.UntilVote : JoinPart.Whole;
+        var join = plan.Run(new JoinControlPlane(firstPart, savesEtcd: false)).On(masters).OneByOne().After(initialized);
+        plan.Run(new JoinControlPlane(JoinPart.Rest, savesEtcd: false))
+            .On(masters)
+            .OneByOne()
+            .After(join.Key)
+            .Named("finish-join")
+            .When(overlaps);
+        plan.AfterJoinOfMasters(masters);
+        return overlaps ? join.Key : null;
     }
 }

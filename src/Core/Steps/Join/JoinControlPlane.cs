@@ -11,7 +11,9 @@ namespace ClusterPanel.Core.Steps;
 /// Joins another master. In the meantime, the API server's name resolves to a healthy master on this host, and afterwards to itself. An
 /// incomplete join is recognized and undone: the etcd member through a healthy one, if the quorum allows it, then the Node and the files.
 /// </summary>
-internal sealed class JoinControlPlane : IStep
+/// <param name="part">How much of the join it does.</param>
+/// <param name="savesEtcd">False if the cluster is too new to have data of its owner.</param>
+internal sealed class JoinControlPlane(JoinPart part, bool savesEtcd) : IStep
 {
     private static readonly ReadCommand<JoinState> State = new("state", HostAnswer.Word<JoinState>);
     private static readonly ReadCommand ReadPki = new("pki");
@@ -20,24 +22,29 @@ internal sealed class JoinControlPlane : IStep
     private static readonly ChangeCommand PointToOtherMaster = new("point-elsewhere");
     private static readonly ChangeCommand PointToItself = new("final-line");
 
+    public JoinControlPlane()
+        : this(JoinPart.Whole, savesEtcd: true) { }
+
     public string Key => "join-control-plane";
 
-    public Message Title => NodeStepMessages.JoinControlPlaneTitle;
+    public Message Title => part.Title;
 
     public StepPhase? PhaseIn(DeploymentKind kind) => StepPhase.JoinMasters;
 
-    public StageEffect Effect => StageEffect.MakesNode;
+    public StageEffect Effect => part == JoinPart.UntilVote ? StageEffect.None : StageEffect.MakesNode;
 
     public IReadOnlyList<PlannedCommand> Commands(PlanInput input, ClusterMember target) =>
         [
-            State.Plan(NodeStepMessages.CheckJoinOfMaster, ShellScript.Text("master-join-state")),
+            State.Plan(NodeStepMessages.CheckJoinOfMaster, ShellScript.Text("master-join-state", ("AFTER_VOTE", part.StateAfterVote))),
             .. JoinCommands.PlanToken(input.Spec),
             ReadPki
                 .Plan(NodeStepMessages.ReadKeysForMaster, $"tar -C /etc/kubernetes/pki -cf - {string.Join(' ', JoinMaterial.PkiFiles)}")
                 .OnAnyMaster(),
             .. JoinKeys.Plan(input.Spec, target),
             EtcdCommands.PlanMembers.OnAnyMaster(),
-            EtcdCommands.PlanSnapshot(NodeStepMessages.SaveEtcdSnapshot, "before-join").OnAnyMaster(),
+            .. savesEtcd
+                ? [EtcdCommands.PlanSnapshot(NodeStepMessages.SaveEtcdSnapshot, "before-join").OnAnyMaster()]
+                : Array.Empty<PlannedCommand>(),
             EtcdCommands.PlanRemoval(NodeStepMessages.RemoveIncompleteEtcdMember),
             RestoreIsIncomplete.Plan(NodeStepMessages.CheckEtcdRestore, EtcdRestore.IsUnfinished).OnAnyMaster(),
             RestoreQuorum.Plan(NodeStepMessages.RestoreEtcdQuorum, EtcdRestore.Script, minutes: EtcdRestore.Minutes).OnAnyMaster(),
@@ -53,12 +60,7 @@ internal sealed class JoinControlPlane : IStep
             .. MasterFiles.AreMadeByThePanel(input.Spec.Version)
                 ? [MasterFiles.PlanSans, MasterFiles.PlanWrite(NodeStepMessages.WriteKeysAndCertificates)]
                 : new[] { MasterFiles.PlanWrite(NodeStepMessages.WriteKeys) },
-            JoinCommands.Join.Plan(
-                NodeStepMessages.RunJoinOfMaster,
-                JoinText(input.Spec, target),
-                minutes: 15,
-                input: NodeStepMessages.TokenAndCa
-            ),
+            JoinCommands.Join.Plan(part.Sentence, part.Script(input.Spec, target), minutes: 15, input: NodeStepMessages.TokenAndCa),
             PointToItself.Plan(
                 NodeStepMessages.ResolveToOwnAddress(input.Spec.ApiServerName),
                 HostsFile.Write(ConfigureApiServerName.FinalLines(input.Spec, target))
@@ -102,7 +104,7 @@ internal sealed class JoinControlPlane : IStep
     private static async Task JoinAsync(StepContext context)
     {
         var state = await context.ReadAsync(State);
-        if (state == JoinState.Partial || (state == JoinState.Joined && await IsNoMemberAsync(context)))
+        if (state == JoinState.Partial || (state is JoinState.Joined or JoinState.Voting && await IsNoMemberAsync(context)))
         {
             await context.SayAsync(NodeStepMessages.IncompleteJoinFound);
             await UndoAsync(context);
@@ -114,20 +116,36 @@ internal sealed class JoinControlPlane : IStep
             return;
         }
 
-        if (state != JoinState.Absent)
+        if (state is not (JoinState.Absent or JoinState.Voting))
         {
             throw context.Failure(NodeStepMessages.IncompleteJoinRemains, NodeStepMessages.FilesOfJoinRemain);
         }
 
         var master = await context.HealthyControlPlaneAsync();
         await context.SayAsync(NodeStepMessages.JoiningThrough(master));
+        await (state == JoinState.Voting ? PointToAsync(context, master) : PrepareAsync(context, master));
+        var material = await JoinCommands.MaterialAsync(context, master);
+        await RejectedConfiguration.UndoIfRejectedAsync(context, context.RunInBackgroundAsync(JoinCommands.Join, material), () =>
+            UndoAsync(context)
+        );
+    }
+
+    private static Task PointToAsync(StepContext context, ClusterMember master) =>
+        context.ChangeAsync(PointToOtherMaster, input: Encoding.ASCII.GetBytes(master.Address + "\n"));
+
+    private static async Task PrepareAsync(StepContext context, ClusterMember master)
+    {
         await context.UntilAsync(
             new Wait(NodeStepMessages.EtcdHealthBeforeJoin, TimeSpan.FromMinutes(5), EtcdStepMessages.MasterIsDown),
             async () => EtcdQuorum.WhyNotAdd(await EtcdCommands.ReadAsync(context, master))
         );
         await JoinKeys.CheckAsync(context, master);
-        await context.ChangeAsync(EtcdCommands.SaveSnapshot, master);
-        await context.ChangeAsync(PointToOtherMaster, input: Encoding.ASCII.GetBytes(master.Address + "\n"));
+        if (context.HasCommand(EtcdCommands.SaveSnapshot))
+        {
+            await context.ChangeAsync(EtcdCommands.SaveSnapshot, master);
+        }
+
+        await PointToAsync(context, master);
         var pki = await context.FetchAsync(ReadPki, master);
         await ClusterCa.CheckAsync(context, master, pki.RawOutput);
         var sans = MasterFiles.AreMadeByThePanel(context.Spec.Version)
@@ -147,10 +165,6 @@ internal sealed class JoinControlPlane : IStep
             )
         );
         await context.ChangeAsync(MasterFiles.Write, input: files);
-        var material = await JoinCommands.MaterialAsync(context, master);
-        await RejectedConfiguration.UndoIfRejectedAsync(context, context.RunInBackgroundAsync(JoinCommands.Join, material), () =>
-            UndoAsync(context)
-        );
     }
 
     // True if etcd was restored without this master, or its member was removed. The master must then join again.
@@ -245,15 +259,4 @@ internal sealed class JoinControlPlane : IStep
             return false;
         }
     }
-
-    private static string JoinText(ClusterSpec spec, ClusterMember target) =>
-        ShellScript.Text(
-            "join-master",
-            ("WRITE_PATCH", KubeadmPatches.Write(spec, target)),
-            ("WATCH_ETCD", EtcdText.Watch(target.NodeName)),
-            ("KUBEADM", ShellScript.Text("kubeadm-join")),
-            ("PATCH_ARGUMENT", KubeadmPatches.ArgumentOfNewMaster(spec)),
-            ("ENDPOINT", spec.ControlPlaneEndpoint),
-            ("CONFIGURATION", JoinConfiguration.Text(spec, target))
-        );
 }

@@ -7,4 +7,7 @@ internal enum JoinState
     Absent,
     Partial,
     Joined,
+
+    /// <summary>A master has completed <see cref="JoinPart.UntilVote"/>.</summary>
+    Voting,
 }

@@ -48,6 +48,10 @@ internal static class NodeStepMessages
     public static Message WriteKeys => Texts.Get();
     public static Message WriteKubeletFiles => Texts.Get();
     public static Message RunJoinOfMaster => Texts.Get();
+
+    public static Message RunJoinUntilVote => Texts.Get();
+
+    public static Message RunRestOfJoin => Texts.Get();
     public static Message RunJoinOfWorker => Texts.Get();
     public static Message TokenAndCa => Texts.Get();
 
@@ -190,6 +194,8 @@ internal static class NodeStepMessages
 
     public static Message ConfigureKubectlTitle => Texts.Get();
     public static Message JoinControlPlaneTitle => Texts.Get();
+
+    public static Message FinishJoinsTitle => Texts.Get();
     public static Message JoinWorkerTitle => Texts.Get();
     public static Message RegisterNodeTitle => Texts.Get();
     public static Message RunKubeadmInitTitle => Texts.Get();

@@ -79,11 +79,37 @@ public sealed class JoinControlPlaneTests
 
         bench.Run();
 
-        Assert.Equal(["h1 snapshot", "h2 point-elsewhere", "h2 copy-pki", "h1 token", "h2 join", "h2 final-line"], bench.Changes);
+        Assert.Equal(["h2 point-elsewhere", "h2 copy-pki", "h1 token", "h2 join", "h2 final-line"], bench.Changes);
         Assert.Equal("10.0.0.11\n", bench.Inputs["point-elsewhere"]);
         Assert.Contains("pki/apiserver.crt", Written(bench));
         Assert.Contains("kubelet.conf", Written(bench));
         Assert.Equal($"{Token}\n{TestCa.Base64}\n", bench.Inputs["join"]);
+    }
+
+    [Fact]
+    public void RunAsync_ClusterExists_SavesEtcdFirst()
+    {
+        var bench = Bench(new StepBench("join-control-plane", "h2", spec => spec)).On("h1", "sans", "10.0.0.11\n");
+
+        bench.On("h2", "state", "absent").Run();
+
+        Assert.Equal("h1 snapshot", bench.Changes.First());
+    }
+
+    [Fact]
+    public void RunAsync_MemberVotes_RunsKubeadmWithTheFilesThatItHas()
+    {
+        _bench.On("h2", "state", "voting").On("h1", "members", Etcdctl.Members("h1", "h2")).Run();
+
+        Assert.Equal(["h2 point-elsewhere", "h1 token", "h2 join", "h2 final-line"], _bench.Changes);
+    }
+
+    [Fact]
+    public void RunAsync_MemberThatVotedIsGone_UndoesTheJoinAndBeginsAgain()
+    {
+        _bench.On("h2", "state", "voting", "absent").Run();
+
+        Assert.Equal(["h2 undo", "h2 copy-pki", "h2 join"], _bench.Changes.Intersect(["h2 join", "h2 copy-pki", "h2 undo"]));
     }
 
     [Fact]
@@ -183,7 +209,7 @@ public sealed class JoinControlPlaneTests
         _bench.On("h2", "state", "joined", "absent").On("h1", "members", Etcdctl.Members("h1")).Run();
 
         Assert.Equal(
-            ["h1 remove-node", "h2 undo", "h1 snapshot", "h2 point-elsewhere"],
+            ["h1 remove-node", "h2 undo", "h2 point-elsewhere", "h2 copy-pki"],
             _bench.Changes.Where(c => !c.Contains("forget", StringComparison.Ordinal)).Take(4)
         );
     }
@@ -211,7 +237,6 @@ public sealed class JoinControlPlaneTests
                 "h2 forget undo",
                 "h2 undo",
                 "h2 forget join",
-                "h1 snapshot",
                 "h2 point-elsewhere",
                 "h2 copy-pki",
                 "h1 token",

@@ -27,7 +27,6 @@ public sealed class SecondMasterQuorumTests
                 "h2 forget undo",
                 "h2 undo",
                 "h2 forget join",
-                "h1 snapshot",
                 "h2 point-elsewhere",
                 "h2 copy-pki",
                 "h1 token",

@@ -18,9 +18,10 @@ internal sealed record KubeadmWitness(int Started, int Succeeded, int Undone, bo
             cat > /usr/local/sbin/kubeadm <<'WITNESS'
             #!/bin/sh
             program=${0##*/}
-            case "$program $1 $2" in
+            case "$program $*" in
+              "kubeadm join "*"--skip-phases preflight,"*) kind=rest; ending=rested ;;
               "kubeadm init --"*|"kubeadm join --"*) kind=begin; ending=end ;;
-              "systemctl stop kubelet.service") kind=reset; ending=stop ;;
+              "systemctl stop kubelet.service"*) kind=reset; ending=stop ;;
               *) exec "/usr/bin/$program" "$@" ;;
             esac
             # The kernel lets go of the lock however a run ends, a power cut included.

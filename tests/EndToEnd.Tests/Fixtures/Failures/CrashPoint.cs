@@ -22,6 +22,7 @@ internal sealed record CrashPoint(FaultPoint Place, CrashFault Fault)
         ("pod-network", "h1", Change, 1),
         ("join-control-plane", "h2", "kubeadm join --config", 2),
         ("join-control-plane", "h3", "kubeadm join --config", 4),
+        ("finish-join", "h2", "kubeadm join --config", 1),
         ("expired-leases", "h2", PatchLease, 1),
         // Not h2, which has nothing to do here after a restart in the previous stage.
         // A master often has no connection to another one, which leaves nothing to change.

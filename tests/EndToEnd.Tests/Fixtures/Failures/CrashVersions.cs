@@ -16,12 +16,14 @@ internal static class CrashVersions
     public static Task<string> NextAsync(CrashFault fault, FaultMoment when) =>
         LabPackage.SimulatorAsync(IsCurrent(fault, when) ? "1.34.0" : "1.21.0");
 
-    /// <summary>Without the stages that only older versions need.</summary>
+    /// <summary>Without the stages that only the other version has.</summary>
     public static IReadOnlyList<CrashPoint> PointsOfCreation(CrashFault fault, FaultMoment when) =>
         [
             .. CrashPoint
                 .Everywhere(fault, when)
-                .Where(p => !IsCurrent(fault, when) || p.Place.Stage is not ("etcd-probes" or "expired-leases")),
+                .Where(p =>
+                    IsCurrent(fault, when) ? p.Place.Stage is not ("etcd-probes" or "expired-leases") : p.Place.Stage != "finish-join"
+                ),
         ];
 
     /// <summary>Each fault that has several moments gets both versions.</summary>
